@@ -4,15 +4,21 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 /** The one text of a JSON value: keys sorted, no white space, `undefined` members left out. Equal values have equal text. */
 export const canonicalJson = (value: Json | undefined): string => {
   if (value === undefined) return 'null'
-  if (value === null || typeof value !== 'object') return JSON.stringify(value)
+  if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return `${value}`
+  if (typeof value !== 'object') return JSON.stringify(value)
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`
   const record = value as { readonly [key: string]: Json | undefined }
-  const members = Object.keys(record)
-    .filter(key => record[key] !== undefined)
-    .sort()
-    .map(key => `${JSON.stringify(key)}:${canonicalJson(record[key])}`)
-  return `{${members.join(',')}}`
+  let members = ''
+  for (const key of Object.keys(record).sort()) {
+    const member = record[key]
+    if (member !== undefined) members += `${members === '' ? '' : ','}${JSON.stringify(key)}:${canonicalJson(member)}`
+  }
+  return `{${members}}`
 }
+
+/** Whether two values have the same canonical text. */
+export const isSameJson = (a: Json = null, b: Json = null): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b))
 
 /**
  * Freezes a value with all that is in it. Copies of a node's state share what is frozen, so it pays for what a protocol keeps for long and never

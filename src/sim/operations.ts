@@ -48,12 +48,7 @@ export const closeOperation = (step: Step, client: NodeId, id: RequestId, result
 }
 
 const answered = (open: Operation, result: Completion, nowUs: number): Operation => {
-  const { gaveUpUs: _waiting, ...asked } = open
-  switch (result.outcome) {
-    case 'ok':
-    case 'fail':
-      return { ...asked, ...result, returnedUs: nowUs }
-    case 'unknown':
-      return { ...asked, ...result, gaveUpUs: nowUs }
-  }
+  const { id, client, kind, key, input, output, outcome, invokedUs } = open
+  const asked = { id, client, kind, key, input, output, outcome, invokedUs, returnedUs: null }
+  return Object.assign(asked, result, result.outcome === 'unknown' ? { gaveUpUs: nowUs } : { returnedUs: nowUs })
 }

@@ -1,5 +1,5 @@
 import type { MessageId, NodeId } from '../kernel/ids.ts'
-import { canonicalJson, copyJson, type Json } from '../kernel/json.ts'
+import { copyJson, isSameJson, type Json } from '../kernel/json.ts'
 import type { MessageRecord, TraceEvent } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
 import { actOn } from './acts.ts'
@@ -144,9 +144,7 @@ const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
 const isChanged = (spec: SimSpec, from: NodeId, to: NodeId, { set }: LinkState): boolean => {
   if (set === undefined) return false
   const usual = planOf(spec).link(from, to).spec
-  return (Object.keys(set) as (keyof LinkSpec)[]).some(
-    name => canonicalJson(set[name] as Json) !== canonicalJson(usual[name] as Json),
-  )
+  return (Object.keys(set) as (keyof LinkSpec)[]).some(name => !isSameJson(set[name] as Json, usual[name] as Json))
 }
 
 const isNodeFaulty = (world: World, spec: NodeSpec): boolean => {

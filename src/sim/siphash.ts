@@ -13,7 +13,8 @@ const rotateThenXor = (v: Lanes, lane: number, bits: number, other: number): voi
   const high = v[lane] as number
   const low = v[lane + 1] as number
   const left = bits % 32
-  const [a, b] = bits < 32 ? [high, low] : [low, high]
+  const a = bits < 32 ? high : low
+  const b = bits < 32 ? low : high
   const rotatedHigh = left === 0 ? a : (a << left) | (b >>> (32 - left))
   const rotatedLow = left === 0 ? b : (b << left) | (a >>> (32 - left))
   v[lane] = rotatedHigh ^ (other < 0 ? 0 : (v[other] as number))

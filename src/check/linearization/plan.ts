@@ -55,7 +55,7 @@ export const planOf = (tasks: readonly Task[]): Plan => {
     const fresh: Due[] = []
     for (let call = answers[next]; call !== undefined && call.invoked < task.returned; call = answers[next]) {
       const bit = free.pop() ?? 1n << bits++
-      fresh.push({ ...call, bit })
+      fresh.push({ bit, ...call })
       next += 1
     }
     if (fresh.length > 0) active = [...active, ...fresh].sort((a, b) => a.returned - b.returned)

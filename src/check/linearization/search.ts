@@ -196,7 +196,7 @@ export class Search {
       }
     }
     const same = state === configuration.state && done === configuration.done && free === configuration.free
-    return same && used === configuration.used ? configuration : { ...configuration, state, done, free, used }
+    return same && used === configuration.used ? configuration : { state, done, free, used, idle: configuration.idle }
   }
 
   #ripe(e: number, task: Due, state: ObjectState, done: bigint): ObjectState | undefined {
@@ -212,8 +212,9 @@ export class Search {
 
   #expand(e: number, from: Configuration): void {
     const now = this.#plan.due[e] as Due
-    if ((from.done & now.bit) !== 0n) {
-      this.#arrive(e + 1, { ...from, done: from.done & ~now.bit, idle: false })
+    const { state, done, free, used } = from
+    if ((done & now.bit) !== 0n) {
+      this.#arrive(e + 1, { state, done: done & ~now.bit, free, used, idle: false })
       return
     }
     const passes = (from.free & now.bit) !== 0n
@@ -231,7 +232,7 @@ export class Search {
     }
     // The stack gives back the last first: the one that is answered now goes in last.
     for (let at = choices.length - 1; at >= 0; at -= 1) this.#place(e, from, choices[at] as Due, now)
-    if (passes) this.#arrive(e + 1, { ...from, free: from.free & ~now.bit, idle: false })
+    if (passes) this.#arrive(e + 1, { state, done, free: free & ~now.bit, used, idle: false })
   }
 
   #place(e: number, from: Configuration, task: Due, now: Due): void {
@@ -241,7 +242,7 @@ export class Search {
     if (state === undefined) return
     const done = from.done | bit
     const free = (step.blind === undefined ? from.free : from.free | (this.#plan.silent[e] as bigint)) & ~done
-    this.#next(e, { ...from, state, done, free }, task === now ? undefined : step, now)
+    this.#next(e, { state, done, free, used: from.used, idle: false }, task === now ? undefined : step, now)
   }
 
   /** Uses operations without an answer, where no open one of the same label could be used instead. */
@@ -260,20 +261,21 @@ export class Search {
       const free = step.blind === undefined ? from.free : (from.free | (this.#plan.silent[e] as bigint)) & ~from.done
       if (state === from.state && free === from.free) continue
       const used = from.used.with(at, (from.used[at] as number) + 1)
-      this.#next(e, { ...from, state, free, used }, step, now)
+      this.#next(e, { state, done: from.done, free, used, idle: false }, step, now)
     }
   }
 
   /** Goes on from a configuration reached before answer `e` by `early`, which was not due yet; undefined where it was due. */
   #next(e: number, reached: Configuration, early: Step | undefined, now: Due): void {
-    const settled = this.#settle(e, { ...reached, idle: false })
+    const settled = this.#settle(e, reached)
+    const { state, done, free, used } = settled
     const idle = early?.silent === true && settled.done === reached.done
     if (idle && early.blind !== undefined && !this.#noticed(e, settled)) return
     // What leads only to where nobody looks can wait until it is due, or until right before the next write that is seen.
-    if (idle && settled.state === this.#foresight?.spent) return
-    if (this.#foresight?.doomed(e, settled.state, settled.done)) return
-    if ((settled.done & now.bit) !== 0n) this.#arrive(e + 1, { ...settled, done: settled.done & ~now.bit })
-    else this.#visit(e, { ...settled, idle })
+    if (idle && state === this.#foresight?.spent) return
+    if (this.#foresight?.doomed(e, state, done)) return
+    if ((done & now.bit) !== 0n) this.#arrive(e + 1, { state, done: done & ~now.bit, free, used, idle: false })
+    else this.#visit(e, { state, done, free, used, idle })
   }
 
   /** True when something other than a blind write could follow and build on the state. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Detector } from '../phenomenon.ts'
 import { inSeconds, named, plain, shown } from '../wording.ts'
@@ -55,7 +55,7 @@ export const disagreement: Detector<Decisions> = {
         first = withDecision(first, about, { node: effect.node, value, atUs: event.atUs })
         continue
       }
-      if (canonicalJson(before.value) === canonicalJson(value)) continue
+      if (isSameJson(before.value, value)) continue
       sightings = withSighting(sightings, {
         name: 'disagreement',
         atUs: event.atUs,

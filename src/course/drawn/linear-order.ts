@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 
 const ended = (op: Operation): number =>
@@ -14,7 +14,7 @@ export const linearOrderOf = (history: History, initial: Json = null): History |
     const soonest = Math.min(...left.map(ended))
     for (const op of left) {
       if (op.invokedUs > soonest) continue
-      if (op.kind === 'read' && op.outcome === 'ok' && canonicalJson(op.output) !== canonicalJson(value)) continue
+      if (op.kind === 'read' && op.outcome === 'ok' && !isSameJson(op.output, value)) continue
       const found = place(
         left.filter(other => other !== op),
         op.kind === 'write' ? op.input : value,

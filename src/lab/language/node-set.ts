@@ -72,14 +72,13 @@ export interface NodeScene extends NodeNames {
 
 /** The nodes that a word stands for whatever happens; null for a role, and for a word that means nothing. */
 const named = (word: string, scene: NodeNames, otherSide?: readonly NodeId[]): readonly NodeId[] | null => {
-  const everyone = [...scene.servers, ...scene.clients]
-  const node = everyone.find(one => one === word)
-  if (node !== undefined) return [node]
+  const isNode = (one: NodeId): boolean => scene.servers.includes(one) || scene.clients.includes(one)
+  if (isNode(word as NodeId)) return [word as NodeId]
   const group = Object.hasOwn(scene.groups, word) ? scene.groups[word] : undefined
-  if (group !== undefined) return group.filter(one => everyone.includes(one))
+  if (group !== undefined) return group.filter(isNode)
   if (word === 'servers') return scene.servers
   if (word === 'clients') return scene.clients
-  if (word === 'all') return everyone
+  if (word === 'all') return [...scene.servers, ...scene.clients]
   return word === 'others' && otherSide ? scene.servers.filter(one => !otherSide.includes(one)) : null
 }
 
@@ -115,7 +114,7 @@ export const resolveNodeSet = (
 
 /** The nodes that any of the words means at this moment. Words that mean nobody are passed over. */
 export const presentNodes = (set: NodeSet, scene: NodeScene): readonly NodeId[] =>
-  set.flatMap(word => meant(word, scene, []))
+  ([] as NodeId[]).concat(...set.map(word => meant(word, scene, [])))
 
 /** Whether one of the words means this node at this moment. */
 export const isAmong = (node: NodeId, set: NodeSet, scene: NodeScene): boolean =>

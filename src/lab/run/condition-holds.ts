@@ -3,7 +3,7 @@ import type { Scene } from '../../check/scene.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -27,8 +27,6 @@ export interface ConditionScene extends Scene, Pick<NodeScene, 'groups'> {
 }
 
 type Of<Type extends Condition['type']> = Extract<Condition, { readonly type: Type }>
-
-const same = (a: Json | undefined, b: Json): boolean => canonicalJson(a) === canonicalJson(b)
 
 /** Which of a client's operations of a kind each one is, counted from 1. */
 export const operationKinds =
@@ -96,7 +94,7 @@ const operationsBy = (client: NodeId, c: Of<'operation'>, scene: ConditionScene)
       (c.key === undefined || operation.key === c.key) &&
       (c.servedBy === undefined ||
         (operation.servedBy !== undefined && isAmong(operation.servedBy, c.servedBy, scene))) &&
-      (c.value === undefined || same(value, c.value))
+      (c.value === undefined || isSameJson(value, c.value))
     if (fits) found.push(operation)
     if (count === nth) break
   }
@@ -115,7 +113,8 @@ const everyNode = (
 const hasValue = (view: NodeView, key: string, value: Json): boolean => {
   const copy = view.values[key]
   return (
-    copy !== undefined && (same(copy.value, value) || (copy.siblings ?? []).some(sibling => same(sibling.value, value)))
+    copy !== undefined &&
+    (isSameJson(copy.value, value) || (copy.siblings ?? []).some(sibling => isSameJson(sibling.value, value)))
   )
 }
 

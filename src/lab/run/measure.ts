@@ -1,6 +1,6 @@
 import { isWrite, overwrites } from '../../check/linearization/explain.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { isSameJson } from '../../kernel/json.ts'
 import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
 import { costOf, type Price } from '../definition/price.ts'
 import { MEASURES, type MeasurePick, type Statistic } from '../language/measure-pick.ts'
@@ -40,11 +40,9 @@ export const statistic = (values: readonly number[], which: Statistic): number |
 export const latencies = (history: History): readonly number[] =>
   history.flatMap(op => (op.outcome === 'ok' && op.returnedUs !== null ? [(op.returnedUs - op.invokedUs) / 1000] : []))
 
-const same = (a: Json, b: Json): boolean => canonicalJson(a) === canonicalJson(b)
-
 /** Since when, in microseconds, what the read returned had been overwritten as it was asked; 0 where it had not been. */
 const overwrittenFor = (read: Operation, writes: History): number => {
-  const source = writes.find(write => same(overwrites(write), read.output))
+  const source = writes.find(write => isSameJson(overwrites(write), read.output))
   const afterSource = (write: Operation): boolean =>
     source === undefined ? true : source.returnedUs !== null && write.invokedUs > source.returnedUs
   let earliest = Number.POSITIVE_INFINITY
@@ -85,6 +83,22 @@ const factsOf = (label: string | undefined, nodes: MeasuredNodes, meant: Meant):
     .flatMap(node => nodes.view(node).facts.filter(fact => fact.label === label))
     .map(fact => Number.parseFloat(fact.value))
     .filter(value => !Number.isNaN(value))
+
+/** The measures that ask about nothing but operations. */
+const OF_HISTORY: readonly MeasurePick['name'][] = [
+  'operations',
+  'ok',
+  'fail',
+  'unknown',
+  'unserved',
+  'latency',
+  'staleness',
+  'stale-reads',
+]
+
+/** Whether a measure stays as it is until an operation begins or ends. Who has a role can change at any time. */
+export const changesWithHistory = ({ name, of = [] }: MeasurePick, { clients, groups }: NodeScene): boolean =>
+  OF_HISTORY.includes(name) && of.every(word => clients.includes(word as NodeId) || Object.hasOwn(groups, word))
 
 const ones = (history: History): readonly number[] => history.map(() => 1)
 

@@ -35,7 +35,10 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   run.event = event
   run.workloads = afterAnswers(run.workloads, event, spec.seed)
   countEvent(run.counters, event)
-  if (changesHistory(event)) run.verdicts = new Map()
+  if (changesHistory(event)) {
+    run.verdicts = new Map()
+    run.measured = new WeakMap()
+  }
   for (const node of nodesTouchedBy(event, run)) run.views.set(node, undefined)
   const view = new RunView(run)
   run.detectorStates = detectors.map((detector, at) => detector.observe(run.detectorStates[at], event, view))

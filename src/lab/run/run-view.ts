@@ -18,7 +18,7 @@ import { type ConditionScene, operationKinds } from './condition-holds.ts'
 import type { Counters } from './counters.ts'
 import { downtimeMs } from './downtime.ts'
 import { checkHistory, liveVerdictOf } from './history-check.ts'
-import { measure } from './measure.ts'
+import { changesWithHistory, measure } from './measure.ts'
 import type { LogEntry, Reached, RunState } from './run-state.ts'
 
 /** Steps that a checker may take where nobody says how many. */
@@ -193,6 +193,10 @@ export class RunView implements ConditionScene {
   }
   /** The measured number; null where there is nothing to measure. */
   measure(pick: MeasurePick): number | null {
-    return measure(pick, this.history, this.counters, this)
+    const known = this.run.measured.get(pick)
+    if (known !== undefined) return known
+    const value = measure(pick, this.history, this.counters, this)
+    if (changesWithHistory(pick, this)) this.run.measured.set(pick, value)
+    return value
   }
 }

@@ -16,7 +16,8 @@ export const arrow = (message: MessageRecord, lost = false): Arrow => ({
   lost,
 })
 
-export const isSameMessage = (one: Arrow, other: Arrow): boolean => one.message.id === other.message.id
+export const isAmongArrows = (one: Arrow, others: readonly Arrow[]): boolean =>
+  others.some(({ message }) => message.id === one.message.id)
 
 /** The message that the event delivered, or the first that it sent to answer a client's call. */
 export const arrowsOf = ({ cause, effects }: TraceEvent): readonly Arrow[] => {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
 import type { Effect, TraceEvent } from '../../kernel/trace.ts'
-import { type Arrow, arrow, arrowsOf, isSameMessage, type PassedOn, passedOn, wayOf } from './arrows.ts'
+import { type Arrow, arrow, arrowsOf, isAmongArrows, type PassedOn, passedOn, wayOf } from './arrows.ts'
 import { namesIn, sentence, type Values } from './sentence.ts'
 import { endingOf, FINDINGS } from './usual-sentences.ts'
 
@@ -76,8 +76,6 @@ const valuesOf = (op: Operation, scene: StoryScene): Values => ({
   value: words(op.kind === 'read' || op.kind === 'get' ? op.output : op.input),
 })
 
-const isWaitedFor = (op: Operation | undefined): boolean => op !== undefined && isOpen(op)
-
 type Part = Pick<Told, 'kind' | 'template' | 'values' | 'arrows'>
 
 const asked = (event: TraceEvent, scene: StoryScene): readonly Part[] => {
@@ -111,7 +109,7 @@ const ended = (
 const lost = (effect: Extract<Effect, { type: 'lost' }>, scene: StoryScene): readonly Part[] => {
   const { message, reason } = effect
   const op = operationOf(scene, message.info.op)
-  if (!isWaitedFor(op) && !(reason === 'dropped' && op?.client === message.from)) return []
+  if (op === undefined || !(isOpen(op) || (reason === 'dropped' && op.client === message.from))) return []
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = scene.wordsFor(key, null)
   if (!template) return []
@@ -136,8 +134,9 @@ const noted = (effect: Extract<Effect, { type: 'note' }>, event: TraceEvent, sce
 
 /** A machine asks another one before it answers. */
 const passedRequest = ({ cause, effects }: TraceEvent, scene: StoryScene): readonly Part[] => {
+  if (cause.type !== 'deliver' || cause.message.info.purpose !== 'request') return []
   const template = scene.wordsFor('passes on', null)
-  if (!template || cause.type !== 'deliver' || cause.message.info.purpose !== 'request') return []
+  if (!template) return []
   const { op } = cause.message.info
   return effects.flatMap((effect): readonly Part[] => {
     if (effect.type !== 'sent' || effect.message.info.purpose !== 'request' || effect.message.info.op !== op) return []
@@ -213,14 +212,15 @@ export const tellLinks = (
 
 /** The part with the arrows that are new: a message is drawn once, in the first row that tells of it. */
 const withNewArrows = (told: readonly Told[], part: Part): Part => {
-  const drawn = told.slice(-RECENT).flatMap(({ arrows }) => arrows)
-  return { ...part, arrows: part.arrows.filter(one => !drawn.some(other => isSameMessage(one, other))) }
+  const isDrawn = (one: Arrow): boolean => told.slice(-RECENT).some(({ arrows }) => isAmongArrows(one, arrows))
+  return { ...part, arrows: part.arrows.filter(one => !isDrawn(one)) }
 }
 
 /** A message that was lost has not arrived in the row that told of its sending. */
 const withoutLost = (told: readonly Told[], { arrows }: Part): readonly Told[] => {
-  const isLost = (one: Arrow): boolean => arrows.some(other => other.lost && isSameMessage(one, other))
-  if (!told.slice(-RECENT).some(one => one.arrows.some(isLost))) return told
+  const lost = arrows.filter(one => one.lost)
+  const isLost = (one: Arrow): boolean => isAmongArrows(one, lost)
+  if (lost.length === 0 || !told.slice(-RECENT).some(one => one.arrows.some(isLost))) return told
   return told.map(one => (one.arrows.some(isLost) ? { ...one, arrows: one.arrows.filter(each => !isLost(each)) } : one))
 }
 
@@ -234,8 +234,8 @@ export const tellEvent = (story: Story, event: TraceEvent, scene: StoryScene): S
     const part = withNewArrows(told, { ...whole, arrows: way })
     const last = told.at(-1)
     const together = last === undefined ? null : folded(last, part, event)
-    if (together !== null) told = [...told.slice(0, -1), together]
-    else told = [...told.slice(1 - KEPT), { ...part, atUs: event.atUs, index: event.index, times: 1 }]
+    if (together !== null) told = told.with(-1, together)
+    else told = told.slice(1 - KEPT).concat({ atUs: event.atUs, index: event.index, times: 1, ...part })
   }
   const passed = passedOn(story.passedOn, event)
   return told === story.told && passed === story.passedOn ? story : { ...story, told, passedOn: passed }
@@ -244,7 +244,7 @@ export const tellEvent = (story: Story, event: TraceEvent, scene: StoryScene): S
 const inWords = ({ template, values, times, ...line }: Told, cuts: Cuts): StoryLine => {
   const text = sentence(template, values)
   const often = times === 2 ? 'twice' : `${times} times`
-  return { ...line, cuts, text: times === 1 ? text : text.endsWith('.') ? `${text} (${often})` : `${text}, ${often}` }
+  return { cuts, text: times === 1 ? text : text.endsWith('.') ? `${text} (${often})` : `${text}, ${often}`, ...line }
 }
 
 /** A screen that plays asks for the whole story with every frame, and only its end is new. */

@@ -8,7 +8,7 @@
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { canonicalJson } from '../../kernel/json.ts'
+import { isSameJson } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
@@ -68,7 +68,7 @@ const receiveReply = (state: Client, signed: Signed<Reply>, out: Out): void => {
   current.replies[signed.signer] = signed
   const same = Object.values(current.replies)
     .map(({ payload }) => payload)
-    .filter(payload => canonicalJson(payload.output) === canonicalJson(output))
+    .filter(payload => isSameJson(payload.output, output))
   if (same.length < (config.replies ?? mostLiars(config.servers) + 1)) return
   // A liar among them can name any view, but the lowest is not higher than that of a correct replica.
   state.memory.view = Math.max(view, Math.min(...same.map(payload => payload.view)))

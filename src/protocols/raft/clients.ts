@@ -48,7 +48,7 @@ const write = (state: RaftState, from: NodeId, call: Call, now: number, out: Raf
   }
   const { op, attempt } = call
   const place = { index: lastLogIndex(disk) + 1, term: disk.currentTerm }
-  if (memory.config.writes === 'committed') memory.pendingWrites.push({ ...place, op, attempt, to: from })
+  if (memory.config.writes === 'committed') memory.pendingWrites.push({ op, attempt, to: from, ...place })
   else {
     const result = applyCommand(afterWholeLog(state), commandOf(call), place, (key, _, over) =>
       out.note('applied', { key, op, over, index: place.index }),

@@ -180,7 +180,7 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   for (const [peer, { nextIndex, matchIndex }] of Object.entries(memory.progress))
     facts.push({ label: peer, value: `match ${matchIndex} next ${nextIndex}` })
   const common = { role: memory.role, term: currentTerm, values, facts: [...facts, ...uncommitted({ disk, memory })] }
-  return memory.role === 'leader' ? { ...common, authority: { over: '*', term: currentTerm } } : common
+  return memory.role === 'leader' ? { authority: { over: '*', term: currentTerm }, ...common } : common
 }
 
 /** A Raft server. */

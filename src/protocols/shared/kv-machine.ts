@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, copyJson, type Json } from '../../kernel/json.ts'
+import { canonicalJson, copyJson, isSameJson, type Json } from '../../kernel/json.ts'
 import type { Call } from './call.ts'
 
 /**
@@ -117,7 +117,7 @@ export const execute = (
       return null
     case 'cas': {
       const { from, to } = input as { from: Json; to: Json }
-      const swaps = canonicalJson(readValue(machine, key)) === canonicalJson(from)
+      const swaps = isSameJson(readValue(machine, key), from)
       if (swaps) set(key, copyJson(to))
       return swaps
     }
