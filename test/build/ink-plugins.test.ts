@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { bundle } from '../../build/bundle.mjs'
 import { bundlingPlugins, inkPlugins } from '../../build/ink-plugins.mjs'
 import { patch } from '../../build/patch.mjs'
@@ -26,10 +26,9 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }))
 const build = async (name: string, plugins: readonly Plugin[]): Promise<RenderSeed> => {
   const outfile = join(directory, `${name}.cjs`)
   await bundle(join('test', 'build', 'random-tree.ts'), outfile, { plugins: [...plugins] })
-  const coloured = process.env.FORCE_COLOR
-  process.env.FORCE_COLOR = '3'
+  vi.stubEnv('FORCE_COLOR', '3')
   const loaded = createRequire(import.meta.url)(outfile) as { renderSeed: RenderSeed }
-  process.env.FORCE_COLOR = coloured
+  vi.unstubAllEnvs()
   return loaded.renderSeed
 }
 

@@ -123,7 +123,7 @@ describe('a draw', () => {
     const counts = new Array(10).fill(0)
     for (let ordinal = 0; ordinal < 100_000; ordinal++) {
       const drawn = draw(5, streams.timer, subject, ordinal)
-      expect(drawn > 0 && drawn < 1).toBe(true)
+      if (!(drawn > 0 && drawn < 1)) expect.unreachable(`${drawn} is not between 0 and 1`)
       counts[Math.floor(drawn * 10)]++
     }
     // Chi-squared with 9 degrees of freedom: 27.9 is exceeded once in a thousand.
