@@ -1,7 +1,7 @@
 // `npm run build`: src/ becomes three files and lessons/ become JSON, both in dist/. What is up to date is left alone.
 import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { bundle } from './bundle.mjs'
 import { confPlugins } from './conf-plugins.mjs'
@@ -29,13 +29,28 @@ const onDemandApart = {
     build.onResolve({ filter: /^\.\/on-demand\.ts$/ }, () => ({ path: './on-demand.cjs', external: true })),
 }
 
+/**
+ * V8 only skims a `function` until it is called, but reads an arrow function in full. Files with a class keep their arrows, because esbuild
+ * gets `this` wrong in fields.
+ */
+const withoutArrows = {
+  name: 'without-arrows',
+  setup: build =>
+    build.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => {
+      const source = readFileSync(path, 'utf8')
+      if (/\bclass\b/.test(source)) return undefined
+      const options = { loader: extname(path).slice(1), sourcefile: path, jsx: 'automatic', supported: { arrow: false } }
+      return { contents: (await build.esbuild.transform(source, options)).code }
+    }),
+}
+
 const sources = sourcesOfDist()
 if (!isMadeFrom('dist', sources)) {
   mkdirSync('dist', { recursive: true })
   for (const name of readdirSync('dist')) if (name !== 'content') rmSync(join('dist', name), { recursive: true })
   // A first start compiles all that it reads. So the tutor has a file of its own, without what only commands need.
   for (const [entry, name, plugins] of [
-    ['home.ts', 'home.cjs', [onDemandApart, ...inkPlugins, ...confPlugins]],
+    ['home.ts', 'home.cjs', [onDemandApart, withoutArrows, ...inkPlugins, ...confPlugins]],
     ['on-demand.ts', 'on-demand.cjs', []],
     ['main.ts', 'netsplit.cjs'],
   ]) {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { transformSync } from 'esbuild'
 import { demanding, patch, standIn } from './patch.mjs'
 
 const require = createRequire(import.meta.url)
@@ -97,14 +98,20 @@ const synchronousYoga = demanding('synchronous-yoga', ['index', 'bytes'], (build
   })
 })
 
-/** The first Intl.Segmenter of a process costs 20 to 30 ms. Packages make one when they are loaded, and only emoji need it. */
-const lazySegmenter = {
-  name: 'lazy-segmenter',
+/** A plugin that puts what a file of ink/ exports in the place of a global. */
+const replacedGlobal = (global, by, file) => ({
+  name: `replaced-${global}`,
   setup({ initialOptions }) {
-    initialOptions.define = { ...initialOptions.define, 'Intl.Segmenter': 'LazySegmenter' }
-    initialOptions.inject = [...(initialOptions.inject ?? []), join(here, 'ink', 'lazy-segmenter.mjs')]
+    initialOptions.define = { ...initialOptions.define, [global]: by }
+    initialOptions.inject = [...(initialOptions.inject ?? []), join(here, 'ink', file)]
   },
-}
+})
+
+/** The first Intl.Segmenter of a process costs 20 to 30 ms. Packages make one when they are loaded, and only emoji need it. */
+const lazySegmenter = replacedGlobal('Intl.Segmenter', 'LazySegmenter', 'lazy-segmenter.mjs')
+
+/** At the first look at `performance` Node loads ten modules. */
+const lightClock = replacedGlobal('performance', 'lightClock', 'clock.mjs')
 
 /** All packages measure text as we do. The package string-width takes 30 to 60 ms to load, which only unusual text has to pay. */
 const fastStringWidth = demanding('fast-string-width', ['ours', 'theirs'], (build, met) => {
@@ -157,7 +164,8 @@ const reactReadOnce = demanding('react-read-once', ['reconciler'], (build, met) 
       ['module.exports.default = module.exports;', ''],
       ['Object.defineProperty(module.exports, "__esModule", { value: !0 });', ''],
     ])
-    return { loader: 'js', contents }
+    // Short names halve it. Our own code keeps its names, for the stack of an error.
+    return { loader: 'js', contents: transformSync(contents, { minify: true }).code }
   })
 })
 
@@ -190,6 +198,7 @@ export const inkPlugins = [
   noSignalExit,
   noTerminalSize,
   lazySegmenter,
+  lightClock,
   fastStringWidth,
   joinedRows,
   constantContext,

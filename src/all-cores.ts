@@ -57,9 +57,10 @@ async function* sumsOf<Result>(
       results.emit('part', result)
     })
     worker.on('error', error => results.emit('error', error))
-    giveNext()
-    return worker
+    return { worker, giveNext }
   })
+  // Each has a second part at hand, so that it need not wait until this thread gets a core.
+  for (const { giveNext } of [...workers, ...workers]) giveNext()
   try {
     let sum: Result | undefined
     let done = 0
@@ -71,7 +72,7 @@ async function* sumsOf<Result>(
   } catch (error) {
     if (!stop.aborted) throw error
   } finally {
-    await Promise.all(workers.map(worker => worker.terminate()))
+    await Promise.all(workers.map(({ worker }) => worker.terminate()))
   }
 }
 

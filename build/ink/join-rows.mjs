@@ -5,17 +5,20 @@ import { stringWidth } from '../../src/tui/width.ts'
 const PLAIN = '\x1b[m'
 
 /** Puts one text on the rows; false where it does not lie to the right of all that is there. */
-const append = (rows, widths, clip, { x, y, text, transformers }) => {
+const append = (rows, ends, clip, { x, y, text, transformers }) => {
   const { x1 = 0, x2 = Infinity, y1 = 0, y2 = Infinity } = clip ?? {}
   if (x < Math.max(0, x1) || y < Math.max(0, y1)) return false
-  for (const [index, line] of text.split('\n').entries()) {
+  const lines = text.split('\n')
+  for (let index = 0; index < lines.length && y + index < Math.min(rows.length, y2); index++) {
     const row = y + index
-    if (row >= Math.min(rows.length, y2)) break
-    if (x < widths[row]) return false
-    const whole = x + stringWidth(line) <= x2 ? line : sliceAnsi(line, 0, Math.max(0, x2 - x))
-    const shown = transformers.reduce((text, transform) => transform(text, index), whole)
-    rows[row] += ' '.repeat(x - widths[row]) + shown + (shown.includes('\x1b') ? PLAIN : '')
-    widths[row] = x + stringWidth(shown)
+    // A text is measured only when another one follows it. The widest, the stage, comes last.
+    const used = ends[row].x + stringWidth(ends[row].shown)
+    if (x < used) return false
+    let shown = lines[index]
+    if (x + stringWidth(shown) > x2) shown = sliceAnsi(shown, 0, Math.max(0, x2 - x))
+    for (const transform of transformers) shown = transform(shown, index)
+    rows[row] += ' '.repeat(x - used) + shown + (shown.includes('\x1b') ? PLAIN : '')
+    ends[row] = { x, shown }
   }
   return true
 }
@@ -27,12 +30,12 @@ const append = (rows, widths, clip, { x, y, text, transformers }) => {
  */
 export const joinRows = ({ height, operations }) => {
   const rows = new Array(height).fill('')
-  const widths = new Array(height).fill(0)
+  const ends = new Array(height).fill({ x: 0, shown: '' })
   const clips = []
   for (const operation of operations) {
     if (operation.type === 'clip') clips.push(operation.clip)
     else if (operation.type === 'unclip') clips.pop()
-    else if (!append(rows, widths, clips.at(-1), operation)) return null
+    else if (!append(rows, ends, clips.at(-1), operation)) return null
   }
   return { output: rows.map(row => row.trimEnd()).join('\n'), height }
 }

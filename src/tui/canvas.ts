@@ -15,7 +15,7 @@ const BRAILLE = Array.from({ length: 256 }, (_, bits) => String.fromCharCode(0x2
 
 export interface LineOptions {
   /** Dots drawn and left out in turn: `[2, 2]`. */
-  readonly dash?: readonly number[]
+  readonly dash?: readonly [drawn: number, leftOut: number]
 }
 
 const NOTHING = -1
@@ -84,7 +84,14 @@ export class Canvas {
    * Draws a straight line (Bresenham) between two dots, ends included: dot (0, 0) is the upper left one of cell
    * (0, 0), the canvas is `2 * width` dots wide and `4 * height` high.
    */
-  line(x0: number, y0: number, x1: number, y1: number, style: Style = 'plain', { dash = [] }: LineOptions = {}): void {
+  line(
+    x0: number,
+    y0: number,
+    x1: number,
+    y1: number,
+    style: Style = 'plain',
+    { dash = [1, 0] }: LineOptions = {},
+  ): void {
     const from = { x: Math.round(x0), y: Math.round(y0) }
     const to = { x: Math.round(x1), y: Math.round(y1) }
     const across = Math.abs(to.x - from.x)
@@ -93,12 +100,11 @@ export class Canvas {
     const stepY = from.y < to.y ? 1 : -1
     const id = this.#idOf(style)
     const slope = this.#theme.unicode ? 0 : slopeSign(to.x - from.x, to.y - from.y)
-    const pattern = dashPattern(dash)
     let { x, y } = from
     let error = across - down
     const steps = Math.max(across, down)
     for (let step = 0; step <= steps; step++) {
-      if (pattern === undefined || pattern[step % pattern.length]) this.#dot(x, y, id, slope)
+      if (step % (dash[0] + dash[1]) < dash[0]) this.#dot(x, y, id, slope)
       const doubled = 2 * error
       if (doubled > -down) {
         error -= down
@@ -144,11 +150,18 @@ export class Canvas {
     const end = first + this.width
     for (let cell = first; cell < end; ) {
       const id = this.#styleAt(cell)
-      let text = ''
-      while (cell < end && this.#styleAt(cell) === id) text += this.#shownAt(cell++)
-      spans.push(id === NOTHING ? { text } : { text, style: this.#styles[id] as Style })
+      const from = cell
+      while (cell < end && this.#styleAt(cell) === id) cell++
+      if (id === NOTHING) spans.push({ text: ' '.repeat(cell - from) })
+      else spans.push({ text: this.#shownIn(from, cell), style: this.#styles[id] as Style })
     }
     return spans
+  }
+
+  #shownIn(from: number, to: number): string {
+    let text = ''
+    for (let cell = from; cell < to; cell++) text += this.#shownAt(cell)
+    return text
   }
 
   /** Text, or else dots. */
@@ -175,12 +188,4 @@ const slopeSign = (dotsAcross: number, dotsDown: number): number => {
   if (down < 0.4 * across || (across === 0 && down === 0)) return FLAT
   if (across < 0.3 * down) return '|'.charCodeAt(0)
   return (dotsAcross > 0 === dotsDown > 0 ? '\\' : '/').charCodeAt(0)
-}
-
-/** One entry a dot, true where it is drawn; undefined for a solid line. */
-const dashPattern = (dash: readonly number[]): boolean[] | undefined => {
-  const pattern = dash.flatMap((length, index) =>
-    new Array<boolean>(Math.max(0, Math.floor(length))).fill(index % 2 === 0),
-  )
-  return pattern.includes(true) ? pattern : undefined
 }

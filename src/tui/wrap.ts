@@ -48,10 +48,15 @@ const pieces = (word: Word, width: number): Word[] => {
   })
 }
 
+/** Most texts are a few words with single blanks between them. */
+const fitsAsItIs = ([only, more]: Line, width: number): boolean =>
+  only !== undefined && more === undefined && !/^$|^ | $| {2}|\n/.test(only.text) && stringWidth(only.text) <= width
+
 /** Sets prose in lines of at most `columns`, ragged right, breaking at blanks. Only a notice may fill a row of any width. */
 export const wrap = (prose: Line | string, columns: number, most = PROSE_COLUMNS): Line[] => {
   const width = Math.max(1, Math.min(columns, most))
   const spans = typeof prose === 'string' ? [{ text: prose }] : prose
+  if (fitsAsItIs(spans, width)) return [spans]
   const lines: Span[][] = [[]]
   let used = 0
   let open = false

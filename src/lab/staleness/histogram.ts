@@ -31,7 +31,11 @@ export const countMs = (histogram: Histogram, ms: number): void => {
   histogram[bin] = (histogram[bin] as number) + 1
 }
 
-export const addHistograms = (a: Histogram, b: Histogram): Histogram => a.map((count, bin) => count + (b[bin] ?? 0))
+export const addHistograms = (a: Histogram, b: Histogram): Histogram => {
+  const sum = a.slice()
+  for (let bin = 0; bin < BINS; bin++) sum[bin] = (a[bin] as number) + (b[bin] as number)
+  return sum
+}
 
 /** The shortest duration that at least this share of all does not exceed, in ms, with three digits. */
 export const percentileMs = (histogram: Histogram, share: number): number => {

@@ -12,7 +12,8 @@ import { predictionTruth } from '../../lab/tasks/prediction.ts'
 import { savedResult } from '../incident/incident-state.ts'
 import { filedItems } from '../quiz/filed-items.ts'
 import { type QuizState, type Result, startQuiz } from '../quiz/quiz-state.ts'
-import { areSame, openingUs, openLab, type RunningLab, withSession } from '../stage/running-lab.ts'
+import { areSame } from '../remember-last.ts'
+import { openingUs, openLab, type RunningLab, withSession } from '../stage/running-lab.ts'
 
 /** What a page asks of the learner, and how far that has come. */
 export type TaskState =

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util'
 import { Box } from 'ink'
 import { memo, type ReactNode, useMemo } from 'react'
 import type { Knob, LabKey } from '../../lab/definition/lab.ts'
@@ -12,11 +11,13 @@ import { type Layout, layoutOf } from '../app/layout.ts'
 import type { Model } from '../app/model.ts'
 import { Screen } from '../app/screen.tsx'
 import { labKeys } from '../lesson/lesson-screen.tsx'
+import { type Line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import { turnsSwitch } from '../stage/lab-keys.ts'
 import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { drawStage, drawTimeline, storyOf, useSeen } from '../stage/stage.ts'
 import type { StoryView } from '../stage/story-rows.ts'
+import { Rows } from '../terminal/rows.tsx'
 import { Choices } from '../words/choices.tsx'
 import { Flowing, Hanging } from '../words/prose.tsx'
 import { Say, useTheme } from '../words/say.tsx'
@@ -102,12 +103,13 @@ interface DoneProps {
   /** A lab without switches has room for the keys that the footer leaves out. */
   readonly keys: readonly LabKey[]
   readonly switches: readonly { readonly knob: Knob; readonly value: string; readonly isUsual: boolean }[]
-  readonly lines: readonly { readonly id: string; readonly text: string }[]
+  readonly lines: readonly Line[]
+  readonly columns: number
 }
 
 /** What every switch is set to, with its key, and what was done to the run. What is not as the lab has it stands out. */
 const Done = memo(
-  ({ keys, switches, lines }: DoneProps): ReactNode => (
+  ({ keys, switches, lines, columns }: DoneProps): ReactNode => (
     <Box flexDirection="column" rowGap={1}>
       <Flowing>
         <Say>{HOW}</Say>
@@ -127,16 +129,9 @@ const Done = memo(
           ))}
         </Box>
       )}
-      <Box flexDirection="column">
-        {lines.map(({ id, text }) => (
-          <Flowing key={id}>
-            <Say>{text}</Say>
-          </Flowing>
-        ))}
-      </Box>
+      <Rows rows={paintLines(lines, useTheme())} width={columns} height={lines.length} />
     </Box>
   ),
-  isDeepStrictEqual,
 )
 
 /** How the lab is set, and the latest of what was done to the run, as one would note it down: `0.5 s cut n1 n2 | n3 n4 n5`. */
@@ -147,10 +142,9 @@ const doneIn = ({ lab, log, settings }: Pick<Session, 'lab' | 'log' | 'settings'
         !isPartOfKey && state === 'done' && atUs !== null && atUs >= lab.openAtMs * 1000,
     )
     .filter(({ command }) => !turnsSwitch(lab, command.do))
-    .map(({ id, command, atUs }) => ({
-      id,
-      text: `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${wordsOfCommand(lab, command.do)}`,
-    }))
+    .slice(-layout.rows)
+    .map(({ command, atUs }) => `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${wordsOfCommand(lab, command.do)}`)
+    .map(text => wrap(sanitizeLine(text), layout.wordColumns))
   const switches = lab.knobs.map(knob => ({
     knob,
     value: sanitizeLine(knob.values.find(({ name }) => name === settings[knob.name])?.label ?? ''),
@@ -161,11 +155,11 @@ const doneIn = ({ lab, log, settings }: Pick<Session, 'lab' | 'log' | 'settings'
   const labels = [...keys.map(({ label }) => label), ...switches.map(({ knob, value }) => `${knob.label}: ${value}`)]
   const rows = labels.map(label => rowsOf(label, layout.wordColumns - 2))
   let free = layout.rows - rowsOf(HOW) - rows.reduce((sum, count) => sum + count, 0) - 2
-  const first = done.findLastIndex(({ text }) => {
-    free -= rowsOf(text)
+  const first = done.findLastIndex(({ length }) => {
+    free -= length
     return free < 0
   })
-  return { keys, switches, lines: done.slice(first + 1) }
+  return { keys, switches, lines: done.slice(first + 1).flat(), columns: layout.wordColumns }
 }
 
 /** The sentences that have to do with the one at the cursor. */

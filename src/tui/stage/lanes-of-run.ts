@@ -1,14 +1,15 @@
 import { named } from '../../check/wording.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import type { Session } from '../../lab/session/session.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
 import { laneEvents } from '../../lab/story/lane-events.ts'
 import type { Cuts, StoryLine } from '../../lab/story/story.ts'
+import { rememberLast } from '../remember-last.ts'
 import type { Lane, LanesView } from './lanes.ts'
 import type { OrderView } from './order.ts'
 import type { SeenLab } from './running-lab.ts'
 
 /** Each client beside the machine that it talks to: on the left for the first half of the machines, on the right for the others. */
-const orderOf = ({ servers, clients, lab }: Session): readonly NodeId[] => {
+const orderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of one machine stand on either side of it, so that their messages do not cross.
   if (servers.length === 1 && clients.length === 2) return clients.toSpliced(1, 0, ...servers)
   const place = (client: NodeId): number => {
@@ -29,10 +30,12 @@ const wallOf = (cuts: Cuts, lanes: readonly Lane[], servers: readonly NodeId[]):
   return null
 }
 
-export const lanesOfRun = ({ session }: SeenLab): LanesView => {
-  const lanes = orderOf(session).map((id): Lane => ({ id, name: session.clients.includes(id) ? named(id) : id }))
-  return { lanes, words: session.lab.words, wallAt: ({ cuts }: StoryLine) => wallOf(cuts, lanes, session.servers) }
-}
+const lanesOf = rememberLast((lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): LanesView => {
+  const lanes = orderOf(lab, servers, clients).map((id): Lane => ({ id, name: clients.includes(id) ? named(id) : id }))
+  return { lanes, words: lab.words, wallAt: ({ cuts }: StoryLine) => wallOf(cuts, lanes, servers) }
+})
+
+export const lanesOfRun = ({ session }: SeenLab): LanesView => lanesOf(session.lab, session.servers, session.clients)
 
 /** The run up to now, with what happened before the learner came: a prediction can ask about that. */
 export const orderOfRun = (running: SeenLab): OrderView => ({

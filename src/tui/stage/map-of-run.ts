@@ -10,6 +10,7 @@ import { isChatter } from '../../lab/story/chatter.ts'
 import { endingOf } from '../../lab/story/usual-sentences.ts'
 import { wallUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../plain.ts'
+import { rememberLast } from '../remember-last.ts'
 import type { Style } from '../theme.ts'
 import type { MapCard, MapCut, MapMessage, MapPerson, MapView } from './map-view.ts'
 import { currentLine, openingUs, type SeenLab } from './running-lab.ts'
@@ -101,21 +102,33 @@ const viewWithClock = (session: Session, id: NodeId): NodeView => {
   return { ...view, facts: [{ label: 'clock', value }, ...view.facts] }
 }
 
+const tidied = (lines: readonly string[]): readonly string[] =>
+  lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line !== '')
+
+/** A machine keeps its view until its next event, which is many frames away. */
+const knownLines = new WeakMap<NodeView, readonly string[]>()
+
+const linesOf = (lab: Lab, id: NodeId, view: NodeView): readonly string[] => {
+  const known = knownLines.get(view)
+  if (known !== undefined) return known
+  const word = wordsOf(lab)
+  const role = lab.nodes.find(node => node.id === id)?.role ?? ''
+  const own = lab.cards[role]?.filter(template => !isVoid(template, view, word))
+  const lines = tidied(own?.map(template => filled(template, view, word)) ?? usualLines(view, word))
+  knownLines.set(view, lines)
+  return lines
+}
+
 const cardOf = (session: Session, id: NodeId, marks: Marks): MapCard => {
   const { lab, event } = session
   const view = viewWithClock(session, id)
-  const word = wordsOf(lab)
-  const role = lab.nodes.find(node => node.id === id)?.role ?? ''
   const trouble = troubleOf(session, id)
-  const own = lab.cards[role]?.filter(template => !isVoid(template, view, word))
-  const told = own?.map(template => filled(template, view, word)) ?? usualLines(view, word)
-  // A dead machine shows nothing of what it holds.
-  const lines = trouble === 'down' ? [lab.words.down ?? 'dead'] : told
   return {
     id,
     name: id,
     spot: lab.map[id] ?? { x: 0.5, y: 0.5 },
-    lines: lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line !== ''),
+    // A dead machine shows nothing of what it holds.
+    lines: trouble === 'down' ? tidied([lab.words.down ?? 'dead']) : linesOf(lab, id, view),
     leads: view.authority !== undefined,
     trouble,
     fresh: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
@@ -234,13 +247,14 @@ const cutsOf = (session: Session): readonly MapCut[] =>
   )
 
 /** Who calls whom: a gateway is configured with the names of what stands behind it. Equals find one another, and have no such names. */
-const callsOf = ({ spec, servers }: Session): MapView['calls'] =>
+const callsOf = rememberLast((spec: Session['spec'], servers: readonly NodeId[]): MapView['calls'] =>
   spec.nodes
     .filter(({ id }) => servers.includes(id))
     .flatMap(({ id, config }) => {
       const named = Object.values(config ?? {}).flat()
       return servers.filter(to => to !== id && named.includes(to)).map(to => ({ from: id, to }))
-    })
+    }),
+)
 
 /** What the map shows of a run at its cursor. */
 export const mapOfRun = (running: SeenLab, marks: Marks = NO_MARKS): MapView => {
@@ -256,7 +270,7 @@ export const mapOfRun = (running: SeenLab, marks: Marks = NO_MARKS): MapView => 
       to: standIn(session, message.to),
     })),
     cuts: cutsOf(session),
-    calls: callsOf(session),
+    calls: callsOf(session.spec, servers),
     links: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {
         const { selected, letter } = markOf(marks, { type: 'link', from, to })

@@ -6,6 +6,7 @@ import type { RunChoice } from '../../lab/run/run-state.ts'
 import { Session } from '../../lab/session/session.ts'
 import { isChatter, isSeen } from '../../lab/story/chatter.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
+import { areSame } from '../remember-last.ts'
 
 /** A lab on the stage: a run, and how it is watched. */
 export interface RunningLab {
@@ -61,14 +62,11 @@ const opened = (start: Session, script: RunningLab['script'], chatter: boolean):
   return { session, script, playing: false, chatter, story: seenStory(session), ...justPressed }
 }
 
-export const areSame = (some: readonly ScheduledCommand[], others: readonly ScheduledCommand[]): boolean =>
-  some.length === others.length && some.every((command, at) => command === others[at])
-
 /** The lab with another moment of the same run, or with another run. */
 export const withSession = (lab: RunningLab, session: Session): RunningLab => {
   const story = seenStory(session)
   const isBefore = lab.story.length > story.length && areSame(lab.session.commands, session.commands)
-  return { ...lab, session, story: isBefore ? lab.story : story }
+  return { ...lab, session, story: isBefore || areSame(lab.story, story) ? lab.story : story }
 }
 
 /** How long a message should be seen to travel, seconds of the watcher's time. */

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { ViewName } from '../../course/page.ts'
 import type { Layout } from '../app/layout.ts'
 import { beside, blankLine, type Line, line } from '../line.ts'
+import { rememberLast } from '../remember-last.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { barsOfRun, drawBars, readBars } from './bars.ts'
@@ -13,7 +14,7 @@ import type { MapView } from './map-view.ts'
 import { drawOrder } from './order.ts'
 import { placeCards, roomIn } from './place-cards.ts'
 import { currentLine, type RunningLab, type SeenLab } from './running-lab.ts'
-import { clock, drawStory, readStory, type StoryRow, type StoryView, storyRows, storyRule } from './story-rows.ts'
+import { clock, drawStory, readStory, type StoryView, storyRows, storyRule } from './story-rows.ts'
 import { drawTradeoff, pointText, tradeoffOfRun } from './tradeoff.ts'
 
 /** What can be seen of a lab: the same object until something of it changes, so that nothing is drawn twice. */
@@ -29,6 +30,31 @@ export const storyOf = (running: SeenLab, title = 'what happened'): StoryView =>
   playing: running.playing,
 })
 
+const drawTimelineRows = rememberLast(
+  (
+    lines: StoryView['lines'],
+    current: number,
+    lanes: LanesView,
+    width: number,
+    height: number,
+    theme: Theme,
+  ): Line[] => {
+    const right = Math.min(lanesWidth(lanes.lanes), Math.floor(0.6 * width))
+    const left = width - right - 1
+    const rows = storyRows({ lines, current }, left, height - 1, theme)
+    const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)
+    const told = rows.length === 0 && height > 1 ? [null] : rows.map(({ of }) => of)
+    const drawn = drawLanes(lanes, told, lines[current], right, theme)
+    return beside(
+      [
+        { lines: texts, width: left },
+        { lines: drawn, width: right },
+      ],
+      theme,
+    )
+  },
+)
+
 /** The sentences with a lane for each machine beside them. */
 export const drawTimeline = (
   story: StoryView,
@@ -36,33 +62,10 @@ export const drawTimeline = (
   width: number,
   height: number,
   theme: Theme,
-): Line[] => {
-  const right = Math.min(lanesWidth(lanes.lanes), Math.floor(0.6 * width))
-  const left = width - right - 1
-  const rows = storyRows(story, left, height - 2, theme)
-  const filled: readonly StoryRow[] = [
-    ...rows,
-    ...Array.from({ length: Math.max(0, height - 2 - rows.length) }, () => ({ text: blankLine, of: null })),
-  ]
-  const texts = [blankLine, ...filled.map(({ text }) => text)]
-  const drawn = drawLanes(
-    lanes,
-    filled.slice(0, Math.max(rows.length, 1)).map(({ of }) => of),
-    story.lines[story.current],
-    right,
-    theme,
-  )
-  return [
-    storyRule(story, width, theme),
-    ...beside(
-      [
-        { lines: texts, width: left },
-        { lines: drawn, width: right },
-      ],
-      theme,
-    ),
-  ]
-}
+): Line[] => [
+  storyRule(story, width, theme),
+  ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
+]
 
 /** Above numbers the map takes no more rows than it needs: its cards, and a row between them. */
 const rowsAboveBars = ({ cards, people }: MapView, rows: number, usual: number): number => {

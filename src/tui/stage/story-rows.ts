@@ -43,13 +43,7 @@ const styleOf = (one: StoryLine, index: number, current: number): Style =>
   index > current ? 'old' : index === current || one.kind === 'finding' ? 'strong' : 'plain'
 
 /** A sentence with its time, in as many rows as it needs. */
-const rowsOf = (
-  one: StoryLine,
-  index: number,
-  { current }: StoryView,
-  width: number,
-  theme: Theme,
-): readonly Line[] => {
+const rowsOf = (one: StoryLine, index: number, current: number, width: number, theme: Theme): readonly Line[] => {
   const style = styleOf(one, index, current)
   const mark = index === current ? theme.glyph.now : ' '
   const found: Line =
@@ -73,12 +67,17 @@ export interface StoryRow {
 }
 
 /** As many sentences as there is room for, the one at the cursor among the last. */
-export const storyRows = (view: StoryView, width: number, height: number, theme: Theme): readonly StoryRow[] => {
+export const storyRows = (
+  view: Pick<StoryView, 'lines' | 'current'>,
+  width: number,
+  height: number,
+  theme: Theme,
+): readonly StoryRow[] => {
   // A sentence takes a row at least, so those further from the cursor have no room. A long run has hundreds.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
   const rows = near.flatMap((one, at) =>
-    rowsOf(one, first + at, view, width, theme).map((text, row): StoryRow & { readonly index: number } => ({
+    rowsOf(one, first + at, view.current, width, theme).map((text, row): StoryRow & { readonly index: number } => ({
       text,
       of: row === 0 ? one : null,
       index: first + at,

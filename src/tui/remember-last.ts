@@ -1,0 +1,14 @@
+/** Whether two lists have the very same members. */
+export const areSame = <T>(some: readonly T[], others: readonly T[]): boolean =>
+  some.length === others.length && some.every((one, at) => one === others[at])
+
+/** The function, made to do its work again only when it gets other arguments. From one frame to the next most of a picture stays as it is. */
+export const rememberLast = <Given extends readonly unknown[], Result>(
+  make: (...given: Given) => Result,
+): ((...given: Given) => Result) => {
+  let last: { readonly given: Given; readonly result: Result } | undefined
+  return (...given) => {
+    if (last === undefined || !areSame(last.given, given)) last = { given, result: make(...given) }
+    return last.result
+  }
+}
