@@ -10,15 +10,13 @@ const { readCache, writeCache } = require('./cache.js')
 const KEPT_CACHES = 8
 const WRITE_AFTER_MS = 5000
 
-// A lab that plays makes garbage that lives for some hundred events. Left alone, V8 lets the heap grow to several times what is in
-// use. Always set, and before any compiling: flags are part of what a code cache is valid for.
-require('node:v8').setFlagsFromString('--heap-growing-percent=30')
-
 /** Early enough that V8 still holds the code of the start, late enough not to disturb it; at the latest at exit. */
 const writeCacheOnce = (name, script) => {
   let written = false
   const write = () => {
-    if (!written) writeCache(name, () => script.createCachedData(), KEPT_CACHES)
+    // A worker may have started after the flag below was set, and its cache would not fit the next start.
+    if (!written && require('node:worker_threads').isMainThread)
+      writeCache(name, () => script.createCachedData(), KEPT_CACHES)
     written = true
   }
   setTimeout(write, WRITE_AFTER_MS).unref()
@@ -51,3 +49,7 @@ const run = file => {
 // Without arguments the tutor opens. It lies in a file of its own, which is compiled sooner than the whole program.
 const isOpen = process.argv.length === 2 && run('home.cjs').openHome()
 if (!isOpen) run('netsplit.cjs')
+
+// A lab that plays makes garbage that lives for some hundred events. Left alone, V8 lets the heap grow to several times what is in use.
+// A code cache only fits the flags that it was made with, also the one for Node's own modules. So this waits until ours is written.
+setTimeout(() => require('node:v8').setFlagsFromString('--heap-growing-percent=30'), WRITE_AFTER_MS).unref()

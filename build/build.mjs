@@ -39,7 +39,12 @@ const withoutArrows = {
     build.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => {
       const source = readFileSync(path, 'utf8')
       if (/\bclass\b/.test(source)) return undefined
-      const options = { loader: extname(path).slice(1), sourcefile: path, jsx: 'automatic', supported: { arrow: false } }
+      const options = {
+        loader: extname(path).slice(1),
+        sourcefile: path,
+        jsx: 'automatic',
+        supported: { arrow: false },
+      }
       return { contents: (await build.esbuild.transform(source, options)).code }
     }),
 }
@@ -50,7 +55,7 @@ if (!isMadeFrom('dist', sources)) {
   for (const name of readdirSync('dist')) if (name !== 'content') rmSync(join('dist', name), { recursive: true })
   // A first start compiles all that it reads. So the tutor has a file of its own, without what only commands need.
   for (const [entry, name, plugins] of [
-    ['home.ts', 'home.cjs', [onDemandApart, withoutArrows, ...inkPlugins, ...confPlugins]],
+    ['home.ts', 'home.cjs', [onDemandApart, ...inkPlugins, ...confPlugins, withoutArrows]],
     ['on-demand.ts', 'on-demand.cjs', []],
     ['main.ts', 'netsplit.cjs'],
   ]) {

@@ -208,5 +208,5 @@ export interface Lab extends FromDefinition {
   readonly goals: readonly Goal[]
   readonly claims: readonly Claim[]
   /** Identifies everything that can alter a trace: twelve letters and digits, three for each of nodes, protocols, network, commands. */
-  readonly hash: string
+  hash(): string
 }

@@ -112,6 +112,6 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     charts: resolveCharts(own.charts ?? [], names),
     tradeoff: own.tradeoff === undefined ? null : resolveTradeoff(own.tradeoff, { nodes, knobs }),
     prices,
-    hash: labHash(definition, registry),
+    hash: () => labHash(definition, registry),
   }
 }

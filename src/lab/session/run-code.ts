@@ -64,7 +64,7 @@ export const printRunCode = (
     .map(({ name }) => `${name}=${chosen[name]}`)
   const commands = run.commands.map(command => packed(printScheduled(command))).join(',')
   const end = `${run.endUs === null ? '' : run.endUs / 1000}${atUs === null ? '' : `@${atUs / 1000}`}`
-  const body = [`netsplit${FORMAT}`, lab.id, run.seed, knobs.join('+'), commands, end, lab.hash].join(':')
+  const body = [`netsplit${FORMAT}`, lab.id, run.seed, knobs.join('+'), commands, end, lab.hash()].join(':')
   return `${body}-${checksum(body)}`
 }
 
@@ -128,7 +128,7 @@ const revisions = (lab: Lab): string =>
 
 /** Throws RunCodeError unless the lab is the one that the code was made with, and knows all names in it. */
 export const checkRunCode = (code: RunCode, lab: Lab): void => {
-  const changed = changedParts(code.hash, lab.hash)
+  const changed = changedParts(code.hash, lab.hash())
   if (changed.length > 0) {
     throw new RunCodeError(
       `this code was made with another version of the lab ${lab.id}: ${changed.join(' and ')} changed since ` +

@@ -78,18 +78,19 @@ describe('a lab', () => {
   })
 
   it('has a hash that changes with what can alter a trace and with nothing else', () => {
-    const hash = (change: Partial<LabDefinition>): string => resolveLab({ ...raftDefinition, ...change }, registry).hash
-    expect(hash({ title: 'Another', goals: [], claims: [], predictions: [], settlingMs: 5 })).toBe(raftLab.hash)
-    expect(hash({ network: { latencyMs: 11 } }).slice(0, 6)).toBe(raftLab.hash.slice(0, 6))
-    expect(hash({ network: { latencyMs: 11 } }).slice(6, 9)).not.toBe(raftLab.hash.slice(6, 9))
-    expect(hash({ deadlineMs: 999 }).slice(0, 3)).not.toBe(raftLab.hash.slice(0, 3))
-    expect(hash({ script: 'heal@5' }).slice(9)).not.toBe(raftLab.hash.slice(9))
+    const hash = (change: Partial<LabDefinition>): string =>
+      resolveLab({ ...raftDefinition, ...change }, registry).hash()
+    expect(hash({ title: 'Another', goals: [], claims: [], predictions: [], settlingMs: 5 })).toBe(raftLab.hash())
+    expect(hash({ network: { latencyMs: 11 } }).slice(0, 6)).toBe(raftLab.hash().slice(0, 6))
+    expect(hash({ network: { latencyMs: 11 } }).slice(6, 9)).not.toBe(raftLab.hash().slice(6, 9))
+    expect(hash({ deadlineMs: 999 }).slice(0, 3)).not.toBe(raftLab.hash().slice(0, 3))
+    expect(hash({ script: 'heal@5' }).slice(9)).not.toBe(raftLab.hash().slice(9))
     const [raft] = [...registry].filter(([name]) => name === 'raft')
     const newer = new Map(registry)
     if (raft !== undefined) {
       newer.set('raft', { ...raft[1], protocol: { ...raft[1].protocol, revision: raft[1].protocol.revision + 1 } })
     }
-    expect(resolveLab(raftDefinition, newer).hash.slice(3, 6)).not.toBe(raftLab.hash.slice(3, 6))
+    expect(resolveLab(raftDefinition, newer).hash().slice(3, 6)).not.toBe(raftLab.hash().slice(3, 6))
   })
 })
 

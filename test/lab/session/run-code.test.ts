@@ -40,7 +40,7 @@ describe('a run code', () => {
       commands,
       endUs: 12_500_000,
       atUs: 1_234_567,
-      hash: raftLab.hash,
+      hash: raftLab.hash(),
     })
   })
 
