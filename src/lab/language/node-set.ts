@@ -82,6 +82,10 @@ const named = (word: string, scene: NodeNames, otherSide?: readonly NodeId[]): r
   return word === 'others' && otherSide ? scene.servers.filter(one => !otherSide.includes(one)) : null
 }
 
+/** Whether the words mean the same nodes all through a run. A role does not. */
+export const isFixed = (set: NodeSet | undefined, names: NodeNames): boolean =>
+  set === undefined || set.every(word => named(word, names) !== null)
+
 const inRole = (role: string, scene: NodeScene): readonly NodeId[] =>
   [...scene.servers, ...scene.clients]
     .filter(node => scene.status(node) !== 'down' && scene.view(node).role === role)

@@ -24,9 +24,11 @@ export interface ConditionScene extends Scene, Pick<NodeScene, 'groups'> {
   verdict(consistency: Consistency): Verdict
   /** The measured number; null where there is nothing to measure. */
   measure(pick: MeasurePick): number | null
+  countOperations(condition: OperationCondition): number
 }
 
 type Of<Type extends Condition['type']> = Extract<Condition, { readonly type: Type }>
+export type OperationCondition = Of<'operation'>
 
 /** Which of a client's operations of a kind each one is, counted from 1. */
 export const operationKinds =
@@ -72,12 +74,12 @@ const stands = (operation: Operation, is: OperationStatus, ended: boolean): bool
 }
 
 /** The operations that the condition is about and that stand as it says. */
-export const operationsOf = (c: Of<'operation'>, scene: ConditionScene): readonly Operation[] =>
+export const operationsOf = (c: OperationCondition, scene: ConditionScene): readonly Operation[] =>
   scene.clients
     .filter(client => isAmong(client, c.pick.clients, scene))
     .flatMap(client => operationsBy(client, c, scene))
 
-const operationsBy = (client: NodeId, c: Of<'operation'>, scene: ConditionScene): readonly Operation[] => {
+const operationsBy = (client: NodeId, c: OperationCondition, scene: ConditionScene): readonly Operation[] => {
   const { kind, nth } = c.pick
   const fromUs = c.after === undefined ? 0 : (scene.verbs[c.after] ?? Number.POSITIVE_INFINITY)
   const found: Operation[] = []
@@ -144,7 +146,7 @@ export const conditionHolds = (c: Condition, scene: ConditionScene): boolean => 
     case 'see':
       return sightingsOf(c, scene).length >= (c.min ?? 1)
     case 'operation':
-      return operationsOf(c, scene).length >= (c.min ?? 1)
+      return scene.countOperations(c) >= (c.min ?? 1)
     case 'is':
       return everyNode(c.nodes, scene, (view, status) => view.role === c.is || status === c.is)
     case 'has':

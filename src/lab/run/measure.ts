@@ -85,7 +85,7 @@ const factsOf = (label: string | undefined, nodes: MeasuredNodes, meant: Meant):
     .filter(value => !Number.isNaN(value))
 
 /** The measures that ask about nothing but operations. */
-const OF_HISTORY: readonly MeasurePick['name'][] = [
+export const OF_HISTORY: readonly MeasurePick['name'][] = [
   'operations',
   'ok',
   'fail',
@@ -95,10 +95,6 @@ const OF_HISTORY: readonly MeasurePick['name'][] = [
   'staleness',
   'stale-reads',
 ]
-
-/** Whether a measure stays as it is until an operation begins or ends. Who has a role can change at any time. */
-export const changesWithHistory = ({ name, of = [] }: MeasurePick, { clients, groups }: NodeScene): boolean =>
-  OF_HISTORY.includes(name) && of.every(word => clients.includes(word as NodeId) || Object.hasOwn(groups, word))
 
 const ones = (history: History): readonly number[] => history.map(() => 1)
 

@@ -157,6 +157,7 @@ export const takeCommandStep = (run: RunState, step: CommandStep): TraceEvent | 
   }
   logDone(run, step.id, event)
   run.verbs = { ...run.verbs, [step.verb]: event.atUs }
+  run.measured = new WeakMap()
   return event
 }
 

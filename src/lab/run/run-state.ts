@@ -11,6 +11,7 @@ import type { World } from '../../sim/world.ts'
 import type { Lab, Settings } from '../definition/lab.ts'
 import { completeSettings, labSpec } from '../definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
+import type { Condition } from '../language/condition.ts'
 import type { MeasurePick } from '../language/measure-pick.ts'
 import { noStory, type Story } from '../story/story.ts'
 import { type Counters, newCounters } from './counters.ts'
@@ -120,8 +121,8 @@ export interface RunState {
   liveCheck: LiveCheck
   /** What checkers said of the history as it is now, and the steps that they were given. */
   verdicts: Map<Consistency, { readonly budget: number; readonly verdict: Verdict }>
-  /** What was measured of the history as it is now. Goals ask after every event. */
-  measured: WeakMap<MeasurePick, number | null>
+  /** What was counted in the history, which goals ask for after every event. It holds until `history`, `verbs` or `ended` changes. */
+  measured: WeakMap<MeasurePick | Condition, number | null>
   /** By goal id; goals that are not reached are absent. */
   goals: { readonly [goal: string]: Reached }
   /** When a command of each verb was carried out last, in microseconds. */

@@ -11,14 +11,15 @@ import type { Flight, World } from '../../sim/world.ts'
 import type { Lab, Settings } from '../definition/lab.ts'
 import { labSpec } from '../definition/lab-spec.ts'
 import type { MeasurePick } from '../language/measure-pick.ts'
+import { isFixed } from '../language/node-set.ts'
 import type { OperationKinds } from '../language/operation-pick.ts'
-import { type StoryLine, storyLines } from '../story/story.ts'
-import { storySceneOf } from '../story/tell-run.ts'
-import { type ConditionScene, operationKinds } from './condition-holds.ts'
+import type { StoryLine } from '../story/story.ts'
+import { linesOfRun } from '../story/tell-run.ts'
+import { type ConditionScene, type OperationCondition, operationKinds, operationsOf } from './condition-holds.ts'
 import type { Counters } from './counters.ts'
 import { downtimeMs } from './downtime.ts'
 import { checkHistory, liveVerdictOf } from './history-check.ts'
-import { changesWithHistory, measure } from './measure.ts'
+import { measure, OF_HISTORY } from './measure.ts'
 import type { LogEntry, Reached, RunState } from './run-state.ts'
 
 /** Steps that a checker may take where nobody says how many. */
@@ -169,7 +170,7 @@ export class RunView implements ConditionScene {
   }
   /** What happened, in sentences, with what the checkers found. */
   get story(): readonly StoryLine[] {
-    this.known.story ??= storyLines(this.run.story, this.phenomena, storySceneOf(this.run.setup, this.history))
+    this.known.story ??= linesOfRun(this.run, this.phenomena)
     return this.known.story
   }
   /** By goal id; goals not yet reached are absent. */
@@ -196,7 +197,15 @@ export class RunView implements ConditionScene {
     const known = this.run.measured.get(pick)
     if (known !== undefined) return known
     const value = measure(pick, this.history, this.counters, this)
-    if (changesWithHistory(pick, this)) this.run.measured.set(pick, value)
+    if (OF_HISTORY.includes(pick.name) && isFixed(pick.of, this)) this.run.measured.set(pick, value)
     return value
+  }
+  countOperations(condition: OperationCondition): number {
+    const known = this.run.measured.get(condition)
+    if (typeof known === 'number') return known
+    const count = operationsOf(condition, this).length
+    if (isFixed(condition.pick.clients, this) && isFixed(condition.servedBy, this))
+      this.run.measured.set(condition, count)
+    return count
   }
 }

@@ -116,6 +116,7 @@ export const waitUntil = (run: RunState, us: number): void => {
   idleUntil(run.world, us)
   if (run.ended || us !== run.setup.untilUs) return
   run.ended = true
+  run.measured = new WeakMap()
   findGoals(run, new RunView(run))
   skipWaitingCommands(run)
 }

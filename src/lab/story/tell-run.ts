@@ -1,3 +1,4 @@
+import type { Phenomenon } from '../../check/phenomenon.ts'
 import { named } from '../../check/wording.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -7,7 +8,17 @@ import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { RunSetup, RunState } from '../run/run-state.ts'
 import { commandWords } from './command-words.ts'
 import { sentence } from './sentence.ts'
-import { noCuts, type Story, type StoryLine, type StoryScene, tellAct, tellEvent, tellLinks, words } from './story.ts'
+import {
+  noCuts,
+  type Story,
+  type StoryLine,
+  type StoryScene,
+  storyLines,
+  tellAct,
+  tellEvent,
+  tellLinks,
+  words,
+} from './story.ts'
 import { USUAL_SENTENCES } from './usual-sentences.ts'
 
 /** `Alice`, `n1`, `the bank`. */
@@ -20,10 +31,7 @@ const nameOf =
   }
 
 /** What the story needs to know of a run. */
-export const storySceneOf = (
-  { lab, spec }: Pick<RunSetup, 'lab' | 'spec'>,
-  history: StoryScene['history'],
-): StoryScene => ({
+const storySceneOf = ({ lab, spec }: Pick<RunSetup, 'lab' | 'spec'>, history: StoryScene['history']): StoryScene => ({
   history,
   nameOf: nameOf(lab),
   besideOf: client => lab.nodes.find(({ id }) => id === client)?.at ?? null,
@@ -62,6 +70,36 @@ export const tellRun = (run: RunState, event: TraceEvent, history: StoryScene['h
   tellLinks(tellEvent(run.story, event, storySceneOf(run.setup, history)), event, (from, to) =>
     isCut(run.world, from, to),
   )
+
+/** What was last put into words of each run. A screen asks with every frame, and in most of them nothing new is told. */
+const latest = new WeakMap<
+  RunSetup,
+  { readonly story: Story; readonly findings: readonly Phenomenon[]; readonly lines: readonly StoryLine[] }
+>()
+
+const isToldAlike = (one: Phenomenon, other: Phenomenon | undefined): boolean =>
+  one === other ||
+  (one.name === other?.name &&
+    one.atIndex === other.atIndex &&
+    one.atUs === other.atUs &&
+    one.by === other.by &&
+    `${one.nodes}` === `${other.nodes}`)
+
+/** The sentences of a run, with these findings among them. */
+export const linesOfRun = (
+  { setup, story, world }: RunState,
+  findings: readonly Phenomenon[],
+): readonly StoryLine[] => {
+  const known = latest.get(setup)
+  const isKnown =
+    known?.story === story &&
+    known.findings.length === findings.length &&
+    findings.every((one, at) => isToldAlike(one, known.findings[at]))
+  if (isKnown) return known.lines
+  const lines = storyLines(story, findings, storySceneOf(setup, world.history))
+  latest.set(setup, { story, findings, lines })
+  return lines
+}
 
 const isDefined = <T>(value: T | undefined): value is T => value !== undefined
 

@@ -61,7 +61,7 @@ const rowsOf = (one: StoryLine, index: number, current: number, width: number, t
 }
 
 /** A row of the story: its text, and the sentence that it belongs to (null for the rows below its first). */
-export interface StoryRow {
+interface StoryRow {
   readonly text: Line
   readonly of: StoryLine | null
 }

@@ -3,6 +3,7 @@ import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
+import { Session } from '../../../src/lab/session/session.ts'
 import { quietLab } from '../mini-labs.ts'
 
 it.each([
@@ -13,3 +14,19 @@ it.each([
   const run = runLab(quietLab, { seed: 1, commands: parseScript(script) })
   expect(conditionHolds(parseCondition('bob.read ok after pause'), run)).toBe(holds)
 })
+
+it.each(['bob.read ok after pause', 'bob.read unknown', 'measure ok of bob >= 1', 'measure latency >= 1'])(
+  'having asked before changes no answer, forwards or backwards: %s',
+  text => {
+    const commands = parseScript('w@100 pause(store 50)@500 r@700 pause(store 900)@1000 r@1100')
+    let session = Session.create(quietLab, { seed: 1, commands, untilUs: 1_150_000 })
+    const condition = parseCondition(text)
+    const answers = [0, 600, 900, 1050, 1140, 1150, 1140, 900, 0].map(ms => {
+      session = session.seek({ us: ms * 1000 })
+      const answer = conditionHolds(condition, session)
+      expect(answer, `at ${ms} ms`).toBe(conditionHolds(parseCondition(text), session))
+      return answer
+    })
+    expect(new Set(answers).size).toBe(2)
+  },
+)
