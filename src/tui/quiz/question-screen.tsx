@@ -70,15 +70,22 @@ const comesBack = (quiz: QuizState): string | null =>
     ? 'You were sure, so this comes back early in your review.'
     : null
 
-const Reasons = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
+/** What a reason is about. Without this, a cross would seem to say that the reason is false. */
+const leadOf = ({ say, right, chosen }: OptionFeedback, { question }: QuizState): string => {
+  if (question.form === 'order') return `"${sanitizeLine(say)}" `
+  if (!right) return 'Not quite. '
+  return question.form === 'multiple' && !chosen ? 'You left this out. ' : ''
+}
+
+const Reasons = ({ quiz, again }: { readonly quiz: QuizState; readonly again: string | null }): ReactNode => {
   const theme = useTheme()
-  const again = comesBack(quiz)
   return (
     <Box flexDirection="column" rowGap={1}>
       {toldOf(quiz).map(option => {
         const { text, style = 'plain' } = signOf(option, quiz, theme)
         return (
           <Hanging key={option.say} sign={<Say style={style}>{text}</Say>}>
+            <Say style="strong">{leadOf(option, quiz)}</Say>
             <Say>{option.why}</Say>
           </Hanging>
         )
@@ -159,19 +166,20 @@ export const QuestionWords = ({ quiz, beside }: { readonly quiz: QuizState; read
       </Flowing>
       {answers()}
       {question.phase === 'certainty' ? <Say style="strong">How sure are you?</Say> : null}
-      {item.kind === 'line' || !beside ? <Reasons quiz={quiz} /> : null}
+      {item.kind === 'line' || !beside ? <Reasons quiz={quiz} again={beside ? null : comesBack(quiz)} /> : null}
     </Box>
   )
 }
 
+const drawComesBack = (quiz: QuizState, columns: number): readonly Line[] =>
+  wrap([{ text: comesBack(quiz) ?? '', style: 'unknown' }], columns)
+
 /** Why the answer was right or wrong, beside the question. */
 const drawReasons = (quiz: QuizState, { stageColumns }: Layout, theme: Theme): readonly Line[] => {
-  const isMany = quiz.question.form === 'multiple'
-  const again = wrap([{ text: comesBack(quiz) ?? '', style: 'unknown' }], stageColumns)
+  const again = drawComesBack(quiz, stageColumns)
   const reasons = toldOf(quiz).flatMap(option => {
     const sign = signOf(option, quiz, theme)
-    const missed = isMany && !option.chosen ? 'You left this out. ' : ''
-    const text: Line = [{ text: missed, style: 'strong' }, { text: sanitizeLine(option.why) }]
+    const text: Line = [{ text: leadOf(option, quiz), style: 'strong' }, { text: sanitizeLine(option.why) }]
     const rows = wrap(text, stageColumns - 2)
     return [...rows.map((row, index) => [index === 0 ? sign : { text: '  ' }, ...row]), blankLine]
   })
@@ -207,8 +215,6 @@ export const questionStage = (quiz: QuizState, layout: Layout, theme: Theme): re
       { text: sanitizeLine(text), style: isPicked ? 'strong' : option === undefined ? 'old' : 'plain' },
     ]
   })
-  return [...rows, ...Array.from({ length: Math.max(0, layout.rows - rows.length) }, () => blankLine)].slice(
-    0,
-    layout.rows,
-  )
+  const all = [...rows, blankLine, ...(layout.beside ? drawComesBack(quiz, layout.stageColumns) : [])]
+  return Array.from({ length: layout.rows }, (_, row) => all[row] ?? blankLine)
 }
