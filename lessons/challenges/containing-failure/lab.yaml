@@ -50,8 +50,8 @@ map:
   - "buyers   bob                              n2    shop2                                 ledger   stock"
 cards:
   gate: ["{out} out"]
-  web: ["{circuit reviews}", "busy {busy}", "queue {queue}"]
-  reviews: ["running"]
+  web: ["{circuit reviews}", "queue {queue}", "busy {busy}"]
+  reviews: ["{takes}", "per call"]
   stock: ["running"]
   till: ["token {token}"]
   locks: ["{holder}"]
@@ -71,6 +71,8 @@ words:
     nobody: free,
   }
 story:
+  after pause: "{node} freezes"
+  after resume: "{node} wakes up"
   asks read: ""
   answered read: ""
   leaves out: ""
@@ -149,7 +151,7 @@ predictions:
         why: Buyers stand in the same queue as readers.
         truth: measure ok of buyers <= 5
   - id: healthy
-    ask: All workers of two shops wait for slow reviews. A gate pings both shops, and takes out one that stops answering pings. How many does it take out?
+    ask: All workers of two shops wait for slow reviews. A load balancer pings both machines, and takes out one that stops answering pings. How many does it take out?
     run: { knobs: { scene: two, speed: stuck } }
     options:
       - say: Both
@@ -185,7 +187,10 @@ goals:
       - Press m until 3 workers may wait for reviews, then space.
     solution: { knobs: { breaker: "on", speed: two, bulkhead: three } }
     wrong:
-      - { knobs: { breaker: "on", speed: two, bulkhead: two }, because: So few workers cannot fetch 12 reviews. }
+      - {
+          knobs: { breaker: "on", speed: two, bulkhead: two },
+          because: "The orders are safe. Can you spare one more worker?",
+        }
       - { knobs: { breaker: "on", speed: two, bulkhead: one }, because: One worker cannot fetch 12 reviews. }
 claims:
   - id: breaker

@@ -18,9 +18,11 @@ map:
   - "m1    m2    m3"
 cards:
   fridge: [cooling, "sent {sent}"]
-  monitor: ["{seems}", "phi {phi}", "{silence}", "of {limit}"]
-words: { 2.0 s: 2 s, alive: "", dead: ALARM, no phi: "" }
+  monitor: ["{seems}", "phi {phi}", "{silence}", "max {limit}"]
+words: { 2.0 s: 2 s, 4.0 s: 4 s, alive: "", dead: ALARM, no phi: "" }
 story:
+  after crash: "{node} loses power"
+  after drop: A heartbeat is lost
   false-suspicion: "False alarm: {others} {is|are} running"
 knobs:
   ward:

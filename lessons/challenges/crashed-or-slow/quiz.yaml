@@ -24,7 +24,7 @@ items:
     kind: single
     stem: False alarms wake you every night, so you raise the timeout from 2 s to 20 s. What do you get?
     options:
-      - say: Fewer false alarms, and later true ones
+      - say: Fewer false alarms, but real ones come later
         right: true
         why: Fewer gaps reach 20 s, but a dead machine now looks fine for that long.
       - say: Alarms that prove a crash

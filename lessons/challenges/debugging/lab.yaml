@@ -61,6 +61,14 @@ knobs:
     label: slow West
     restarts: true
     values: { "off": {}, "on": { links: { db>west: { latencyMs: 430 } } } }
+  fix:
+    key: g
+    label: fix
+    restarts: true
+    values:
+      none: {}
+      faster: { label: faster network, network: { latencyMs: 20 } }
+      lock: { label: lock before reading, set: { web.locks: true } }
 
 predictions:
   - id: logs
@@ -78,7 +86,7 @@ predictions:
         why: West's clock is ahead, so its lines are sorted too late.
         truth: see lost-update
   - id: logging
-    ask: West sells 0.07 s after East, and a sale is lost. Now debug logging delays each message from West by 0.3 s. What does the same test show?
+    ask: Messages take 0.1 s. West sells 0.07 s after East, and a sale is lost. Now debug logging delays each message from West by 0.3 s. What does the same test show?
     run: { knobs: { logging: debug }, do: a@200 b@270, untilMs: 1400 }
     options:
       - say: 9 left, the same bug
@@ -111,7 +119,7 @@ goals:
           (knob duplicates=on and knob east-lag=off and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=on and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=off and knob west-lag=on)
-      - { say: one test loses a sale, when: see lost-update and measure operations = 2 }
+      - { say: the test still fails, when: see lost-update and measure operations = 2 }
     tips:
       - Switch one fault off. If the test still fails, leave it off.
       - East starts first. What keeps it busy until West has read?
@@ -120,8 +128,23 @@ goals:
     wrong:
       - { knobs: { west-lag: "on" }, do: r@1000, because: "East was done before West read." }
       - { knobs: { duplicates: "on" }, do: r@1000, because: "DB recognises a write that arrives twice." }
+  - id: fix
+    say: Make the test pass
+    knobs: { east-lag: "on" }
+    steps:
+      - { say: both servers sell a ticket, when: east ok and west ok and measure operations = 2 }
+      - { say: DB says 8 left, when: db has tickets=8 }
+    tips:
+      - West must not read between East's read and East's write.
+      - A faster network changes the timing, but the sales can still overlap.
+      - Press g until it says lock, then r and space.
+    solution: { knobs: { fix: lock }, do: r@1000 }
+    wrong:
+      - { do: r@1000, because: "Without a fix the test fails, as it should." }
+      - { knobs: { fix: faster }, do: r@1000, because: "East is still slow, so the sales still overlap." }
 
 claims:
+  - { id: fixed, run: { knobs: { fix: lock }, do: a b }, orders: true, expect: see lost-update, in: never }
   - { id: green, run: { do: a@200 b@270 }, expect: east ok and west ok and db has tickets=9 }
   - { id: rare, run: { knobs: { setup: random }, do: r@1000 }, seeds: 50, expect: see lost-update, in: [0.02, 0.3] }
   - { id: replay, run: { knobs: { setup: random }, do: r@1000 }, expect: see lost-update }

@@ -21,7 +21,7 @@ items:
         misconception: sorted-logs-tell-the-order
       - say: Follow the id of one such order everywhere.
         right: true
-        why: The id shows which step ran twice. Then you can provoke that in a test.
+        why: The id shows which step ran twice. Then you can reproduce that in a test.
       - say: Add more logging and wait.
         why: Logging changes the timing and may hide the bug. You already have a case to study.
         misconception: timing-bugs-are-luck

@@ -26,6 +26,8 @@ cards:
 called: { c1: colleagues }
 words: { no points: "-" }
 story:
+  after pause: "{node}'s app freezes"
+  after resume: "{node}'s app goes on"
   asks txn: "{client} pays"
   asks add: ""
   asks cas: "{client} wants a cake"
@@ -102,7 +104,7 @@ charts:
 
 predictions:
   - id: orders
-    ask: Two apps each read and then write. These four steps can reach the server in six orders. Which of them lose a point?
+    ask: Two apps each read and then write. These four steps can reach the server in six sequences. How many of them lose a point?
     # This run is one of the six. The claim "orders" counts them all.
     run: { do: a@100 b@130, untilMs: 600 }
     options:
@@ -114,7 +116,7 @@ predictions:
         why: They need not start together. It is enough that both read before either writes.
         misconceptions: [same-input-same-result]
       - say: Four. Any overlap is enough.
-        why: Only two orders let one app finish before the other one reads.
+        why: Only two sequences let one app finish before the other one reads.
         truth: see lost-update
   - id: hot
     ask: Twenty people add a point to one card at once. With a lock that takes about 0.3 s. How long does it take with compare-and-set?
@@ -146,7 +148,7 @@ goals:
     say: Three coffees, one point
     knobs: { setup: threads }
     steps:
-      - { say: three are paid for, when: measure ok >= 3, now: "{ok} so far" }
+      - { say: three purchases are done, when: measure ok >= 3, now: "{ok} so far" }
       - { say: the card says 101, when: n1 has points=101 }
     tips:
       - A frozen thread still believes the number that it has read.

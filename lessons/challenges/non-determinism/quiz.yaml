@@ -48,7 +48,7 @@ items:
         misconception: races-need-a-network
   - id: attempts
     kind: estimate
-    stem: Four apps use compare-and-set on one card. In each round, all that are left read, then all try to write. How many writes are tried in all?
+    stem: Four apps use compare-and-set on one card. In each round, the unfinished apps all read and then all try to write. How many write attempts are there in total?
     unit: writes
     answer: 10
     within: 1

@@ -31,6 +31,8 @@ cards:
 called: { locks: the lock service, store: the store }
 words: { no visitors: "0", no holder: free, no token: "-", nobody: free, answered: counted ✓, unanswered: no answer }
 story:
+  after pause: "{node} freezes"
+  after resume: "{node} wakes up"
   asks add: "{client} lets somebody in at {at}"
   asks read: "{client} asks how many came"
   answered read: "{client} reads: {value}"

@@ -22,18 +22,29 @@ map:
   - "crowd                   "
   - "     orders         bank"
 cards:
-  layer: ["{calls made} sent"]
+  layer: ["{calls made} sent", "{circuit}"]
   bank: ["took ${charged}", "queue {queue}"]
 called: { orders: orders }
-words: { nothing: "0", no queue: "", answered: paid ✓, unanswered: no answer }
+words:
+  {
+    nothing: "0",
+    no queue: "",
+    no circuit: "",
+    closed: "",
+    open: tripped,
+    half-open: testing,
+    answered: paid ✓,
+    unanswered: no answer,
+  }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
   unanswered: "{client} gives up without an answer"
   alice asks again: No answer, so her browser asks again
   applied: "{node} takes ${value}"
-  duplicate recognised: The bank knows this payment already
+  duplicate recognised: The bank recognises a repeat
   duplicate-applied: "{by} is charged again"
+  after resume: The bank wakes up
   refused-at-live-node: ""
   stale-read: ""
   out-of-order: ""
@@ -44,7 +55,7 @@ charts:
     unit: count
     bars:
       - { say: paid, measure: ok of crowd }
-      - { say: gave up without an answer, measure: unknown of crowd }
+      - { say: refused or gave up, measure: unserved of crowd }
   - title: how much the bank was asked
     unit: count
     bars:
@@ -112,7 +123,7 @@ predictions:
         why: "Each attempt of one layer makes three in the next. That is 3, then 9, then 27."
         truth: measure calls of bank = 27
   - id: after-the-freeze
-    ask: A crowd is shopping. The bank freezes for 8 s, then it is as fast as before. Browser, gateway and order service all ask again. How is the shop six seconds later?
+    ask: A crowd is shopping. The bank freezes for 8 s, then it is as fast as before. Browser, gateway and order service all ask again. How is the shop doing 6 s after the bank wakes up?
     run: { knobs: { who: crowd }, do: x@3000, untilMs: 17000 }
     options:
       - say: As before, after a moment of catching up
@@ -153,7 +164,7 @@ goals:
     steps:
       - { say: the bank was frozen, when: did pause }
       - { say: 100 orders are paid, when: measure ok of crowd >= 100, now: "so far: {ok of crowd}" }
-      - { say: answers come within 1 s, when: calm and measure waiting of crowd <= 1 }
+      - { say: then nobody waits over 1 s, when: did pause and calm and not measure waiting of crowd >= 1 }
     tips:
       - What keeps the bank busy is the number of retries.
       - Two switches limit them, g and c. One of them is enough.
@@ -206,3 +217,11 @@ claims:
     run: { knobs: { who: crowd }, over: { cure: [budget, breaker] }, do: set($cure=on)@0 x@3000, untilMs: 24000 }
     seeds: 2
     expect: measure ok of crowd >= 130
+  - id: quick-no
+    say: With a breaker most of those who come during the freeze get a no.
+    run: { knobs: { who: crowd, breaker: "on" }, do: x@3000, untilMs: 11000 }
+    expect: measure fail of crowd >= 80 and measure unknown of crowd <= 40
+  - id: no-answer
+    say: With a budget they get no answer.
+    run: { knobs: { who: crowd, budget: "on" }, do: x@3000, untilMs: 11000 }
+    expect: measure fail of crowd = 0 and measure unserved of crowd >= 60

@@ -65,9 +65,17 @@ export const tellCommand = (run: RunState, command: Command, event: TraceEvent |
   return tellAct(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
 
+/** A fault that strikes later than its key was pressed, or ends by itself, where the lab has words for that. */
+const tellFault = ({ story, setup: { lab } }: RunState, { cause, atUs, index }: TraceEvent): Story => {
+  if (cause.type !== 'act') return story
+  const template = lab.story[`after ${cause.kind.replace('message-', '')}`]
+  if (!template || story.told.findLast(({ kind }) => kind === 'you')?.atUs === atUs) return story
+  return tellAct(story, sentence(template, { node: cause.nodes.map(nameOf(lab)) }), { atUs, index })
+}
+
 /** The story one event later. */
 export const tellRun = (run: RunState, event: TraceEvent, history: StoryScene['history']): Story =>
-  tellLinks(tellEvent(run.story, event, storySceneOf(run.setup, history)), event, (from, to) =>
+  tellLinks(tellEvent(tellFault(run, event), event, storySceneOf(run.setup, history)), event, (from, to) =>
     isCut(run.world, from, to),
   )
 

@@ -167,5 +167,8 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<C
       ? { role: 'sender', values: {}, facts: [{ label: 'sent', value: String(memory.sent) }] }
       : { role: 'monitor', values: {}, facts: monitorFacts(memory) },
   describe: beat => messageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
-  tells: { suspect: '{node} {raises|raise} the alarm after {silence}', trust: '{node} {takes|take} the alarm back' },
+  tells: {
+    suspect: '{node} {raises|raise} the alarm: silent for {silence}',
+    trust: '{node} {takes|take} the alarm back',
+  },
 }

@@ -239,6 +239,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
       ...(memory.config.inOrder ? [{ label: 'held back', value: String(early.length) }] : []),
       ...(early.length > 0 ? [{ label: 'early', value: `later: ${early.sort().join(' ')}` }] : []),
       ...queueFacts(memory.queue, memory.config),
+      ...(memory.config.processingMs > 0 ? [{ label: 'takes', value: `${memory.config.processingMs / 1000} s` }] : []),
     ],
   }
 }

@@ -124,7 +124,8 @@ export const stageOf = (state: LessonState, page: Page, size: Size, theme: Theme
   // Before the run the lines say what people are going to do, not how it ends.
   const lines = announced(lab, stillToCome(lab, task.prediction))
   const views = lines.length === 0 || page.views.includes('lanes') ? page.views : (['map', 'story'] as const)
-  return drawStage(running, layout, theme, { ...storyOf(running, 'what will happen'), lines, current: -1 }, views)
+  const title = lines.length === 0 ? 'nothing has happened yet' : 'what will happen'
+  return drawStage(running, layout, theme, { ...storyOf(running, title), lines, current: -1 }, views)
 }
 
 const titleOf = (page: Page, task: LessonState['task']): string =>

@@ -36,7 +36,7 @@ const inWords = (advice: Advice): string => {
     case 'wait':
       return 'Let it run, and watch.'
     case 'restart':
-      return 'A fresh run is your best chance. Press ! to start again.'
+      return 'It is easier from the beginning. Press ! to start again.'
   }
 }
 

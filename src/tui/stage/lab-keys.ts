@@ -47,7 +47,7 @@ export const labAction = (running: RunningLab, action: Action): LabTurn => {
     case 'restart':
       return {
         running: restartLab(running, session.settings),
-        notice: 'The run starts again. The switches stay as they are.',
+        notice: 'Back at the start, with the same switches. Space lets time run.',
       }
     case 'chatter':
       return {
@@ -71,7 +71,7 @@ const turnSwitch = (running: RunningLab, name: string): LabTurn => {
   const next = knob?.values[(at + 1) % knob.values.length]
   if (knob === undefined || next === undefined) return { running }
   const fresh = restartLab(running, { ...session.settings, [name]: next.name })
-  return { running: fresh, notice: `${knob.label}: ${next.label}. The run starts again.` }
+  return { running: fresh, notice: `${knob.label}: ${next.label}. Back at the start. Space lets time run.` }
 }
 
 /**

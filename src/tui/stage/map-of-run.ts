@@ -2,7 +2,7 @@ import { named } from '../../check/wording.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { isOpen, type Operation } from '../../kernel/operation.ts'
-import type { Copy, NodeView } from '../../kernel/view.ts'
+import type { Copy, Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Selection } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
@@ -102,6 +102,17 @@ const viewWithClock = (session: Session, id: NodeId): NodeView => {
   return { ...view, facts: [{ label: 'clock', value }, ...view.facts] }
 }
 
+/** A frozen machine cannot count what arrives, so the map adds that to its queue. */
+const withUnread = (view: NodeView, session: Session, id: NodeId): NodeView => {
+  if (session.status(id) !== 'paused') return view
+  const unread = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
+  const isQueue = ({ label, value }: Fact): boolean => label === 'queue' && /^\d+$/.test(value)
+  return {
+    ...view,
+    facts: view.facts.map(one => (isQueue(one) ? { ...one, value: `${Number(one.value) + unread}` } : one)),
+  }
+}
+
 const tidied = (lines: readonly string[]): readonly string[] =>
   lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line !== '')
 
@@ -121,7 +132,7 @@ const linesOf = (lab: Lab, id: NodeId, view: NodeView): readonly string[] => {
 
 const cardOf = (session: Session, id: NodeId, marks: Marks): MapCard => {
   const { lab, event } = session
-  const view = viewWithClock(session, id)
+  const view = withUnread(viewWithClock(session, id), session, id)
   const trouble = troubleOf(session, id)
   return {
     id,

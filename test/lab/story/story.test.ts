@@ -90,3 +90,12 @@ test('what changes nothing is not told', () => {
   const cuts = told('cap/cp-or-ap', 'p@500 p@600').filter(line => line.endsWith('The cable is cut'))
   expect(cuts).toEqual(['0.50 The cable is cut'])
 })
+
+test('a fault that comes later than its key is told when it strikes, and one that comes at once only once', () => {
+  const faults = (script: string): readonly string[] =>
+    storyOf('challenges/crashed-or-slow', script).flatMap(({ kind, atUs, text }) =>
+      kind === 'you' ? `${atUs / 1e6} ${text}` : [],
+    )
+  expect(faults('d@600 x@4000').slice(2)).toEqual(['10 A heartbeat is lost', '14 f1 loses power'])
+  expect(faults('k@1000')).toEqual(['1 f1 loses power'])
+})

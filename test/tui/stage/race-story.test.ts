@@ -6,7 +6,8 @@ const screenOf = (page: number): string =>
   new Trial(bundledCourse).openLesson('challenges/non-determinism', page).rows.join('\n')
 
 it('reads and writes are told in the order in which they reach the database', () => {
-  expect(screenOf(2)).toMatch(/Alice reads 104.*Bob reads 104.*Alice writes 105.*Bob writes 105/s)
+  const { story } = new Trial(bundledCourse).openLesson('challenges/non-determinism', 2).lesson.running
+  expect(story.map(({ text }) => text).join('\n')).toMatch(/Alice reads 104.*Bob reads 104.*Alice writes 105.*Bob writes 105/s)
 })
 
 it('a compare-and-set that finds another value is a no, on the map and in the story', () => {
