@@ -11,7 +11,7 @@ const append = (rows, ends, clip, { x, y, text, transformers }) => {
   const lines = text.split('\n')
   for (let index = 0; index < lines.length && y + index < Math.min(rows.length, y2); index++) {
     const row = y + index
-    // A text is measured only when another one follows it. The widest, the stage, comes last.
+    // What the transformers made of a text is measured only when another text follows it. The widest, the stage, comes last.
     const used = ends[row].x + stringWidth(ends[row].shown)
     if (x < used) return false
     let shown = lines[index]

@@ -44,7 +44,7 @@ story:
   applied: "{node} takes ${value}"
   duplicate recognised: The bank recognises a repeat
   duplicate-applied: "{by} is charged again"
-  after resume: The bank wakes up
+  after resume: "{node} wakes up"
   refused-at-live-node: ""
   stale-read: ""
   out-of-order: ""
@@ -225,3 +225,11 @@ claims:
     say: With a budget they get no answer.
     run: { knobs: { who: crowd, budget: "on" }, do: x@3000, untilMs: 11000 }
     expect: measure fail of crowd = 0 and measure unserved of crowd >= 60
+  - id: still-behind
+    say: With a budget the bank still has a queue two seconds after the freeze.
+    run: { knobs: { who: crowd, budget: "on" }, do: x@3000, untilMs: 13000 }
+    expect: measure fact queue of bank >= 20 and measure ok of crowd = 46
+  - id: caught-up
+    say: With a breaker it has none by then.
+    run: { knobs: { who: crowd, breaker: "on" }, do: x@3000, untilMs: 13000 }
+    expect: measure fact queue of bank <= 2 and measure ok of crowd >= 50

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { isCut } from '../../sim/simulator.ts'
 import type { Lab, Settings } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import type { RunSetup, RunState } from '../run/run-state.ts'
+import type { LogEntry, RunSetup, RunState } from '../run/run-state.ts'
 import { commandWords } from './command-words.ts'
 import { sentence } from './sentence.ts'
 import {
@@ -66,10 +66,11 @@ export const tellCommand = (run: RunState, command: Command, event: TraceEvent |
 }
 
 /** A fault that strikes later than its key was pressed, or ends by itself, where the lab has words for that. */
-const tellFault = ({ story, setup: { lab } }: RunState, { cause, atUs, index }: TraceEvent): Story => {
+const tellFault = ({ story, log, setup: { lab } }: RunState, { cause, atUs, index }: TraceEvent): Story => {
   if (cause.type !== 'act') return story
   const template = lab.story[`after ${cause.kind.replace('message-', '')}`]
-  if (!template || story.told.findLast(({ kind }) => kind === 'you')?.atUs === atUs) return story
+  const isTold = (entry: LogEntry): boolean => !entry.isPartOfKey && entry.atUs === atUs && entry.events.includes(index)
+  if (!template || log.some(isTold)) return story
   return tellAct(story, sentence(template, { node: cause.nodes.map(nameOf(lab)) }), { atUs, index })
 }
 

@@ -97,5 +97,6 @@ test('a fault that comes later than its key is told when it strikes, and one tha
       kind === 'you' ? `${atUs / 1e6} ${text}` : [],
     )
   expect(faults('d@600 x@4000').slice(2)).toEqual(['10 A heartbeat is lost', '14 f1 loses power'])
+  expect(faults('x@0 d@600').slice(2).sort()).toEqual(['10 A heartbeat is lost', '10 f1 loses power'])
   expect(faults('k@1000')).toEqual(['1 f1 loses power'])
 })

@@ -7,7 +7,13 @@ const screenOf = (page: number): string =>
 
 it('reads and writes are told in the order in which they reach the database', () => {
   const { story } = new Trial(bundledCourse).openLesson('challenges/non-determinism', 2).lesson.running
-  expect(story.map(({ text }) => text).join('\n')).toMatch(/Alice reads 104.*Bob reads 104.*Alice writes 105.*Bob writes 105/s)
+  expect(story.map(({ text }) => text).join('\n')).toMatch(
+    /Alice reads 104.*Bob reads 104.*Alice writes 105.*Bob writes 105/s,
+  )
+})
+
+it('the lanes show that both got 104 before a write arrived, and that both wrote 105', () => {
+  expect(screenOf(2)).toMatch(/─104─│.*│─points=105╮.*│─104─.*╰─▶│.*─OK─│.*╭points=105─│/s)
 })
 
 it('a compare-and-set that finds another value is a no, on the map and in the story', () => {
