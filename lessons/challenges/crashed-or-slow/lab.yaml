@@ -106,7 +106,7 @@ goals:
     steps:
       - say: 10 heartbeats, and no false alarm
         when: measure fact heard of m1 >= 10 and not see false-suspicion
-        now: "{fact heard of m1} heard, {fact mistakes of m1} false"
+        now: "{fact heard of m1} heard, false alarms: {fact mistakes of m1}"
       - say: then f1 dies, and m1 waits at most 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
     tips:

@@ -110,7 +110,11 @@ goals:
       - West is the slow one now. Give it a head start.
       - Press b, then the right arrow until West receives 10. Then a and space.
     solution: b@1000 a@1500
-    wrong: [{ do: a@1000 b@1000, because: "East's write beat West's slow read." }]
+    wrong:
+      [
+        { do: a@1000 b@1000, because: "East's write beat West's slow read." },
+        { do: b@1000 a@1000, because: "West's read arrived too late. It needs a longer head start." },
+      ]
   - id: shrink
     say: Find the fault that matters
     steps:

@@ -89,7 +89,7 @@ knobs:
     key: g
     label: retries
     values:
-      "off": { label: no limit }
+      "off": { label: always }
       "on":
         label: one in ten
         set: { buyer.retryBudget: 0.1, layer.retryBudget: 0.1 }

@@ -55,13 +55,13 @@ const judgedOf = ({ feedback, question }: QuizState): readonly OptionFeedback[] 
   return question.shown.flatMap(index => options[index] ?? [])
 }
 
-/** The options that have to be spoken of: those that were chosen, and those that are right. */
+/** The options that have to be spoken of: first those that were chosen wrongly, then those that are right. */
 const toldOf = (quiz: QuizState): readonly OptionFeedback[] => {
   const told = judgedOf(quiz).filter(option => option.chosen || option.right)
   // Of an order the first step that is out of place tells most.
   return quiz.question.form === 'order'
     ? [told.find(({ right }) => !right) ?? told.at(-1)].flatMap(one => one ?? [])
-    : told
+    : told.toSorted((a, b) => Number(a.right) - Number(b.right))
 }
 
 /** What follows from being sure. A question about a fresh run never comes back. */
