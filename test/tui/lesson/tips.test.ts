@@ -10,19 +10,14 @@ const course = bundledCourse
 
 /** The page with the first goal of a lesson. */
 const atGoal = (lesson: string): Trial => {
-  let trial = new Trial(course).openLesson(lesson)
-  while (trial.lesson.task.kind !== 'goal') trial = next(trial)
+  const trial = new Trial(course).openLesson(lesson)
+  while (trial.lesson.task.kind !== 'goal') next(trial)
   return trial
 }
 
-const next = (trial: Trial): Trial => {
-  const { task, lesson, page } = trial.lesson
-  const { kind } = task
-  // A page that starts a run of its own needs nothing of the pages before it, whose runs can take long.
-  const goal = lesson.pages.findIndex(({ task }, at) => at > page && ['goal', 'questions'].includes(task.kind))
-  const start = lesson.pages.findLastIndex(({ start }, at) => at <= goal && start !== null)
-  if (start > page + 1) return new Trial(course).openLesson(lesson.id, start + 1)
-  return trial.press(kind === 'predict' ? '1 enter' : kind === 'goal' ? 'enter enter' : 'enter')
+const next = (trial: Trial): void => {
+  const { kind } = trial.lesson.task
+  trial.press(kind === 'predict' ? '1 enter' : kind === 'goal' ? 'enter enter' : 'enter')
 }
 
 const hint = ({ lesson }: Trial): string | null => (lesson.task.kind === 'goal' ? lesson.task.hint : null)
@@ -60,9 +55,9 @@ const isReached = ({ lesson }: Trial, { id }: Goal): boolean =>
 
 describe('whoever follows the steps reaches every goal', () => {
   it.each(allLessons(course.index).map(({ id }) => id))('of %s', id => {
-    let trial = new Trial(course).openLesson(id)
+    const trial = new Trial(course).openLesson(id)
     const failed: string[] = []
-    for (; trial.lesson.task.kind !== 'questions'; trial = next(trial)) {
+    for (; trial.lesson.task.kind !== 'questions'; next(trial)) {
       const { task } = trial.lesson
       for (const goal of task.kind === 'goal' ? task.goals : []) {
         for (let steps = 0; steps < 15 && !isReached(trial, goal); steps++) {
