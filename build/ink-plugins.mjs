@@ -110,7 +110,7 @@ const replacedGlobal = (global, by, file) => ({
 /** The first Intl.Segmenter of a process costs 20 to 30 ms. Packages make one when they are loaded, and only emoji need it. */
 const lazySegmenter = replacedGlobal('Intl.Segmenter', 'LazySegmenter', 'lazy-segmenter.mjs')
 
-/** At the first look at `performance` Node loads ten modules. */
+/** Node loads its whole performance API when `performance` is first used, which delays the start. */
 const lightClock = replacedGlobal('performance', 'lightClock', 'clock.mjs')
 
 /** All packages measure text as we do. The package string-width takes 30 to 60 ms to load, which only unusual text has to pay. */

@@ -2,7 +2,7 @@
 export const areSame = <T>(some: readonly T[], others: readonly T[]): boolean =>
   some.length === others.length && some.every((one, at) => one === others[at])
 
-/** The function, made to do its work again only when it gets other arguments. From one frame to the next most of a picture stays as it is. */
+/** Wraps a function so that it reuses its last result while the arguments stay the same. From one frame to the next most of a picture stays as it is. */
 export const rememberLast = <Given extends readonly unknown[], Result>(
   make: (...given: Given) => Result,
 ): ((...given: Given) => Result) => {

@@ -118,7 +118,7 @@ export const resolveNodeSet = (
 
 /** The nodes that any of the words means at this moment. Words that mean nobody are passed over. */
 export const presentNodes = (set: NodeSet, scene: NodeScene): readonly NodeId[] =>
-  ([] as NodeId[]).concat(...set.map(word => meant(word, scene, [])))
+  set.flatMap(word => meant(word, scene, []))
 
 /** Whether one of the words means this node at this moment. */
 export const isAmong = (node: NodeId, set: NodeSet, scene: NodeScene): boolean =>

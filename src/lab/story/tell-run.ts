@@ -80,7 +80,7 @@ export const tellRun = (run: RunState, event: TraceEvent, history: StoryScene['h
     isCut(run.world, from, to),
   )
 
-/** What was last put into words of each run. A screen asks with every frame, and in most of them nothing new is told. */
+/** The latest sentences of each run. The screen asks for them with every frame, and usually they have not changed. */
 const latest = new WeakMap<
   RunSetup,
   { readonly story: Story; readonly findings: readonly Phenomenon[]; readonly lines: readonly StoryLine[] }

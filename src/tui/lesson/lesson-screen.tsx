@@ -124,7 +124,7 @@ export const stageOf = (state: LessonState, page: Page, size: Size, theme: Theme
   // Before the run the lines say what people are going to do, not how it ends.
   const lines = announced(lab, stillToCome(lab, task.prediction))
   const views = lines.length === 0 || page.views.includes('lanes') ? page.views : (['map', 'story'] as const)
-  const title = lines.length === 0 ? 'nothing has happened yet' : 'what will happen'
+  const title = lines.length === 0 ? 'what happens next?' : 'what will happen'
   return drawStage(running, layout, theme, { ...storyOf(running, title), lines, current: -1 }, views)
 }
 
