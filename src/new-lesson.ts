@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { quotedPath, UsageError } from './cli/usage-error.ts'
 import { enterLesson } from './course/new-lesson.ts'
 import { readText } from './course/parse-course.ts'
-import { errorCode } from './course/read-file.ts'
+import { errorCode } from './files/read-file.ts'
 import { writeWhole } from './progress/write-whole.ts'
 
 /** What a new lesson begins as. This file and the bundle in `dist/` lie equally deep. */

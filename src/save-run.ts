@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path'
-import { errorCode } from './course/read-file.ts'
+import { errorCode } from './files/read-file.ts'
 import { parseRunCode } from './lab/session/run-code.ts'
 import { writeWhole } from './progress/write-whole.ts'
 import type { Effect } from './tui/app/message.ts'

@@ -9,10 +9,11 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   protocols: ['kernel'],
   check: ['kernel'],
   lab: ['kernel', 'sim', 'protocols', 'check'],
-  course: ['kernel', 'sim', 'protocols', 'check', 'lab'],
-  progress: ['kernel', 'sim', 'protocols', 'check', 'lab', 'course'],
-  tui: ['kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress'],
-  cli: ['kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
+  files: [],
+  course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab'],
+  progress: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course'],
+  tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress'],
+  cli: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
 }
 const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab']
 

@@ -1,6 +1,6 @@
 import { foldProgress } from '../course/progress.ts'
 import type { StoredEvent } from '../course/progress-event.ts'
-import { errorCode, UnreadableFile } from '../course/read-file.ts'
+import { errorCode, UnreadableFile } from '../files/read-file.ts'
 import { assertNever } from '../kernel/assert-never.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import { eventsOf, formatJournal, journalLimit, parseProgress } from '../progress/journal.ts'

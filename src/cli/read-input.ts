@@ -1,4 +1,4 @@
-import { readFile, textOf, tooLarge, UnreadableFile } from '../course/read-file.ts'
+import { readFile, textOf, tooLarge, UnreadableFile } from '../files/read-file.ts'
 import type { Io } from './io.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredEvent } from '../course/progress-event.ts'
-import { errorCode, requireFile } from '../course/read-file.ts'
+import { errorCode, requireFile } from '../files/read-file.ts'
 import {
   endedEpochs,
   epochOf,

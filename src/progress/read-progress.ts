@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { StoredEvent } from '../course/progress-event.ts'
-import { readFile, UnreadableFile } from '../course/read-file.ts'
+import { readFile, UnreadableFile } from '../files/read-file.ts'
 import { eventsOf, type Journal, journalLimit, parseJournal, parseProgress } from './journal.ts'
 
 /** What the disk holds, and what there is to say about it. */

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { errorCode, UnreadableFile } from '../course/read-file.ts'
+import { errorCode, UnreadableFile } from '../files/read-file.ts'
 
 /** Whether all that happened so far is on disk; if not, one sentence that says why and what helps. */
 export type SaveStatus = { readonly saved: true } | { readonly saved: false; readonly message: string }

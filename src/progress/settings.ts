@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type Conf from 'conf'
-import { readFile } from '../course/read-file.ts'
+import { readFile } from '../files/read-file.ts'
 
 /** What holds for every run of the program. `settings.json` has the same members and may be edited. */
 export interface Settings {

@@ -1,5 +1,5 @@
 import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { errorCode, requireFile } from '../course/read-file.ts'
+import { errorCode, requireFile } from '../files/read-file.ts'
 
 /**
  * Writes a file whole or not at all. A name that is taken is refused with EEXIST, unless the file may be replaced: then

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, w
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { readFile, textOf } from '../../src/course/read-file.ts'
+import { readFile, textOf } from '../../src/files/read-file.ts'
 import { makePipe } from '../support/named-pipe.ts'
 
 const MB = 2 ** 20
