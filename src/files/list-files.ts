@@ -1,0 +1,31 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { extname, join } from 'node:path'
+
+/** Whether a path ends in one of these extensions, in any case. They are given in lower case and with their dot. */
+export const hasExtension = (path: string, extensions: readonly string[]): boolean =>
+  extensions.includes(extname(path).toLowerCase())
+
+/**
+ * The names in a folder, sorted; none if it cannot be listed. Hidden names are left out, because macOS (`._lab.yaml`) and editors
+ * (`.#lab.yaml`) put files of their own beside a person's.
+ */
+export const namesIn = (folder: string): readonly string[] => {
+  try {
+    return readdirSync(folder)
+      .filter(name => !name.startsWith('.'))
+      .sort()
+  } catch {
+    return []
+  }
+}
+
+/** The names in a folder that have one of these extensions. */
+export const filesIn = (folder: string, extensions: readonly string[]): readonly string[] =>
+  namesIn(folder).filter(name => hasExtension(name, extensions))
+
+/** The path of the file with this name, or null. Case is ignored, so that a folder from Windows or macOS reads the same on Linux. */
+export const findFile = (folder: string, name: string): string | null => {
+  if (existsSync(join(folder, name))) return join(folder, name)
+  const found = namesIn(folder).find(other => other.toLowerCase() === name.toLowerCase())
+  return found === undefined ? null : join(folder, found)
+}
