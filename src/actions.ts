@@ -1,4 +1,5 @@
 import type { Actions, GlobalOptions, RunRequest, TrackRow, TutorStart } from './cli/actions.ts'
+import { isRunCode } from './cli/lab-rows.ts'
 import type { GoalReport, RunReport } from './cli/run-report.ts'
 import { contentFolder } from './content-folder.ts'
 import type { Course } from './course/load.ts'
@@ -15,11 +16,17 @@ export const actionsOf = (
   options: GlobalOptions,
   capabilities: Capabilities,
   tell: (text: string) => void = () => {},
+  warn: (text: string) => void = () => {},
 ): Actions => {
   let opened: Course | undefined
   const course = async (): Promise<Course> => {
     opened ??= await openCourse(options.lessons, tell)
     return opened
+  }
+  const warnOfChange = async (code: string): Promise<void> => {
+    const { runOfCode } = await import('./run-of-code.ts')
+    const { notice } = await runOfCode(await course(), code)
+    if (notice !== null) warn(notice)
   }
   return {
     openTutor: async start => showTutor(start, await course(), capabilities, options.lessons),
@@ -34,7 +41,10 @@ export const actionsOf = (
       const { labRows } = await import('./labs.ts')
       return labRows(await course())
     },
-    run: async request => runRequest(await course(), request),
+    run: async request => {
+      if (request.kind === 'code') await warnOfChange(request.code)
+      return runRequest(await course(), request)
+    },
     share: async (request, format) => {
       const { shareRun } = await import('./tui/share/share-run.ts')
       const plan = await planOf(await course(), request)
@@ -53,6 +63,7 @@ export const actionsOf = (
     },
     explore: async request => {
       const { exploreLab } = await import('./explore-lab.ts')
+      if (isRunCode(request.what)) await warnOfChange(request.what)
       return exploreLab(await course(), request)
     },
     sweepRuns: async (request, count, stop) => {
@@ -63,6 +74,7 @@ export const actionsOf = (
       ])
       const choice = { seed, settings, commands, untilUs: endUs }
       if (request.kind === 'lab') requireActivity(lab, choice)
+      else await warnOfChange(request.code)
       return { lab: lab.id, seed, soFar: sweepRuns({ lab, choice, count }, stop) }
     },
     sweepTrials: async function* (...wanted) {
@@ -101,8 +113,8 @@ const showTutor = async (
 const openedFor = async (start: TutorStart, course: Course): Promise<AppStart> => {
   if (start.kind === 'run') {
     const { runOfCode } = await import('./run-of-code.ts')
-    const { lab, seed, settings, commands, atUs } = await runOfCode(course, start.code)
-    return { kind: 'lab', opened: { type: 'lab-opened', lab, run: { seed, settings, commands }, atUs } }
+    const { lab, seed, settings, commands, atUs, notice } = await runOfCode(course, start.code)
+    return { kind: 'lab', opened: { type: 'lab-opened', lab, run: { seed, settings, commands }, atUs, notice } }
   }
   if (start.kind === 'lab') {
     const { openLab } = await import('./open-lab.ts')

@@ -2,6 +2,7 @@ import { detectors } from './check/phenomena/detectors.ts'
 import type { PhenomenonName } from './check/phenomenon.ts'
 import type { Slices } from './check/slices.ts'
 import type { ExploreReport, ExploreRequest } from './cli/explore-report.ts'
+import { isRunCode } from './cli/lab-rows.ts'
 import { UsageError } from './cli/usage-error.ts'
 import type { Course } from './course/load.ts'
 import { suggestion } from './kernel/suggestion.ts'
@@ -32,7 +33,7 @@ const planOf = async (course: Course, request: ExploreRequest) => {
     detectors.map(({ name }) => name),
     'finding',
   )
-  if (request.what.includes(':')) {
+  if (isRunCode(request.what)) {
     const { lab, seed, settings, commands, endUs } = await runOfCode(course, request.what)
     return { lab, finding, choice: { seed, settings, commands, untilUs: endUs ?? lab.untilUs }, requests: null }
   }

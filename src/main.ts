@@ -16,7 +16,9 @@ const main = async (): Promise<void> => {
   const io = processIo(capabilitiesOfProcess())
   const actions = (options: GlobalOptions) => {
     const found = capabilitiesOfProcess(options.ascii)
-    return actionsOf(options, { ...found, colour: found.colour && options.color }, statusLine(io.stderr))
+    return actionsOf(options, { ...found, colour: found.colour && options.color }, statusLine(io.stderr), text =>
+      io.stderr.write(`netsplit: ${text}\n`),
+    )
   }
   process.exitCode = await runCli(process.argv.slice(2), { version, actions }, io)
 }

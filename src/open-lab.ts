@@ -10,7 +10,9 @@ const readLab = async (file: string): Promise<Lab> => {
     import('./course/parse-course.ts'),
     import('./course/parse-lesson.ts'),
   ])
-  return labOf(parseLab(readText(dirname(file), basename(file)), { id: file, title: file }, createLaboratory()))
+  return labOf(
+    parseLab(readText(dirname(file), basename(file)), { id: file, title: basename(file) }, createLaboratory()),
+  )
 }
 
 /** The lab of this name, or in this file. Throws ContentError. */

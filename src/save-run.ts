@@ -1,4 +1,4 @@
-import { basename, join } from 'node:path'
+import { join, parse } from 'node:path'
 import { errorCode } from './files/read-file.ts'
 import { parseRunCode } from './lab/session/run-code.ts'
 import { writeWhole } from './progress/write-whole.ts'
@@ -15,7 +15,7 @@ export const saveRun = async (
   const isText = format === 'summary'
   if (isText) copy(text)
   for (let number = 1; ; number++) {
-    const name = `netsplit-${basename(lab.id, '.yaml').replace(/\W+/g, '-')}-${number}.${isText ? 'txt' : format}`
+    const name = `netsplit-${parse(lab.id).name.replace(/[^\p{L}\p{N}_]+/gu, '-')}-${number}.${isText ? 'txt' : format}`
     try {
       await writeWhole(join(folder, name), text)
       return `${isText ? 'Copied, and saved' : 'Saved'} as ${name} in the current folder.`

@@ -1,3 +1,4 @@
+import { isLabFile } from '../course/load.ts'
 import { runFormats, type TutorStart } from './actions.ts'
 import { checkConsistencies, checkModels } from './check-invocation.ts'
 import {
@@ -17,8 +18,9 @@ import { quoted, UsageError } from './usage-error.ts'
 
 const format = { ...choice('How to print it', ['text', 'json']), default: 'text' }
 
-/** No lab has a colon in its name. Whatever else is wrong with a run code, its reader says. */
-export const isRunCode = (word: string): boolean => word.includes(':')
+/** No lab has a colon in its name, but a path may. Whatever else is wrong with a run code, its reader says. */
+export const isRunCode = (word: string): boolean =>
+  word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
 
 const labStart = (values: Values): TutorStart => {
   const [name, seed] = [given(values, 'name'), seedOf(values)]

@@ -6,14 +6,6 @@ import type { LabDefinition } from './lab-schema.ts'
 /** Grows with every change of the simulator or of this folder that can alter a trace. */
 const SIMULATION_REVISION = 1
 
-/** What each three letters of the hash stand for, in order, as a run code's error names them. */
-export const HASH_PARTS = [
-  'the nodes or their load',
-  'the protocols',
-  'the network',
-  'the keys, knobs or script',
-] as const
-
 const digest = (value: unknown): string =>
   (fnv1a64(canonicalJson(value as Json)).lo % 46656).toString(36).padStart(3, '0')
 

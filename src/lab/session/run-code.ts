@@ -1,6 +1,5 @@
 import { fnv1a64 } from '../../sim/fnv.ts'
 import type { Lab, Settings } from '../definition/lab.ts'
-import { HASH_PARTS } from '../definition/lab-hash.ts'
 import { completeSettings } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { parseKnobs } from '../language/knob-text.ts'
@@ -30,29 +29,35 @@ export interface RunCode {
 }
 
 const FORMAT = 1
-const SAFE = /^[A-Za-z0-9_.@=+,()|>#*!/<&[\]~-]$/
+/** cmd.exe knows no single quotes, so nothing that it acts on (`|<>&!^`) may stand in a code. */
+const SAFE = /^[A-Za-z0-9_.@=+,()#*/[\]-]$/
 
 const escapeByte = (byte: string): string => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`
 const packed = (text: string): string =>
   [...text]
     .map(sign =>
-      sign === ' '
-        ? '~'
-        : sign !== '~' && SAFE.test(sign)
-          ? sign
-          : sign < '\u0080'
-            ? escapeByte(sign)
-            : encodeURIComponent(sign),
+      sign === ' ' ? '~' : SAFE.test(sign) ? sign : sign < '\u0080' ? escapeByte(sign) : encodeURIComponent(sign),
     )
     .join('')
 
 const unpacked = (text: string): string => decodeURIComponent(text.replaceAll('~', ' '))
 
+/** A path that needs escapes gets a `?` in front, because without that mark a `%` or `~` in a lab's name stands for itself. */
+const packedLab = (id: string): string => (packed(id) === id ? id : `?${packed(id)}`)
+
+const unpackedLab = (field: string): string => {
+  try {
+    return field.startsWith('?') ? unpacked(field.slice(1)) : field
+  } catch {
+    throw new RunCodeError(DAMAGED)
+  }
+}
+
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
 /**
- * A run as one line: `netsplit1:lab:seed:knobs:commands:end@moment:hash-check`. It holds no white space and no quote, so it survives a shell
- * within single quotes, a chat and a line break at its end.
+ * A run as one line: `netsplit1:lab:seed:knobs:commands:end@moment:hash-check`. It holds no white space and no quote, so it survives a chat, a line
+ * break and, within single quotes, sh, PowerShell and cmd.exe.
  */
 export const printRunCode = (
   lab: Lab,
@@ -64,28 +69,28 @@ export const printRunCode = (
     .map(({ name }) => `${name}=${chosen[name]}`)
   const commands = run.commands.map(command => packed(printScheduled(command))).join(',')
   const end = `${run.endUs === null ? '' : run.endUs / 1000}${atUs === null ? '' : `@${atUs / 1000}`}`
-  const body = [`netsplit${FORMAT}`, lab.id, run.seed, knobs.join('+'), commands, end, lab.hash()].join(':')
+  const body = [`netsplit${FORMAT}`, packedLab(lab.id), run.seed, knobs.join('+'), commands, end, lab.hash()].join(':')
   return `${body}-${checksum(body)}`
 }
 
 const DAMAGED = 'this run code is damaged; copy the whole line again, from "netsplit" to its last letter.'
 
+const isIntact = (code: string): boolean => code.slice(-5) === `-${checksum(code.slice(0, -5))}`
+
 const fields = (text: string): readonly [string, string, string, string, string, string] => {
   // A screen breaks a long code into lines, and copying from there keeps the breaks.
-  const code = text.replace(/\s+/g, '').replace(/^(['"])(.*)\1$/, '$2')
+  const unquoted = text.trim().replace(/^['"`\u2018\u201c]|['"`\u2019\u201d]$/g, '')
+  // Older codes have the path of their lab as it was typed, with its spaces and colons.
+  const code = isIntact(unquoted) ? unquoted : unquoted.replace(/\s+/g, '')
   const format = /^netsplit([0-9]+):/.exec(code)?.[1]
   if (format === undefined) throw new RunCodeError('this is no run code; one begins with "netsplit1:".')
   if (Number(format) > FORMAT) {
     throw new RunCodeError(`this run code has format ${format}, this netsplit reads up to ${FORMAT}; update netsplit.`)
   }
-  const [, body = '', check] = /^(.*)-([0-9a-z]{4})$/.exec(code) ?? []
-  const [, lab, seed, knobs, commands, end, hash, ...more] = body.split(':')
-  if (check !== checksum(body) || lab === undefined || seed === undefined || knobs === undefined) {
-    throw new RunCodeError(DAMAGED)
-  }
-  if (commands === undefined || end === undefined || hash === undefined || more.length > 0)
-    throw new RunCodeError(DAMAGED)
-  return [lab, seed, knobs, commands, end, hash]
+  const parts = code.slice(0, -5).split(':')
+  if (!isIntact(code) || parts.length < 7) throw new RunCodeError(DAMAGED)
+  const [seed = '', knobs = '', commands = '', end = '', hash = ''] = parts.slice(-5)
+  return [unpackedLab(parts.slice(1, -5).join(':')), seed, knobs, commands, end, hash]
 }
 
 const settingsOf = (text: string): Settings =>
@@ -120,21 +125,12 @@ export const parseRunCode = (text: string): RunCode => {
   return { lab, seed, settings: settingsOf(knobs), commands: commandsOf(commands), endUs, atUs, hash }
 }
 
-const changedParts = (made: string, now: string): readonly string[] =>
-  HASH_PARTS.filter((_, k) => made.slice(3 * k, 3 * k + 3) !== now.slice(3 * k, 3 * k + 3))
+/** What to tell somebody who opens a code that was made with another version of its lab; null if the lab is the same. */
+export const changeNotice = (code: RunCode, lab: Lab): string | null =>
+  code.hash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
-const revisions = (lab: Lab): string =>
-  [...new Set(Object.values(lab.roles).map(({ protocol }) => `${protocol.name} ${protocol.revision}`))].join(', ')
-
-/** Throws RunCodeError unless the lab is the one that the code was made with, and knows all names in it. */
+/** Throws RunCodeError unless the lab knows all names in the code. */
 export const checkRunCode = (code: RunCode, lab: Lab): void => {
-  const changed = changedParts(code.hash, lab.hash())
-  if (changed.length > 0) {
-    throw new RunCodeError(
-      `this code was made with another version of the lab ${lab.id}: ${changed.join(' and ')} changed since ` +
-        `(now ${revisions(lab)}), and running it would not be the same run; use the netsplit that made it, or make the run anew.`,
-    )
-  }
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {
     parseScript(printScript(code.commands), lab.names)

@@ -44,7 +44,13 @@ export type Message =
       readonly page?: number | undefined
     }
   /** `atUs`: the moment at which it opens; otherwise at its beginning. */
-  | { readonly type: 'lab-opened'; readonly lab: Lab; readonly run: RunChoice; readonly atUs?: number | null }
+  | {
+      readonly type: 'lab-opened'
+      readonly lab: Lab
+      readonly run: RunChoice
+      readonly atUs?: number | null
+      readonly notice?: string | null
+    }
   | { readonly type: 'atlas-opened'; readonly atlas: readonly System[] }
   | { readonly type: 'glossary-opened'; readonly entries: readonly GlossaryEntry[] }
   /** A question of a quiz outside the lessons is there. */

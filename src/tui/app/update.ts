@@ -61,7 +61,7 @@ const updated = (model: Model, message: Message): Updated => {
       // The file of a lab may have changed since.
       const isSame = left !== undefined && areEqual(left.running.session.lab.definition, message.lab.definition)
       const state = isSame ? left : openSandbox(message.lab, message.run, message.atUs)
-      return [opened(model, { kind: 'sandbox', state }), []]
+      return [{ ...opened(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
     }
     case 'gallery-run-opened':
       return [opened(model, { kind: 'sandbox', state: openFromGallery(message.entry, message.lab, message.run) }), []]

@@ -1,3 +1,4 @@
+import { win32 } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { runLab } from '../../lab/run/run-lab.ts'
 import { printRunCode, type RunCode } from '../../lab/session/run-code.ts'
@@ -22,6 +23,9 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
   return story.filter(one => kept.includes(one)).map(({ text }) => `- ${sanitizeLine(text)}`)
 }
 
+/** Somebody else has the file of a lab in another place, and should not learn where it lies here. */
+const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
+
 /** Makes a run to its end, and writes it down in one of these forms. */
 export const shareRun = (lab: Lab, code: Omit<RunCode, 'lab' | 'hash' | 'atUs'>, format: ShareFormat): string => {
   const { seed, settings, commands, endUs } = code
@@ -32,7 +36,11 @@ export const shareRun = (lab: Lab, code: Omit<RunCode, 'lab' | 'hash' | 'atUs'>,
   const title = `netsplit: ${sanitizeLine(lab.title)}`
   if (format === 'summary') {
     const seen = run.story.filter(({ atUs }) => atUs >= openingUs(lab))
-    return [title, ...summaryOf(seen), `See for yourself: npx netsplit lab '${printRunCode(lab, code)}'\n`].join('\n')
+    return [
+      title,
+      ...summaryOf(seen),
+      `See for yourself: netsplit lab '${printRunCode({ ...lab, id: publicName(lab.id) }, code)}'\n`,
+    ].join('\n')
   }
   const frames = filmOf(lab, choice, run.story.at(-1)?.atUs ?? 0)
   if (format === 'cast') return toCast(frames, title)

@@ -3,8 +3,15 @@ import { describe, expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
-import { checkRunCode, parseRunCode, printRunCode, RunCodeError } from '../../../src/lab/session/run-code.ts'
+import {
+  changeNotice,
+  checkRunCode,
+  parseRunCode,
+  printRunCode,
+  RunCodeError,
+} from '../../../src/lab/session/run-code.ts'
 import { Session } from '../../../src/lab/session/session.ts'
+import { fnv1a64 } from '../../../src/sim/fnv.ts'
 import { traceHash } from '../../support/trace-hash.ts'
 import { raftDefinition, raftLab, registerLab, registry } from '../mini-labs.ts'
 
@@ -90,13 +97,31 @@ describe('a run code', () => {
     expect(failing(() => parseRunCode('hello'))).toContain('begins with "netsplit1:"')
   })
 
-  it('of another version of the lab says what changed and does not run', () => {
+  it('of another version of the lab runs, with a notice', () => {
     const code = parseRunCode(printRunCode(raftLab, { seed: 1, settings: {}, commands: [], endUs: null }))
     const changed = resolveLab({ ...raftDefinition, network: { latencyMs: 1 }, deadlineMs: 77 }, registry)
-    expect(failing(() => checkRunCode(code, changed))).toMatch(
-      /^this code was made with another version of the lab test\/raft: the nodes or their load and the network changed since \(now raft \d+, client \d+\)/,
+    expect(() => checkRunCode(code, changed)).not.toThrow()
+    expect(changeNotice(code, changed)).toContain('has changed since')
+    expect(changeNotice(code, raftLab)).toBeNull()
+  })
+
+  it('keeps any path, and holds nothing that a shell acts on', () => {
+    const commands = parseScript(`${script} cut(n1|n2,n3)@1300`)
+    const examples = [['my lab.yaml'], ['C:\\PROGRA~1\\lab.yaml'], ['100%25.yaml'], ['?.yaml']]
+    fc.assert(
+      fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), id => {
+        const code = printRunCode({ ...raftLab, id }, { seed: 1, settings: {}, commands, endUs: null })
+        expect(code).not.toMatch(/[^!-~]|['"`$\\|<>&^!;]/)
+        expect(parseRunCode(`'${code}'`)).toMatchObject({ lab: id, commands })
+      }),
+      { seed: 5, examples },
     )
-    expect(() => checkRunCode(code, raftLab)).not.toThrow()
+  })
+
+  it.each(['my lab.yaml', 'C:\\lab.yaml', 'a~b%20.yaml'])('that has the path %s unescaped is read', path => {
+    const body = `netsplit1:${path}:1::::abcdefghijkl`
+    const check = (fnv1a64(body).lo % 36 ** 4).toString(36).padStart(4, '0')
+    expect(parseRunCode(`${body}-${check}`).lab).toBe(path)
   })
 
   it('that asks for what the lab does not have is refused in one sentence', () => {
