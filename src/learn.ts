@@ -1,6 +1,7 @@
 import type { TutorStart } from './cli/actions.ts'
 import { UsageError } from './cli/usage-error.ts'
 import { allLessons } from './course/course.ts'
+import { findPage, pageChoices } from './course/lesson.ts'
 import type { Course } from './course/load.ts'
 import { type Follow, watchLessons } from './watch-lessons.ts'
 
@@ -31,9 +32,12 @@ export const whatToLearn = async (
   }
 }
 
+/** The start with its page named by its position, which is how the screens count. */
 const checked = (start: LessonStart, course: Course): LessonStart => {
   if (start.page === undefined) return start
-  const numbers = course.lesson(start.lesson).pages.flatMap(({ skipped }, at) => (skipped ? [] : at + 1))
-  if (numbers.includes(start.page)) return start
-  throw new UsageError(`${start.lesson} has no page ${start.page}; --page takes one of ${numbers.join(', ')}`)
+  const lesson = course.lesson(start.lesson)
+  const page = findPage(lesson, start.page)
+  if (page !== undefined && !page.skipped) return { ...start, page: lesson.pages.indexOf(page) + 1 }
+  const choices = pageChoices(lesson.pages.filter(({ skipped }) => !skipped))
+  throw new UsageError(`${start.lesson} has no page ${start.page}; --page takes one of ${choices}`)
 }

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { quotedPath, UsageError } from './cli/usage-error.ts'
 import { enterLesson } from './course/new-lesson.ts'
 import { readText } from './course/parse-course.ts'
+import { findFile } from './files/list-files.ts'
 import { errorCode } from './files/read-file.ts'
 import { writeWhole } from './progress/write-whole.ts'
 
@@ -16,7 +17,8 @@ const template = fileURLToPath(new URL('../lessons/template/my-lessons/first-ste
  * when it fails nothing is left behind.
  */
 export const newLesson = async (folder: string, name: string): Promise<string> => {
-  const hasCourse = existsSync(join(folder, 'course.yaml'))
+  const courseFile = findFile(folder, 'course.yaml')
+  const hasCourse = courseFile !== null
   const { id, text } = enterLesson(hasCourse ? readText(folder, 'course.yaml') : null, name)
   const place = join(folder, id)
   if (existsSync(place)) throw new UsageError(`there is already something at ${quotedPath(place)}; choose another name`)
@@ -28,7 +30,7 @@ export const newLesson = async (folder: string, name: string): Promise<string> =
       const { text: words } = readText(template, file)
       await writeWhole(join(place, file), words.replace(/^id: .*$/m, `id: ${id}`))
     }
-    await writeWhole(join(folder, 'course.yaml'), text, hasCourse)
+    await writeWhole(courseFile ?? join(folder, 'course.yaml'), text, hasCourse)
   } catch (error) {
     await rm(place, { recursive: true, force: true })
     const code = errorCode(error)

@@ -6,7 +6,7 @@ import type { Course } from './course/load.ts'
 /** Some editors empty a file before they fill it, and many write several. */
 const SETTLED_MS = 100
 /** Not the copies and locks that editors leave beside a file. */
-const IS_OURS = /^[\w-]+(\.md|\.yaml)?$/
+const IS_OURS = /^[^.#~]+(\.md|\.ya?ml)?$/i
 
 /** Tells from now on of every change: the course as it is then, or why its files cannot be used. */
 export type Follow = (told: (found: Course | Error) => void) => void

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { CoursePart } from '../course/check-course.ts'
 import { ContentError } from '../course/content-error.ts'
 import type { Lesson } from '../course/lesson.ts'
+import { findFile } from '../files/list-files.ts'
 import { sanitizeLine } from '../tui/plain.ts'
 import type { Actions } from './actions.ts'
 import type { LessonInvocation } from './invocation.ts'
@@ -37,7 +37,7 @@ const asWord = (path: string): string => {
 }
 
 const check = async (folder: string, work: Work, io: Io): Promise<number> => {
-  if (!['lesson.md', 'course.yaml'].some(file => existsSync(join(folder, file))))
+  if (!['lesson.md', 'course.yaml'].some(file => findFile(folder, file)))
     throw new UsageError(
       `there is neither a course.yaml nor a lesson.md in ${quotedPath(folder)}; name a folder of lessons, or begin one with "netsplit lesson new first-steps"`,
     )

@@ -18,7 +18,7 @@ export const requireKnown = (noun: string, name: string, known: readonly string[
 /** Throws unless the name is a track, a lesson, or a path where lessons may be. */
 export const requireLessons = async (noun: string, name: string, actions: Actions): Promise<void> => {
   if (existsSync(name)) return
-  if (/\.(md|ya?ml)$/.test(name)) throw new UsageError(`there is no file ${quotedPath(name)}; check the path`)
+  if (/\.(md|ya?ml)$/i.test(name)) throw new UsageError(`there is no file ${quotedPath(name)}; check the path`)
   const known = (await actions.tracks()).flatMap(track => [...track.lessons.map(({ id }) => id), track.id])
   requireKnown(noun, name, known, 'netsplit list')
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { findFile } from '../files/list-files.ts'
 import { checkLesson, type LessonCheck, type ScreenRules } from './check-lesson.ts'
 import { attempt, ContentError } from './content-error.ts'
 import { createLaboratory } from './laboratory.ts'
@@ -21,7 +22,7 @@ export interface Rules extends ScreenRules {
  * What there is to check in a folder of lessons, or in the folder of one lesson. Throws ContentError when a file that all lessons share is wrong.
  */
 export const partsToCheck = (folder: string, rules: Rules): readonly CoursePart[] => {
-  if (existsSync(join(folder, 'lesson.md'))) {
+  if (findFile(folder, 'lesson.md')) {
     const place = resolve(folder)
     const track = dirname(place)
     const shared = readShared(dirname(track), rules.bundled)

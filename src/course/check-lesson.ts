@@ -5,7 +5,7 @@ import { goalTroubles } from '../lab/tasks/goal.ts'
 import { predictionTroubles } from '../lab/tasks/prediction.ts'
 import { attempt, ContentError } from './content-error.ts'
 import { labOf, type RememberingLaboratory } from './laboratory.ts'
-import { type Lesson, optionId, pageId } from './lesson.ts'
+import type { Lesson } from './lesson.ts'
 import type { Page } from './page.ts'
 import { type LessonFiles, parseLesson } from './parse-lesson.ts'
 import { readYaml } from './yaml-file.ts'
@@ -69,14 +69,14 @@ const keyTroubles = ({ keys, knobs }: Lab, reserved: readonly string[]): readonl
         new LabError(path, `the key ${letter} means the same in every lesson, so a lab cannot have it; take another.`),
     )
 
-/** Progress is stored under what an option says. */
+/** Progress is stored under the id of an option. */
 const optionTroubles = ({ predictions }: Lab): readonly LabError[] =>
   predictions.flatMap(({ options }, at) =>
-    repeated(options, ({ say }) => optionId(say)).map(
+    repeated(options, ({ id }) => id).map(
       index =>
         new LabError(
           ['predictions', at, 'options', index, 'say'],
-          'an option before this one says the same; let them differ.',
+          'an option before this one says the same or has the same id; let them differ.',
         ),
     ),
   )
@@ -113,8 +113,7 @@ const unusedTasks = (lesson: Lesson, lab: Lab): readonly LabError[] => {
 }
 
 const pageTroubles = ({ pages }: Lesson, { lesson, quiz }: LessonFiles): readonly ContentError[] => [
-  // Progress is stored under the titles of pages.
-  ...repeated(pages, pageId).map(
+  ...repeated(pages, ({ id }) => id).map(
     index =>
       new ContentError(
         { file: lesson.file, line: pages[index]?.line },

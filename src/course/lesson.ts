@@ -11,15 +11,10 @@ export interface Lesson extends FrontMatter {
   readonly quiz: readonly QuizItem[]
 }
 
-const slug = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '')
-    .slice(0, 48)
+/** The page that a workshop file or `--page` names, by its permanent number or by its id. */
+export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
+  pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
 
-/** A page's id in the saved progress: its title, never its position. */
-export const pageId = (page: Page): string => slug(page.title)
-
-/** An option's id in the saved progress. */
-export const optionId = (say: string): string => slug(say)
+/** Pages as an error message offers them: `1 (one-room-left), 2 (the-cut)`. */
+export const pageChoices = (pages: readonly Page[]): string =>
+  pages.map(({ number, id }) => `${number} (${id})`).join(', ')

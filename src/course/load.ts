@@ -15,7 +15,7 @@ export interface SandboxLab {
 }
 
 /** Whether `netsplit run` and `netsplit lab` are given the file of a lab and not its name. */
-export const isLabFile = (name: string): boolean => /\.ya?ml$/.test(name)
+export const isLabFile = (name: string): boolean => /\.ya?ml$/i.test(name)
 
 /** A course that is read piece by piece: the index at the start, a lesson when it is opened. */
 export interface Course {

@@ -1,3 +1,4 @@
+import { defaultId, STABLE_ID } from '../kernel/stable-ids.ts'
 import { suggestion } from '../kernel/suggestion.ts'
 import { ContentError } from './content-error.ts'
 import { parseMarkdown } from './markdown.ts'
@@ -22,6 +23,10 @@ export type ViewName = (typeof VIEWS)[number]
 
 /** One page of a lesson: a heading, what it needs of the stage, and words. */
 export interface Page {
+  /** Names the page in saved progress. */
+  readonly id: string
+  /** Names the page in workshop files and for `--page`. Unlike its position, it stays when pages are inserted. */
+  readonly number: number
   readonly title: string
   readonly task: Task
   readonly views: readonly ViewName[]
@@ -67,6 +72,16 @@ export const PAGE_SETTINGS = {
     means:
       'What is on the stage: `map`, `story`, `bars` for numbers, `tradeoff` for waiting against old reads, `lanes` for order (default `map story`; a page of words only leaves the picture of the page before). `logs` sorts the sentences by the `clock` of each machine, and `ids` groups them by request instead. `causes` marks what can have led to the current sentence. `chatter` adds heartbeats and the like.',
   },
+  id: {
+    example: 'id: one-room-left',
+    means:
+      'Names the page in saved progress, in workshop files and for `--page` (default: a slug of the title). Set it to the old slug before you reword the title.',
+  },
+  number: {
+    example: 'number: 13',
+    means:
+      'Its number in workshop files and for `--page`. Pages without this line take the free numbers in order, so give a page that you insert the next unused number, and the others keep theirs.',
+  },
 } as const
 const NAMES = Object.keys(PAGE_SETTINGS)
 const TASKS = ['goal', 'predict', 'answer', 'questions', 'incidents'] as const
@@ -90,12 +105,43 @@ export const parsePages = (text: string, file: string, firstLine: number): Page[
       { file, line: firstLine + (starts[MOST_PAGES] ?? 0) },
       `the lesson has ${starts.length} pages and may have ${MOST_PAGES}; make several lessons of it`,
     )
-  const pages: Page[] = []
+  const pages: Draft[] = []
   for (const [index, start] of starts.entries()) {
     const own = lines.slice(start, starts[index + 1] ?? lines.length)
     pages.push(parsePage(own, file, firstLine + start, pages.at(-1)))
   }
+  return withNames(pages, file)
+}
+
+/** A page with only the names that its author gave it. */
+type Draft = Omit<Page, 'id' | 'number'> & Partial<Pick<Page, 'id' | 'number'>>
+
+const withNames = (drafts: readonly Draft[], file: string): Page[] => {
+  const titles = drafts.map(({ title }) => title)
+  const free = drafts.map((_, at) => at + 1).filter(number => drafts.every(draft => draft.number !== number))
+  const pages = drafts.map(draft => ({
+    ...draft,
+    id: draft.id ?? defaultId(draft.title, titles),
+    number: draft.number ?? free.shift()!,
+  }))
+  for (const name of ['id', 'number'] as const) {
+    const twice = drafts.findLast(draft => pages.filter(page => page[name] === draft[name]).length > 1)
+    if (twice !== undefined)
+      throw new ContentError(
+        { file, line: twice.line },
+        `another page has the ${name} ${twice[name]}; change one of them`,
+      )
+  }
   return pages
+}
+
+const namesOf = (settings: Settings, file: string): Pick<Draft, 'id' | 'number'> => {
+  const [id, number] = [settings.get('id'), settings.get('number')]
+  if (id !== undefined && !STABLE_ID.test(id.value))
+    throw new ContentError({ file, line: id.line }, '"id:" is followed by one word, such as one-room-left')
+  if (number !== undefined && !/^[1-9]\d?$/.test(number.value))
+    throw new ContentError({ file, line: number.line }, '"number:" is followed by a number from 1 to 99')
+  return { ...(id && { id: id.value }), ...(number && { number: Number(number.value) }) }
 }
 
 /** The lines `name: value` right below the title. */
@@ -141,9 +187,9 @@ const taskOf = (settings: Settings, file: string): Task => {
 const USUAL_VIEWS: readonly ViewName[] = ['map', 'story']
 
 /** A page that does nothing to the run leaves the picture as it is. */
-const viewsOf = (settings: Settings, file: string, before: Page | undefined): readonly ViewName[] => {
+const viewsOf = (settings: Settings, file: string, before: Draft | undefined): readonly ViewName[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
-  const isWordsOnly = [...settings.keys()].every(name => name === 'show' || name === 'questions')
+  const isWordsOnly = [...settings.keys()].every(name => ['show', 'questions', 'id', 'number'].includes(name))
   const named = words(value)
     .filter(word => word !== 'chatter')
     .map(word => {
@@ -155,7 +201,7 @@ const viewsOf = (settings: Settings, file: string, before: Page | undefined): re
   return named.length > 0 ? named : isWordsOnly && before !== undefined ? before.views : USUAL_VIEWS
 }
 
-const parsePage = (lines: readonly string[], file: string, line: number, before: Page | undefined): Page => {
+const parsePage = (lines: readonly string[], file: string, line: number, before: Draft | undefined): Draft => {
   const title = (lines[0] ?? '').slice(HEADING.length).trim()
   if (title === '') throw new ContentError({ file, line }, 'this page has no title; write one behind the ##')
   const settings = settingsOf(lines.slice(1), file, line + 1)
@@ -164,6 +210,7 @@ const parsePage = (lines: readonly string[], file: string, line: number, before:
   const blocks = parseMarkdown(lines.slice(from, end < 0 ? undefined : end).join('\n'), file, line + from)
   const more = end < 0 ? [] : parseMarkdown(lines.slice(end + 1).join('\n'), file, line + end + 1)
   return {
+    ...namesOf(settings, file),
     title,
     task: taskOf(settings, file),
     views: viewsOf(settings, file, before),

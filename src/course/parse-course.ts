@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, lstatSync } from 'node:fs'
+import { join, parse } from 'node:path'
+import { filesIn, findFile, namesIn } from '../files/list-files.ts'
 import { readFile, textOf, UnreadableFile } from '../files/read-file.ts'
 import { labSchema } from '../lab/definition/lab-schema.ts'
 import { withSystemLinks } from './atlas/links.ts'
@@ -22,7 +23,7 @@ const LARGEST = 2 ** 20
 
 /** The text of a file of lessons. Throws ContentError for one that is missing, is no text, or would act on a terminal. */
 export const readText = (folder: string, name: string): TextFile => {
-  const file = join(folder, name)
+  const file = findFile(folder, name) ?? join(folder, name)
   const text = textIn(file)
   const control = controlCharacterAt(text)
   if (control >= 0) {
@@ -62,7 +63,7 @@ export const summaryOf = (lesson: Lesson): LessonSummary => ({
 /** None where one may not look: a course may stand among folders of all kinds. */
 const foldersIn = (place: string): readonly string[] => {
   try {
-    return readdirSync(place, { withFileTypes: true }).flatMap(entry => (entry.isDirectory() ? entry.name : []))
+    return namesIn(place).filter(name => lstatSync(join(place, name)).isDirectory())
   } catch {
     return []
   }
@@ -73,7 +74,7 @@ const checkUnlisted = (folder: string, course: CourseFile): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
     const unlisted = foldersIn(join(folder, track)).find(
-      name => !listed.includes(name) && existsSync(join(folder, track, name, 'lesson.md')),
+      name => !listed.includes(name) && findFile(join(folder, track, name), 'lesson.md'),
     )
     if (unlisted !== undefined)
       throw new ContentError(
@@ -85,7 +86,7 @@ const checkUnlisted = (folder: string, course: CourseFile): void => {
 
 /** Reads `course.yaml`, and refuses it when there are lessons that it does not name. */
 export const readCourseFile = (folder: string): CourseFile => {
-  if (!existsSync(join(folder, 'course.yaml')))
+  if (!findFile(folder, 'course.yaml'))
     throw new ContentError(
       { file: join(folder, 'course.yaml') },
       'there is no such file; "netsplit lesson new first-steps" writes one, with a small lesson',
@@ -159,8 +160,8 @@ const readAtlas = (folder: string, laboratory: Laboratory, remember: Remember): 
   const systems = join(folder, 'systems')
   if (!existsSync(systems)) return []
   const common = readText(folder, 'lab.yaml')
-  const names = readdirSync(systems).filter(name => name.endsWith('.yaml'))
-  const files = names.sort().map(name => readText(systems, name))
+  const names = filesIn(systems, ['.yaml'])
+  const files = names.map(name => readText(systems, name))
   const texts = [common, ...files].map(({ text }) => text)
   return remember('Reading the atlas', texts, () => parseAtlas(common, files, laboratory))
 }
@@ -171,18 +172,14 @@ export const parseLabs = (
   laboratory: Laboratory,
   remember: Remember = forget,
 ): readonly SandboxLab[] => {
-  if (!existsSync(folder)) return []
-  return readdirSync(folder)
-    .filter(name => name.endsWith('.yaml'))
-    .sort()
-    .map(file => {
-      const name = file.slice(0, -'.yaml'.length)
-      const text = readText(folder, file)
-      return remember(`Reading the lab ${name}`, [text.text], () => {
-        const { about } = validate(readYaml(text.file, text.text), labSchema.required({ about: true }))
-        return { name, about, lab: parseLab(text, { id: name, title: name }, laboratory) }
-      })
+  return filesIn(folder, ['.yaml', '.yml']).map(file => {
+    const { name } = parse(file)
+    const text = readText(folder, file)
+    return remember(`Reading the lab ${name}`, [text.text], () => {
+      const { about } = validate(readYaml(text.file, text.text), labSchema.required({ about: true }))
+      return { name, about, lab: parseLab(text, { id: name, title: name }, laboratory) }
     })
+  })
 }
 
 /** What every lesson of a course may refer to. */
@@ -199,7 +196,7 @@ export const readShared = (folder: string, bundled: Course | undefined, remember
 /** What `misconceptions.yaml` explains, with what the bundled course does. Only that one cannot do without the file. */
 const readMisconceptions = (folder: string, bundled: Course | undefined): Misconceptions => {
   const others = bundled?.index.misconceptions ?? {}
-  if (bundled !== undefined && !existsSync(join(folder, 'misconceptions.yaml'))) return others
+  if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return others
   const { file, text } = readText(folder, 'misconceptions.yaml')
   return { ...others, ...validate(readYaml(file, text), misconceptionsSchema) }
 }
@@ -211,7 +208,7 @@ const readGlossary = (
   remember: Remember = forget,
 ): readonly GlossaryEntry[] => {
   const others = bundled?.glossary() ?? []
-  if (bundled !== undefined && !existsSync(join(folder, 'glossary.yaml'))) return others
+  if (bundled !== undefined && !findFile(folder, 'glossary.yaml')) return others
   const file = readText(folder, 'glossary.yaml')
   const ids = others.map(({ id }) => id)
   const own = remember('Reading the glossary', [file.text, ...ids], () => parseGlossary(file, ids))

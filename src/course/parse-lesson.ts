@@ -57,13 +57,19 @@ export const parseLesson = (files: LessonFiles, laboratory: Laboratory): Lesson 
 
 const splitFrontMatter = ({ file, text }: TextFile): { matter: string; body: string; bodyLine: number } => {
   const lines = text.replace(/\r\n/g, '\n').split('\n')
-  const end = lines.indexOf('---', 1)
-  if (lines[0] !== '---' || end < 0)
+  const isFence = (line = ''): boolean => line.trimEnd() === '---'
+  const start = lines.findIndex(line => line.trim() !== '')
+  const end = lines.findIndex((line, at) => at > start && isFence(line))
+  if (!isFence(lines[start]) || end < 0)
     throw new ContentError(
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
-  return { matter: lines.slice(1, end).join('\n'), body: lines.slice(end + 1).join('\n'), bodyLine: end + 2 }
+  return {
+    matter: lines.with(start, '').slice(1, end).join('\n'),
+    body: lines.slice(end + 1).join('\n'),
+    bodyLine: end + 2,
+  }
 }
 
 /** Reads and checks a lab's file; the lab is named after what it belongs to. */

@@ -1,7 +1,8 @@
 import { labOf } from '../../course/laboratory.ts'
-import { type Lesson, optionId } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson.ts'
 import type { ProgressEvent } from '../../course/progress-event.ts'
 import { predictionItem } from '../../course/review/answered.ts'
+import { indexOfStored } from '../../kernel/stable-ids.ts'
 import { type FiledItem, filedItem, filedItems } from '../../tui/quiz/filed-items.ts'
 
 /** All questions and predictions of some lessons, by lesson and id. */
@@ -43,7 +44,7 @@ export const answersOf = (events: readonly ProgressEvent[], questions: Questions
       seen.add(item)
       return []
     }
-    const at = item.options.findIndex(({ say }) => optionId(say) === event.option)
+    const at = indexOfStored(item.predicts?.options ?? [], event.option)
     return at < 0
       ? []
       : { lesson, item, right: item.options[at]?.right === true, choices: [at], isSecondVote: event.vote === 2 }

@@ -1,6 +1,6 @@
 import { allLessons } from '../../course/course.ts'
 import { grade } from '../../course/grade.ts'
-import { type Lesson, pageId } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson.ts'
 import type { Course } from '../../course/load.ts'
 import { lessonProgress } from '../../course/progress.ts'
 import { predictionItem } from '../../course/review/answered.ts'
@@ -57,22 +57,24 @@ const lessonReport = (lesson: Lesson, group: readonly Member[], some: Counter) =
     name,
     ...lessonProgress(progress, lesson.id),
     endedHere: progress.position?.lesson === lesson.id,
-    furthest: lesson.pages
-      .map(pageId)
-      .findLastIndex(id => events.some(one => one.kind === 'position' && one.lesson === lesson.id && one.page === id)),
+    furthest: lesson.pages.findLastIndex(({ id }) =>
+      events.some(one => one.kind === 'position' && one.lesson === lesson.id && one.page === id),
+    ),
     spent: minutesOnPages(events, lesson.id),
   }))
   const finished = people.filter(({ status }) => status === 'finished')
   const underWay = people.filter(({ status, page }) => status === 'started' && page !== null)
   const totals = finished.flatMap(({ spent }) => (spent.size === 0 ? [] : sum(spent.values())))
   const pages = lesson.pages.map((page, at) => {
-    const [id, { task }] = [pageId(page), page]
+    const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
     const cameThisFar = underWay.filter(({ furthest }) => furthest === at)
     // Somebody who followed the leader to another lesson, or ran out of time with everybody else, has not given up.
     const mostWentOn = people.filter(({ furthest }) => furthest > at).length > people.length / 2
     return {
-      number: at + 1,
+      id,
+      number: page.number,
+      position: at + 1,
       title: page.title,
       medianMinutes: rounded(median(people.flatMap(({ spent }) => spent.get(id) ?? []))),
       cameThisFar: some(cameThisFar),

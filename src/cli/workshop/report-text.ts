@@ -28,7 +28,7 @@ const standing = ({ lessons }: ClassReport): Section => ({
     `${title} (${pages.length} pages)`,
     counted({
       Finished: finished,
-      ...Object.fromEntries(pages.toReversed().map(page => [`Got to page ${page.number}`, page.cameThisFar])),
+      ...Object.fromEntries(pages.toReversed().map(page => [`Got to page ${page.position}`, page.cameThisFar])),
       'Not started': notStarted,
     }),
   ]),
@@ -71,7 +71,7 @@ const toRepeat = (pages: readonly PageReport[], people: number): Section => ({
 const sectionsOf = (report: ClassReport): readonly Section[] => {
   const { lessons, misconceptions } = report
   const pages = lessons.flatMap(({ title, pages }) =>
-    pages.map(page => ({ ...page, place: `${title}, page ${page.number}: ${page.title}` })),
+    pages.map(page => ({ ...page, place: `${title}, page ${page.position}: ${page.title}` })),
   )
   const trouble = (page: PageReport): number => page.stopped.count + page.skippedGoal.count + page.neededTips.count
   const sections: readonly Section[] = [

@@ -1,7 +1,7 @@
+import { indexOfStored } from '../../kernel/stable-ids.ts'
 import type { LessonSummary } from '../course.ts'
 import { type Answer, grade } from '../grade.ts'
 import { labOf } from '../laboratory.ts'
-import { optionId } from '../lesson.ts'
 import type { Course } from '../load.ts'
 import { lessonProgress, type Progress } from '../progress.ts'
 import type { QuizItem } from '../quiz-item.ts'
@@ -47,7 +47,7 @@ export const beliefsIn = (
   const predicted = [...predictions].flatMap(([name, { option, truth }]) => {
     if (option === truth) return []
     const prediction = labOf(course.lesson(id).lab).predictions.find(one => one.id === name)
-    const [said, right] = [option, truth].map(one => prediction?.options.find(({ say }) => optionId(say) === one))
+    const [said, right] = [option, truth].map(one => prediction?.options[indexOfStored(prediction.options, one)])
     return prediction && said && right ? { question: prediction.ask, believed: said.say, known: explained(right) } : []
   })
   const asked = quizItems.flatMap(name => {

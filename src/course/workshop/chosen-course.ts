@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
+import { findFile, hasExtension } from '../../files/list-files.ts'
 import { ContentError } from '../content-error.ts'
 import { allLessons } from '../course.ts'
 import { createLaboratory } from '../laboratory.ts'
-import { type Lesson, pageId } from '../lesson.ts'
+import { findPage, type Lesson, pageChoices } from '../lesson.ts'
 import type { Course } from '../load.ts'
 import type { Page } from '../page.ts'
 import { checkReferences, parseCourse, readLessonFiles, readShared, readText, summaryOf } from '../parse-course.ts'
@@ -12,12 +12,12 @@ import { parseLesson } from '../parse-lesson.ts'
 import { shuffledOrder } from '../shuffle.ts'
 import { readYaml, validate } from '../yaml-file.ts'
 
-const pageNumbers = z.array(z.int().min(1))
+const pageNames = z.array(z.union([z.int().min(1), z.string().min(1)]))
 
 const workshopSchema = z.strictObject({
   title: z.string().min(1).max(24),
   lessons: z
-    .array(z.strictObject({ lesson: z.string(), pages: pageNumbers.min(1).optional(), locked: pageNumbers.optional() }))
+    .array(z.strictObject({ lesson: z.string(), pages: pageNames.min(1).optional(), locked: pageNames.optional() }))
     .min(1),
 })
 
@@ -29,16 +29,13 @@ const courseWith = (course: Course, title: string, lessons: readonly Lesson[]): 
 })
 
 /** Three digits that are the same on every machine. They keep a group together and are no secret. */
-const codeOf = (lesson: Lesson, page: Page): string =>
-  shuffledOrder(10, `${lesson.id} ${pageId(page)}`)
-    .slice(0, 3)
-    .join('')
+const codeOf = (lesson: Lesson, page: Page): string => shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
 
 /** A prediction and its answer are only chosen together. */
-const isChosen = ({ task }: Page, number: number, chosen: readonly number[]): boolean =>
-  chosen.includes(number) ||
-  (task.kind === 'predict' && chosen.includes(number + 1)) ||
-  (task.kind === 'answer' && chosen.includes(number - 1))
+const isChosen = ({ task }: Page, at: number, chosen: readonly number[]): boolean =>
+  chosen.includes(at) ||
+  (task.kind === 'predict' && chosen.includes(at + 1)) ||
+  (task.kind === 'answer' && chosen.includes(at - 1))
 
 const readWorkshop = (path: string, course: Course): Course => {
   const { file, text } = readText('', path)
@@ -53,14 +50,18 @@ const readWorkshop = (path: string, course: Course): Course => {
     if (lessons.findIndex(other => other.lesson === entry.lesson) < index)
       throw wrong('lesson', `${entry.lesson} is listed twice; put its pages into one entry`)
     const lesson = course.lesson(entry.lesson)
-    for (const key of ['pages', 'locked'] as const) {
-      const missing = entry[key]?.find(number => number > lesson.pages.length)
-      if (missing) throw wrong(key, `${lesson.id} has no page ${missing}; choose from 1 to ${lesson.pages.length}`)
-    }
+    const [wanted, locked] = (['pages', 'locked'] as const).map(key =>
+      entry[key]?.map(name => {
+        const page = findPage(lesson, name)
+        if (page === undefined)
+          throw wrong(key, `${lesson.id} has no page ${name}; choose from ${pageChoices(lesson.pages)}`)
+        return lesson.pages.indexOf(page)
+      }),
+    )
     const pages = lesson.pages.map((page, at): Page => {
-      const skipped = entry.pages !== undefined && !isChosen(page, at + 1, entry.pages)
-      if (!entry.locked?.includes(at + 1)) return { ...page, ...lock, skipped }
-      if (skipped) throw wrong('locked', `page ${at + 1} is locked but not chosen; add it to "pages"`)
+      const skipped = wanted !== undefined && !isChosen(page, at, wanted)
+      if (!locked?.includes(at)) return { ...page, ...lock, skipped }
+      if (skipped) throw wrong('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
       lock = { code: codeOf(lesson, page) }
       return { ...page, ...lock }
     })
@@ -75,7 +76,7 @@ const readOneLesson = (folder: string, course: Course): Course => {
   const id = /^id: *["']?([\w/-]+)/m.exec(files.lesson.text)?.[1] ?? ''
   const lesson = parseLesson({ ...files, id }, createLaboratory())
   const above = join(folder, '..', '..')
-  const shared = readShared(existsSync(join(above, 'course.yaml')) ? above : folder, course)
+  const shared = readShared(findFile(above, 'course.yaml') ? above : folder, course)
   checkReferences(lesson, files, shared)
   const index = { ...course.index, misconceptions: shared.misconceptions }
   return courseWith({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
@@ -83,7 +84,7 @@ const readOneLesson = (folder: string, course: Course): Course => {
 
 /** The folder that a path means, if it names the main file of a lesson or a course. */
 export const folderOf = (path: string): string =>
-  ['lesson.md', 'course.yaml'].includes(basename(path)) ? dirname(path) : path
+  ['lesson.md', 'course.yaml'].includes(basename(path).toLowerCase()) ? dirname(path) : path
 
 /** The lessons behind a name: a track, a lesson, the file of a workshop, or the folder of a lesson or a course. */
 export const chosenCourse = (name: string, course: Course): Course => {
@@ -92,9 +93,9 @@ export const chosenCourse = (name: string, course: Course): Course => {
   const lesson = allLessons(course.index).find(({ id }) => id === name)
   if (lesson !== undefined) return courseWith(course, lesson.title, [course.lesson(name)])
   const path = folderOf(name)
-  if (/\.ya?ml$/.test(path)) return readWorkshop(path, course)
-  if (existsSync(join(path, 'lesson.md'))) return readOneLesson(path, course)
-  if (existsSync(join(path, 'course.yaml'))) return parseCourse(path, createLaboratory(), { bundled: course })
+  if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
+  if (findFile(path, 'lesson.md')) return readOneLesson(path, course)
+  if (findFile(path, 'course.yaml')) return parseCourse(path, createLaboratory(), { bundled: course })
   throw new ContentError(
     { file: name },
     'this is not a lesson; name a lesson.md, its folder, or the YAML file of a workshop',

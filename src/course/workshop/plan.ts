@@ -1,4 +1,4 @@
-import { type Lesson, pageId } from '../lesson.ts'
+import type { Lesson } from '../lesson.ts'
 import type { Page } from '../page.ts'
 import type { ProgressEvent } from '../progress-event.ts'
 import { median, minutesOnPages, sum } from './times.ts'
@@ -50,7 +50,7 @@ const timed = (lesson: Lesson, group: Group): PlannedLesson => {
       task.kind === 'predict' && !discussed.includes(task.prediction) ? MINUTES.discussion : 0
     const measured = median(
       people.flatMap(({ spent, discussed }) => {
-        const minutes = spent.get(pageId(page))
+        const minutes = spent.get(page.id)
         return minutes === undefined ? [] : minutes + discussion(discussed)
       }),
     )

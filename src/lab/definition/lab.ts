@@ -112,6 +112,7 @@ export interface Prediction {
   readonly ask: string
   readonly run: LabRun
   readonly options: readonly {
+    readonly id: string
     readonly say: string
     readonly why: string
     readonly truth: Condition | null

@@ -1,3 +1,4 @@
+import { defaultId } from '../../kernel/stable-ids.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { parseKnobs } from '../language/knob-text.ts'
@@ -57,7 +58,13 @@ const resolvePrediction = (own: PredictionDefinition, core: Core, path: Definiti
   id: own.id,
   ask: own.ask,
   run: resolveRun(own.run, core, [...path, 'run']),
-  options: own.options.map(({ say, why, truth, misconceptions = [] }, index) => ({
+  options: own.options.map(({ id, say, why, truth, misconceptions = [] }, index) => ({
+    id:
+      id ??
+      defaultId(
+        say,
+        own.options.map(option => option.say),
+      ),
     say,
     why,
     truth: truth === undefined ? null : readCondition(truth, core.names, [...path, 'options', index, 'truth']),

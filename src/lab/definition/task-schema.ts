@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { STABLE_ID } from '../../kernel/stable-ids.ts'
 import type { ReadOnly } from './read-only.ts'
 
 const text = z.string().min(1)
@@ -19,6 +20,11 @@ const run = {
 }
 
 const option = z.strictObject({
+  id: z
+    .string()
+    .regex(STABLE_ID, 'an id is one word')
+    .exactOptional()
+    .describe('Names it in saved progress (default: a slug of `say`). Set it to the old slug before you reword `say`.'),
   say: text.describe('The answer to choose.'),
   why: text.describe('What is true about it, shown once the run is over.'),
   truth: condition

@@ -1,4 +1,4 @@
-import { type Lesson, pageId } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson.ts'
 import { openIncident } from '../incident/incident-state.ts'
 import { expectedRun } from '../lesson/expected-run.ts'
 import type { LessonTurn } from '../lesson/lesson-keys.ts'
@@ -58,6 +58,6 @@ export const onLessonOpened = (model: Model, { lesson, lab, shows, page }: Of<'l
   if (known !== undefined) return [opened(model, known), []]
   return [
     opened(model, { kind: 'lesson', state }),
-    [{ type: 'record', happenings: [{ kind: 'position', lesson: lesson.id, page: pageId(pageOf(state)) }] }],
+    [{ type: 'record', happenings: [{ kind: 'position', lesson: lesson.id, page: pageOf(state).id }] }],
   ]
 }

@@ -1,5 +1,5 @@
 import { renderToString } from 'ink'
-import { type Lesson, optionId } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson.ts'
 import type { Page } from '../../course/page.ts'
 import { foldProgress, type Progress } from '../../course/progress.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -50,8 +50,7 @@ const overfullCards = ({ running, task }: LessonState, { views }: Page): ReturnT
 const havingSaid = (lesson: Lesson, { predictions }: Lab): Progress =>
   foldProgress(
     predictions.map(({ id, options }, at) => {
-      const [longest = ''] = options.map(({ say }) => say).sort((a, b) => b.length - a.length)
-      const option = optionId(longest)
+      const option = options.toSorted((a, b) => b.say.length - a.say.length)[0]?.id ?? ''
       return { kind: 'predicted', lesson: lesson.id, prediction: id, option, certainty: 2, id: `${at}`, at: '', v: 1 }
     }),
   )

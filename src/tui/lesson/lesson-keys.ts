@@ -1,5 +1,4 @@
 import type { Certainty } from '../../course/grade.ts'
-import { optionId, pageId } from '../../course/lesson.ts'
 import { lessonProgress, type Progress } from '../../course/progress.ts'
 import type { Happening } from '../../course/progress-event.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
@@ -90,13 +89,13 @@ const outcome = ({ lesson, task }: LessonState, progress: Progress): readonly Ha
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
-  const truth = optionId(options[task.truth]?.say ?? '')
+  const truth = options[task.truth]?.id ?? ''
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTurn => {
   const { lesson, lab } = state
-  const read: Happening = { kind: 'page-read', lesson: lesson.id, page: pageId(pageOf(state)) }
+  const read: Happening = { kind: 'page-read', lesson: lesson.id, page: pageOf(state).id }
   if (by === 1 && isLastPage(state))
     return { state, happenings: [read, { kind: 'lesson-finished', lesson: lesson.id }], leaves: true }
   let to = state.page + by
@@ -107,7 +106,7 @@ const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTur
   const turned = turnTo(lesson, lab, to, progress, before)
   const asked = state.task.kind === 'questions' ? state.task : state.asked
   const next = { ...turned, asked, task: turned.task.kind === 'questions' && asked !== null ? asked : turned.task }
-  const position: Happening = { kind: 'position', lesson: lesson.id, page: pageId(pageOf(next)) }
+  const position: Happening = { kind: 'position', lesson: lesson.id, page: pageOf(next).id }
   // A last page that asks for nothing need not be left to be done.
   const isOver = isLastPage(next) && next.task.kind === 'read'
   const finished: readonly Happening[] = isOver ? [{ kind: 'lesson-finished', lesson: lesson.id }] : []
@@ -151,7 +150,7 @@ export const predict = (state: LessonState, digit: number): LessonTurn => {
     kind: 'predicted',
     lesson: lesson.id,
     prediction: task.prediction.id,
-    option: optionId(option.say),
+    option: option.id,
     certainty: FAIRLY_SURE,
     ...(task.votes !== undefined && { vote: task.votes }),
   }

@@ -1,7 +1,8 @@
-import { type Lesson, optionId, pageId } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson.ts'
 import type { Page } from '../../course/page.ts'
 import { lessonProgress, type Progress } from '../../course/progress.ts'
 import { shuffledOrder } from '../../course/shuffle.ts'
+import { indexOfStored } from '../../kernel/stable-ids.ts'
 import type { Goal, Lab, Prediction } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
@@ -75,7 +76,7 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
 
 export const saidBefore = (prediction: Prediction, lesson: string, progress: Progress): number => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latest
-  return prediction.options.findIndex(({ say }) => optionId(say) === latest)
+  return indexOfStored(prediction.options, latest)
 }
 
 const taskOf = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskState => {
@@ -183,8 +184,8 @@ export const turnTo = (
 export const pageLeft = (lesson: Lesson, progress: Progress): number => {
   const { page, status } = lessonProgress(progress, lesson.id)
   const left = status === 'finished' ? null : page
-  const at = lesson.pages.findIndex(page => pageId(page) === left && !page.skipped)
-  return at >= 0 ? at : lesson.pages.findIndex(({ skipped }) => !skipped)
+  const at = indexOfStored(lesson.pages, left)
+  return at >= 0 && !lesson.pages[at]?.skipped ? at : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
 
 /** For what comes from files, which is plain JSON. */
@@ -193,7 +194,7 @@ export const areEqual = (one: unknown, other: unknown): boolean => JSON.stringif
 /** The lesson on the same page after somebody has changed its files. Where only words have changed, the run and the answers stay. */
 export const withChanges = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = pageOf(state)
-  const found = lesson.pages.findIndex(page => pageId(page) === pageId(before))
+  const found = lesson.pages.findIndex(page => page.id === before.id)
   const at = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
   const setup = ({ task, start, at, chatter }: Page): unknown => [task, start, at, chatter]
   const isSameLab = areEqual(lesson.lab, state.lesson.lab)

@@ -1,13 +1,15 @@
 import type { Figure } from '../../course/drawn/drawn-item.ts'
 import type { Lesson } from '../../course/lesson.ts'
 import type { QuizItem } from '../../course/quiz-item.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Lab, Prediction } from '../../lab/definition/lab.ts'
 import { predictionTruth } from '../../lab/tasks/prediction.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 
 /** A quiz item that can be judged by its own options, perhaps with a figure above them. */
 export type FiledItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: Figure
+  /** The prediction that it was made from, whose options are in the same order. */
+  readonly predicts?: Prediction
   /** The page of a prediction. Its stage is shown until the question is answered. */
   readonly scene?: LessonState
 }
@@ -21,6 +23,7 @@ export const filedItem = (lesson: Lesson, lab: Lab, item: QuizItem): FiledItem =
   return {
     ...item,
     kind: 'single',
+    predicts: prediction,
     stem: prediction.ask,
     options: prediction.options.map((option, index) => ({
       say: option.say,
