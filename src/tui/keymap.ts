@@ -33,7 +33,6 @@ export type Action =
 /** A key as it was pressed, and the fixed meaning that it has, if any. */
 export interface Pressed {
   readonly id: string
-  readonly text?: string
   readonly action: Action | undefined
 }
 

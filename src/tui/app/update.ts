@@ -11,11 +11,14 @@ import { onScheduled, reschedule } from '../review/review.ts'
 import { sandboxClick, sandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { shareKey } from '../share/share-keys.ts'
+import type { Key } from '../terminal/key.ts'
+import { meantKey } from '../terminal/meant-key.ts'
 import { goToKey, openGoTo } from '../workshop/go-to.ts'
-import { workshopKey } from '../workshop/workshop-keys.ts'
+import { pasteCode, workshopKey } from '../workshop/workshop-keys.ts'
 import { onCourseChanged, onNearer, onPosed, onRecorded, onSwept } from './every-screen.ts'
 import { facing } from './facing.ts'
 import { holdsBack, onBack } from './go-back.ts'
+import { isBound } from './is-bound.ts'
 import { isTooSmall, layoutOf, stageColumn } from './layout.ts'
 import { copied, onLessonOpened, turned } from './lesson-turns.ts'
 import { onChosen, onHighlighted } from './menu-choices.ts'
@@ -32,9 +35,9 @@ export const update = (model: Model, message: Message): Updated => {
 const updated = (model: Model, message: Message): Updated => {
   switch (message.type) {
     case 'key':
-      return onKey({ ...model, notice: null }, message)
+      return onTypedKey({ ...model, notice: null }, message)
     case 'paste':
-      return [onPaste(model, message.text), []]
+      return onPaste(model, message.text)
     case 'click':
       return [onClick(model, message), []]
     case 'resize':
@@ -83,10 +86,18 @@ const updated = (model: Model, message: Message): Updated => {
   }
 }
 
-const onKey = (model: Model, key: Of<'key'>): Updated => {
+const onTypedKey = (model: Model, key: Of<'key'>): Updated => {
   const screen = shownScreen(model)
   const types = screen.kind === 'search' && (key.text !== undefined || key.id === 'backspace')
   if (types) return [onTyped(model, screen, key), []]
+  const meant = meantKey(key.id, id => isBound(model, id))
+  if ('id' in meant) return onKey(model, screen, meant)
+  // Any key closes a sign or a run code.
+  const isCovered = model.code !== null || model.workshop.sign !== null
+  return isCovered ? onKey(model, screen, key) : [{ ...model, notice: meant.hint }, []]
+}
+
+const onKey = (model: Model, screen: Screen, key: Key): Updated => {
   const action = actionOf(key.id, scopesOf(screen))
   const closesSign = key.id === 'q' && model.workshop.sign !== null && !isTooSmall(model.size)
   if (action === 'quit' && !closesSign) return [model, [{ type: 'quit' }]]
@@ -147,11 +158,13 @@ const onTyped = (model: Model, screen: Shown<'search'>, { text }: Of<'key'>): Mo
   return withShown(model, { ...screen, query, at: '' })
 }
 
-const onPaste = (model: Model, text: string): Model => {
+/** Pasted text goes only where text is typed, and is never taken for commands. */
+const onPaste = (model: Model, text: string): Updated => {
   const screen = shownScreen(model)
-  return screen.kind === 'search'
-    ? onTyped(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') })
-    : model
+  if (screen.kind === 'search')
+    return [onTyped(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
+  if (screen.kind === 'go-to') return goToKey(model, { ...screen, typed: '' }, { id: text.trim(), action: undefined })
+  return [pasteCode(model, text), []]
 }
 
 const onClick = (model: Model, { column, row }: Of<'click'>): Model => {

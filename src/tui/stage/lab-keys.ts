@@ -43,7 +43,7 @@ export const labAction = (running: RunningLab, action: Action): LabTurn => {
     case 'redo':
       return session.canRedo
         ? { running: still(withSession(running, session.redo())) }
-        : { running, notice: 'There is nothing to do again.' }
+        : { running, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
       return {
         running: restartLab(running, session.settings),

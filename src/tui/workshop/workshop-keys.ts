@@ -18,6 +18,15 @@ const lockKey = (model: Model, code: string, { id, action }: Pressed): Updated |
   return [{ ...withWorkshop(model, { typed: '' }), notice: `${digits} is not the code. Try again.` }, []]
 }
 
+/** Opens a locked page with a code that was pasted, perhaps with the words around it. */
+export const pasteCode = (model: Model, text: string): Model => {
+  const code = missingCode(model)
+  if (code === null) return model
+  return text.replace(/\D/g, '') === code
+    ? { ...withWorkshop(model, { codes: [...model.workshop.codes, code], typed: '' }), notice: null }
+    : { ...model, notice: 'What you pasted is not the code. Try again.' }
+}
+
 /** Shows the answer. Before there is one, it makes the run wait for two votes. */
 const holdUp = (model: Model, state: LessonState): Updated => {
   const { task } = state

@@ -1,0 +1,70 @@
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { chosenCourse } from '../../../src/course/workshop/chosen-course.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from './trial.ts'
+
+const course = bundledCourse
+const lesson = 'start/one-click'
+const sandbox = () => new Trial(course).choose('sandbox').choose('raft')
+const predicting = () =>
+  new Trial(course).openLesson(lesson, course.lesson(lesson).pages.findIndex(({ task }) => task.kind === 'predict') + 1)
+const predicted = trial => trial.happenings.filter(({ kind }) => kind === 'predicted')
+
+describe('another keyboard', () => {
+  it.each(['W', 'ц', 'Ц', 'ｗ'])('presses w with %s', key => {
+    const commands = keys => sandbox().press(keys).sandbox.running.session.commands
+    expect(commands(key)).toHaveLength(1)
+    expect(commands(key)).toEqual(commands('w'))
+  })
+
+  it.each(['Q', 'й'])('quits with %s', key => expect(new Trial(course).press(key).quit).toBe(true))
+
+  it('keeps undo and redo apart', () => {
+    const trial = sandbox().press('w г')
+    expect(trial.sandbox.running.session.commands).toHaveLength(0)
+    expect(trial.press('Г').sandbox.running.session.commands).toHaveLength(1)
+    expect(trial.press('U').model.notice).toContain('caps lock')
+  })
+
+  it('answers 2 with é', () => {
+    expect(predicted(predicting().press('é'))).toHaveLength(1)
+    expect(predicted(predicting().press('é'))).toEqual(predicted(predicting().press('2')))
+  })
+
+  it.each([
+    ['&', 'If you meant 1'],
+    ["'", 'If you meant 4'],
+    ['λ', 'Latin keyboard'],
+  ])('gets a hint and gives no answer with %s', (key, hint) => {
+    const trial = predicting().press(key)
+    expect(trial.rows.join('\n')).toContain(hint)
+    expect(predicted(trial)).toEqual([])
+  })
+
+  it('keeps the minus sign in an estimate', () => {
+    const own = course.lesson(lesson)
+    const quiz = [{ kind: 'estimate', id: 'skew', stem: '?', unit: 'ms', answer: -7, within: 1, misconceptions: [] }]
+    const page = own.pages.findIndex(({ task }) => task.kind === 'questions') + 1
+    const trial = new Trial({ ...course, lesson: () => ({ ...own, quiz }) }).openLesson(lesson, page)
+    expect(trial.press('- è').lesson.task.quiz.question.typed).toBe('-7')
+  })
+
+  it('types its own letters into the search', () => {
+    expect(new Trial(course).press('/ й Q &').screen).toMatchObject({ query: 'йQ&' })
+  })
+})
+
+it('a pasted lock code opens the page, and a wrong one says so', () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'lock-')), 'locked.yaml')
+  writeFileSync(file, `title: L\nlessons: [{ lesson: ${lesson}, locked: [1] }]`)
+  const trial = new Trial(chosenCourse(file, course)).openLesson(lesson)
+  const [{ code, title }] = trial.lesson.lesson.pages
+  const after = text => trial.send({ type: 'paste', text }).rows.join('\n')
+  expect(after('q000')).toContain('is not the code')
+  expect(trial.model.workshop.codes).toEqual([])
+  expect(after(` ${code}\n`)).toContain(title)
+  expect(trial.model.workshop.codes).toEqual([code])
+})
