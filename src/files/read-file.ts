@@ -1,5 +1,5 @@
-import { isUtf8 } from 'node:buffer'
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs'
+import { decodeText } from './decode-text.ts'
 
 /** A file that cannot be used. The message completes a sentence that begins with its name: `is a folder; a regular file is needed`. */
 export class UnreadableFile extends Error {
@@ -41,10 +41,11 @@ export const requireFile = (found: Stats, limit: number): void => {
   if (found.size > limit) throw tooLarge(limit)
 }
 
-/** The text of a file in UTF-8, without the byte order mark that some editors put first. Throws UnreadableFile for anything else. */
+/** The text of a file in UTF-8 or UTF-16, with `\n` for line ends and no byte order marks. Throws UnreadableFile for anything else. */
 export const textOf = (bytes: Buffer): string => {
-  if (bytes.includes(0) || !isUtf8(bytes)) throw new UnreadableFile('is not text in UTF-8; save it as UTF-8')
-  return bytes.toString('utf8').replace(/^\ufeff/, '')
+  const { text, isIntact } = decodeText(bytes)
+  if (!isIntact) throw new UnreadableFile('is not text in UTF-8; save it as UTF-8')
+  return text
 }
 
 /** The code of a failed system call (`ENOSPC`), or '' for anything else. */

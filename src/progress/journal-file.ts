@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredEvent } from '../course/progress-event.ts'
-import { errorCode, requireFile } from '../files/read-file.ts'
+import { decodeText } from '../files/decode-text.ts'
+import { errorCode, requireFile, UnreadableFile } from '../files/read-file.ts'
 import {
   endedEpochs,
   epochOf,
@@ -110,8 +111,10 @@ export class JournalFile {
     }
     const bytes = Buffer.alloc(found.size - this.#readTo)
     await file.read(bytes, 0, bytes.length, this.#readTo)
-    const end = bytes.lastIndexOf('\n') + 1
-    const { lines } = parseJournal(bytes.toString('utf8', 0, end))
+    const lineEnd = bytes.lastIndexOf('\n') + 1
+    // UTF-16 must not be cut within a character. No running copy writes it, so its last line is already complete.
+    const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
+    const { lines } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#learn(lines)
     for (const line of lines) this.#inFile.add(keyOf(line))
     this.#readTo += end
@@ -124,6 +127,11 @@ export class JournalFile {
   async #write(file: FileHandle, lines: readonly StoredEvent[]): Promise<void> {
     const known = this.#hasDamage ? [{ id: randomId(), kind: 'damage-known' }] : []
     const bytes = Buffer.from(`\n${formatJournal([...known, ...lines])}`)
+    // A journal past the limit could never be read again.
+    if (this.#readTo + bytes.length > journalLimit)
+      throw new UnreadableFile(
+        `would grow past ${journalLimit / 2 ** 20} MB; set NETSPLIT_CONFIG_DIR to another folder`,
+      )
     const { bytesWritten } = await file.write(bytes)
     this.#hasDamage = bytesWritten < bytes.length
     if (this.#hasDamage) throw Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })

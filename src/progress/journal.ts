@@ -19,8 +19,8 @@ export interface Journal {
 export const parseJournal = (text: string): Journal => {
   const lines: StoredEvent[] = []
   let damaged = 0
-  for (const row of text.split('\n')) {
-    // This also removes a byte order mark, which may stand anywhere after files were joined.
+  // Concatenating a file that lacks its last newline puts two events on one line.
+  for (const row of text.replace(/\}\ufeff?(?=\{"\w)/g, '}\n').split('\n')) {
     const trimmed = row.trim()
     if (trimmed === '') continue
     const line = parseLine(trimmed)

@@ -4,7 +4,7 @@ import { foldProgress, type Progress } from '../course/progress.ts'
 import { eventVersion, type Happening, type StoredEvent } from '../course/progress-event.ts'
 import { eventsOf, formatJournal } from './journal.ts'
 import { type FileSystem, JournalFile, randomId } from './journal-file.ts'
-import { journalPath, oldProgressPath, readProgress, type StoredProgress } from './read-progress.ts'
+import { journalPath, oldProgressPath, readProgress, resetCopyPrefix, type StoredProgress } from './read-progress.ts'
 import { type SaveStatus, whyUnsaved } from './save-status.ts'
 import { writeWhole } from './write-whole.ts'
 
@@ -16,6 +16,11 @@ export interface StoreOptions {
   /** How long the learner waits for the disk before the tutor goes on without it (default 3000). */
   readonly patienceMs?: number
 }
+
+/** The patience is counted in this many ticks of a timer. */
+const TICKS = 30
+/** A large save gets one more tick for this many events, which suits a disk that writes 500 kB a second. */
+const EVENTS_PER_TICK = 250
 
 /** A learner's progress: events in memory, of which the disk holds all that a `SaveStatus` has called saved. */
 export class ProgressStore {
@@ -75,7 +80,7 @@ export class ProgressStore {
     const { events } = this
     if (!before.saved || events.length === 0) return { status: before, copy: null }
     const time = new Date().toISOString().replaceAll(/[-:]/g, '')
-    const copy = join(this.#directory, `progress.before-reset-${time}.jsonl`)
+    const copy = join(this.#directory, `${resetCopyPrefix}${time}.jsonl`)
     const status = await this.#save(async () => {
       await writeWhole(copy, formatJournal(events))
       await this.#journal.reset()
@@ -104,19 +109,25 @@ export class ProgressStore {
     return this.#inTime(saving)
   }
 
-  /** A dead network mount never answers, not even with an error. */
+  /**
+   * A dead network mount never answers, not even with an error. This counts ticks and not elapsed time: no tick fires while the
+   * program itself is busy with a long journal, or suspended, so the disk is not blamed for that.
+   */
   async #inTime(saving: Promise<SaveStatus>): Promise<SaveStatus> {
     if (this.#overdue) return this.#overdue
     let timer: NodeJS.Timeout | undefined
+    let ticksLeft = TICKS + Math.floor(this.#unsaved.length / EVENTS_PER_TICK)
     const late = new Promise<SaveStatus>(resolve => {
-      timer = setTimeout(() => {
+      timer = setInterval(() => {
+        ticksLeft -= 1
+        if (ticksLeft > 0) return
         const message = `Nothing is saved yet: the disk of ${this.#directory} does not answer; once it does, everything is saved.`
         this.#overdue = { saved: false, message }
         resolve(this.#overdue)
-      }, this.#patienceMs)
+      }, this.#patienceMs / TICKS)
     })
     const status = await Promise.race([saving, late])
-    clearTimeout(timer)
+    clearInterval(timer)
     return status
   }
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { StoredEvent } from '../course/progress-event.ts'
+import { decodeText } from '../files/decode-text.ts'
 import { readFile, UnreadableFile } from '../files/read-file.ts'
 import { eventsOf, type Journal, journalLimit, parseJournal, parseProgress } from './journal.ts'
 
@@ -17,6 +18,9 @@ export const journalPath = (directory: string): string => join(directory, 'progr
 
 /** Where progress was kept before there was a journal. The store takes it over and renames it. */
 export const oldProgressPath = (directory: string): string => join(directory, 'progress.json')
+
+/** A reset keeps a copy of the progress in a file whose name begins with this. */
+export const resetCopyPrefix = 'progress.before-reset-'
 
 /** Reads the saved progress and writes nothing. Never throws. The home screen waits for this, so it loads little. */
 export const readProgress = (directory: string): StoredProgress => {
@@ -40,7 +44,7 @@ interface Found extends Journal {
 const readLines = (path: string, parse: (text: string) => Journal): Found => {
   try {
     const bytes = readFile(path, journalLimit)
-    const journal = parse(bytes?.toString('utf8') ?? '')
+    const journal = parse(bytes === null ? '' : decodeText(bytes).text)
     const skipped = journal.damaged === 1 ? 'one damaged line' : `${journal.damaged} damaged lines`
     const notice = journal.damaged === 0 ? null : `${path} has ${skipped}; everything else in it is used.`
     return { ...journal, notice, exists: bytes !== null }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { readFile, textOf } from '../../src/files/read-file.ts'
 import { makePipe } from '../support/named-pipe.ts'
+import { needsPosix } from './needs-posix.ts'
 
 const MB = 2 ** 20
 let folder: string
@@ -13,25 +14,28 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('reading a file that a person has named or placed', () => {
-  test('gives its bytes, through a symbolic link too', () => {
+  test('gives its bytes, through a symbolic link too', context => {
+    needsPosix(context, 'symbolic links')
     writeFileSync(join(folder, 'file'), 'x'.repeat(MB))
     symlinkSync('file', join(folder, 'link'))
     expect(readFile(join(folder, 'link'), MB)?.toString()).toBe('x'.repeat(MB))
   })
 
-  test('gives null where there is none', () => {
+  test('gives null where there is none', context => {
+    needsPosix(context, 'symbolic links')
     writeFileSync(join(folder, 'file'), '')
     symlinkSync('nowhere', join(folder, 'link'))
     for (const path of ['missing', 'file/below', 'link']) expect(readFile(join(folder, path), MB)).toBeNull()
   })
 
-  test.each<[string, (path: string) => void, string]>([
+  test.for<[string, (path: string) => void, string, string?]>([
     ['a folder', path => mkdirSync(path), 'is a folder; a regular file is needed'],
-    ['a named pipe, which would never answer', makePipe, 'is a device or a pipe; a regular file is needed'],
+    ['a named pipe, which would never answer', makePipe, 'is a device or a pipe; a regular file is needed', 'mkfifo'],
     [
       'a device, which would never end',
       path => symlinkSync('/dev/zero', path),
       'is a device or a pipe; a regular file is needed',
+      '/dev/zero',
     ],
     [
       'a file that is too large',
@@ -40,15 +44,18 @@ describe('reading a file that a person has named or placed', () => {
         truncateSync(path, 100 * 1024 * MB)
       },
       'is larger than 1 MB; a smaller file is needed',
+      'sparse files',
     ],
-    ['a ring of links', path => symlinkSync(path, path), 'cannot be read (ELOOP)'],
-  ])('refuses %s', (_, make, sentence) => {
+    ['a ring of links', path => symlinkSync(path, path), 'cannot be read (ELOOP)', 'symbolic links'],
+  ])('refuses %s', ([, make, sentence, feature], context) => {
+    if (feature) needsPosix(context, feature)
     const path = join(folder, 'file')
     make(path)
     expect(() => readFile(path, MB)).toThrow(sentence)
   })
 
-  test('says that it is not allowed to', () => {
+  test('says that it is not allowed to', context => {
+    needsPosix(context, 'chmod')
     const path = join(folder, 'file')
     writeFileSync(path, 'secret')
     chmodSync(path, 0)

@@ -1,3 +1,4 @@
+import { normalize } from 'node:path'
 import { expect, test } from 'vitest'
 import { configDirectory } from '../../src/progress/config-directory.ts'
 
@@ -15,5 +16,5 @@ const cases: readonly [string, { readonly [name: string]: string }, NodeJS.Platf
 ]
 
 test.each(cases)('%s', (_, env, platform, expected) => {
-  expect(configDirectory(env, platform)).toBe(expected)
+  expect(normalize(configDirectory(env, platform))).toBe(normalize(expected))
 })

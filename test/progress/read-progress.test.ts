@@ -6,6 +6,7 @@ import { eventsOf, formatJournal, parseJournal } from '../../src/progress/journa
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
 import { storedEvents } from '../course/stored-events.ts'
+import { savedForms } from '../files/saved-forms.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
 
 const journalOf = (directory: string): string => join(directory, 'progress.jsonl')
@@ -44,6 +45,32 @@ describe('a damaged journal', () => {
     await new ProgressStore({ directory }).append([happened('one')])
     expect(readFileSync(journalOf(directory), 'utf8')).toMatch(/^\[1,2,3\]\n/)
   })
+})
+
+describe.each(savedForms)('a journal saved as %s', (_, save) => {
+  const marks = ['one', 'да 上一，图 \ufffd\ufeff }{"id": 🙂']
+
+  test.each<[string, (text: string) => Buffer, readonly string[]]>([
+    ['whole', save, marks],
+    ['without its last newline', text => save(text.trimEnd()), marks],
+    ['cut off', text => save(text).subarray(0, -9), ['one']],
+  ])('%s, loses nothing when it is appended to', async (_, change, kept) => {
+    const directory = await usedHome(...marks)
+    writeFileSync(journalOf(directory), change(readFileSync(journalOf(directory), 'utf8')))
+    expect(marksOnDisk(directory)).toEqual(kept)
+    const store = new ProgressStore({ directory })
+    for (const mark of ['é', 'last']) expect(await store.append([happened(mark)])).toEqual({ saved: true })
+    expect(marksOnDisk(directory)).toEqual([...kept, 'é', 'last'])
+    expect(readProgress(directory)).toMatchObject({ events: store.events, notice: null })
+  })
+})
+
+test.each(['', '\ufeff'])('events that were joined by %j and no newline are both read', joint => {
+  const lines = [
+    { id: 'a', kind: 'x' },
+    { id: 'b', kind: 'x' },
+  ]
+  expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual({ lines, damaged: 0 })
 })
 
 test('events of a later version are kept, with members that this one does not know', () => {

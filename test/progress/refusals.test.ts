@@ -1,8 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { journalLimit } from '../../src/progress/journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
+import { needsPosix } from '../files/needs-posix.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { type Call, faultyFileSystem, systemError } from './faulty-file-system.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
@@ -73,8 +75,29 @@ describe('a disk that refuses', () => {
   })
 })
 
+describe('a long import', () => {
+  test('may take longer than one answer before the disk counts as dead', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const fileSystem = faultyFileSystem(call => {
+      if (call === 'write') vi.advanceTimersByTime(4000)
+    })
+    const store = new ProgressStore({ directory: freshHome(), fileSystem })
+    const events = Array.from({ length: 5000 }, (_, index) => ({ id: `${index}`, ...happened('one') }))
+    expect(await store.add(events)).toEqual({ saved: true })
+  })
+
+  test('is refused before it makes the journal too large to read', async () => {
+    const directory = await usedHome('before')
+    const status = await new ProgressStore({ directory }).append([happened('x'.repeat(journalLimit))])
+    expect(status).toEqual(unsaved(/would grow past 64 MB/))
+    expect(marksOnDisk(directory)).toEqual(['before'])
+  })
+})
+
 describe('a place where no journal can be', () => {
-  test('under a file', async () => {
+  test('under a file', async context => {
+    needsPosix(context, 'ENOTDIR')
     const directory = join(freshHome(), 'netsplit')
     writeFileSync(directory, 'something else')
     const store = new ProgressStore({ directory })
@@ -96,10 +119,11 @@ describe('a place where no journal can be', () => {
     expect(await store.append([happened('one')])).toEqual(unsaved(/read-only/))
   })
 
-  test.each<[string, (path: string) => void, RegExp]>([
+  test.for<[string, (path: string) => void, RegExp]>([
     ['a folder', path => mkdirSync(path), /progress\.jsonl is a folder; a regular file is needed\.$/],
     ['a named pipe', makePipe, /progress\.jsonl is a device or a pipe; a regular file is needed\.$/],
-  ])('where %s stands', async (_, make, sentence) => {
+  ])('where %s stands', async ([, make, sentence], context) => {
+    if (make === makePipe) needsPosix(context, 'mkfifo')
     const directory = freshHome()
     make(join(directory, 'progress.jsonl'))
     expect(readProgress(directory)).toMatchObject({ events: [], notice: expect.stringMatching(sentence) })

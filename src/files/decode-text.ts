@@ -1,0 +1,81 @@
+import { isUtf8 } from 'node:buffer'
+
+export interface DecodedText {
+  /** Lines end in `\n`, and none begins with a byte order mark. */
+  readonly text: string
+  /** False if some bytes were not text. A U+FFFD that is properly encoded counts as text. */
+  readonly isIntact: boolean
+}
+
+/**
+ * Decodes UTF-8, and UTF-16 in either byte order, with or without a byte order mark. Never throws.
+ *
+ * The encoding may change within a file: people concatenate exports from several machines, and the journal appends UTF-8 even
+ * to a file that PowerShell has saved as UTF-16.
+ */
+export const decodeText = (bytes: Buffer): DecodedText => {
+  const whole = fromUtf8(bytes)
+  const parts = whole.isIntact ? [whole] : splitByEncoding(bytes).map(decodePart)
+  const text = parts.map(part => part.text).join('')
+  return {
+    // Windows turns CRLF into CR CR LF when it is written in text mode a second time.
+    text: text.replace(/\r\r\n|\r\n?/g, '\n').replace(/(^|\n)\ufeff+/g, '$1'),
+    isIntact: parts.every(part => part.isIntact),
+  }
+}
+
+// These patterns match bytes, which Latin-1 maps to one character each.
+const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
+const BEFORE_MARK = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
+const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
+
+const splitByEncoding = (bytes: Buffer): readonly Buffer[] =>
+  bytes
+    .toString('latin1')
+    .split(JSON_LINE_IN_UTF8)
+    .flatMap(part => (part === '' ? [] : part.split(BEFORE_MARK)))
+    .map(part => Buffer.from(part, 'latin1'))
+
+const fromUtf8 = (bytes: Buffer): DecodedText => ({
+  text: bytes.toString('utf8'),
+  isIntact: !bytes.includes(0) && isUtf8(bytes),
+})
+
+const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): DecodedText => {
+  const order = byteOrderOf(bytes)
+  if (order === null) return fromUtf8(bytes)
+  const spare = bytes.length % 2
+  const units = Buffer.from(bytes.subarray(0, bytes.length - spare))
+  const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
+  // Each append to the journal begins with a newline in UTF-8.
+  const isComplete = spare === 0 || bytes.at(-1) === 0x0a
+  // Almost any bytes are valid UTF-16, so lines of UTF-8 among them would silently turn into Chinese characters.
+  const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
+  return {
+    text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,
+    isIntact: isComplete && !isMixed && !/[\0\p{Cs}]/u.test(text),
+  }
+}
+
+const SAMPLE_BYTES = 1 << 16
+
+/**
+ * The byte order of UTF-16, or null for anything else. Without a mark, the ASCII characters give it away: spaces, line ends and
+ * syntax make up at least a tenth of our formats, in any language.
+ */
+const byteOrderOf = (bytes: Buffer): 'little' | 'big' | null => {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'little'
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'big'
+  if (!bytes.includes(0)) return null
+  const units = Math.floor(Math.min(bytes.length, SAMPLE_BYTES) / 2)
+  let little = 0
+  let big = 0
+  for (let unit = 0; unit < units; unit++) {
+    if (isAscii(bytes.readUInt16LE(2 * unit))) little += 1
+    if (isAscii(bytes.readUInt16BE(2 * unit))) big += 1
+  }
+  if (Math.max(little, big) < Math.max(2, units / 10)) return null
+  return little >= big ? 'little' : 'big'
+}
+
+const isAscii = (unit: number): boolean => unit >= 0x09 && unit < 0x7f

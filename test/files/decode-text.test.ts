@@ -1,0 +1,41 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { textOf } from '../../src/files/read-file.ts'
+import { savedForms, utf16 } from './saved-forms.ts'
+
+test.each(savedForms)('any text reads the same as %s', (_, save) => {
+  // In UTF-16, these contain the bytes of a newline, a NUL, a brace and a byte order mark.
+  const awkward = fc.constantFrom(...'上一，图第да🙂\ufffd\n ')
+  const texts = fc.oneof(fc.string({ unit: awkward, maxLength: 40 }), fc.string({ unit: 'grapheme' }))
+  fc.assert(
+    fc.property(texts, words => {
+      const text = `${words}\ntitle: ${words}`
+      expect(textOf(save(text))).toBe(text)
+    }),
+    { seed: 1, numRuns: 300 },
+  )
+})
+
+test('exports in different encodings can be concatenated', () => {
+  const text = '{"id":"да"}\n{"id":"上"}\n'
+  const forms = savedForms.filter(([name]) => name === 'UTF-8' || name.includes('mark'))
+  for (const [one, first] of forms)
+    for (const [other, second] of forms)
+      expect(textOf(Buffer.concat([first(text), second(text), first(text)])), `${one}, ${other}`).toBe(text.repeat(3))
+  // PowerShell's >> appends UTF-16 without a mark.
+  expect(textOf(Buffer.concat([Buffer.from(text), utf16(text)]))).toBe(text.repeat(2))
+})
+
+const log = 'INFO jepsen.util - 0 :invoke :read nil\n'.repeat(2)
+
+test.each([
+  ['Latin-1', Buffer.from('a café', 'latin1')],
+  ['UTF-32', utf16('\ufeff\0a\0b\0')],
+  ['half a surrogate pair', utf16('\ufeffa\ud83d')],
+  ['half a character', utf16(log).subarray(0, -3)],
+  ['a stray NUL', Buffer.from(`${log}\0 `)],
+  ['a log that changes to UTF-8 without a mark', Buffer.concat([utf16(log), Buffer.from(log)])],
+  ['a log that changes to UTF-16 without a mark', Buffer.concat([Buffer.from(log), utf16(log)])],
+])('%s is refused and not misread', (_, bytes) => {
+  expect(() => textOf(bytes)).toThrow('save it as UTF-8')
+})
