@@ -3,14 +3,15 @@ import type { StoredEvent } from '../course/progress-event.ts'
 import { errorCode, UnreadableFile } from '../files/read-file.ts'
 import { assertNever } from '../kernel/assert-never.ts'
 import { configDirectory } from '../progress/config-directory.ts'
-import { eventsOf, formatJournal, journalLimit, parseProgress } from '../progress/journal.ts'
+import { eventsOf, formatJournal, journalLimit } from '../progress/journal.ts'
 import { journalPath, readProgress } from '../progress/read-progress.ts'
 import type { SaveStatus } from '../progress/save-status.ts'
 import type { Actions } from './actions.ts'
 import type { ProgressInvocation } from './invocation.ts'
 import type { Io } from './io.ts'
+import { readExports } from './progress-exports.ts'
 import { progressText } from './progress-text.ts'
-import { nameOf, readTextInput } from './read-input.ts'
+import { nameOf } from './read-input.ts'
 import { count } from './table-text.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 
@@ -88,10 +89,9 @@ const whyNotWritten = (error: unknown): string => {
 }
 
 const importFrom = async (file: string, io: Io): Promise<number> => {
-  const { lines, damaged } = parseProgress(await readTextInput(file, journalLimit, io))
-  const events = eventsOf(lines)
-  if (events.length === 0)
-    throw new UsageError(`${nameOf(file)} holds no progress; a file made by "netsplit progress export" is needed`)
+  const found = await readExports([file], journalLimit, io)
+  const events = eventsOf(found.flatMap(one => one.events))
+  const damaged = found.reduce((sum, one) => sum + one.damaged, 0)
   const { store, requireSaved } = await openStore(io)
   const known = new Set(store.events.map(event => event.id))
   const fresh = events.filter(event => !known.has(event.id))

@@ -2,10 +2,10 @@ import { parse } from 'node:path'
 import { foldProgress, type Progress } from '../../course/progress.ts'
 import type { ProgressEvent } from '../../course/progress-event.ts'
 import { inOrder } from '../../course/workshop/times.ts'
-import { eventsOf, parseProgress } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/plain.ts'
 import type { Io } from '../io.ts'
-import { nameOf, readTextInput } from '../read-input.ts'
+import { readExports } from '../progress-exports.ts'
+import { nameOf } from '../read-input.ts'
 import { count } from '../table-text.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -23,9 +23,8 @@ const LARGEST_EXPORT = 4 * 2 ** 20
 /** Reads one export for each person. Two that begin with the same event are from the same person, and the longer one counts. */
 export const readGroup = async (files: readonly string[], io: Io): Promise<readonly Person[]> => {
   const people = new Map<string, Person>()
-  for (const file of files) {
-    const { lines, damaged } = parseProgress(await readTextInput(file, LARGEST_EXPORT, io))
-    const events = inOrder(eventsOf(lines))
+  for (const { file, events: stored, damaged } of await readExports(files, LARGEST_EXPORT, io)) {
+    const events = inOrder(stored)
     const [first] = events
     if (first === undefined)
       throw new UsageError(

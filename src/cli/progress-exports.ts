@@ -1,0 +1,61 @@
+import { basename } from 'node:path'
+import type { StoredEvent } from '../course/progress-event.ts'
+import { eventsOf, parseProgress } from '../progress/journal.ts'
+import { resetCopyPrefix } from '../progress/read-progress.ts'
+import type { Io } from './io.ts'
+import { expandArgument, nameOf, readInput } from './read-input.ts'
+import { UsageError } from './usage-error.ts'
+
+export interface ProgressExport {
+  readonly file: string
+  /** At least one. */
+  readonly events: readonly StoredEvent[]
+  /** The number of lines that had to be skipped. */
+  readonly damaged: number
+}
+
+const NEEDED = 'a file made by "netsplit progress export" is needed'
+
+/**
+ * Reads the exports that these files, folders and patterns stand for, each of at most `limit` bytes. Empty exports, and stray
+ * files that a folder or pattern brings along, are left out with a line on stderr. Throws UsageError if that leaves nothing, or
+ * if a file that was named is not an export.
+ */
+export const readExports = async (
+  paths: readonly string[],
+  limit: number,
+  io: Io,
+): Promise<readonly ProgressExport[]> => {
+  const files = [...new Set(paths.flatMap(filesOf))]
+  const found: ProgressExport[] = []
+  const leftOut: string[] = []
+  for (const file of files) {
+    try {
+      const text = await readInput(file, limit, io)
+      const { lines, damaged } = parseProgress(text)
+      const events = eventsOf(lines)
+      if (events.length > 0) found.push({ file, events, damaged })
+      else if (damaged === 0) leftOut.push(`${nameOf(file)} is empty`)
+      else throw new UsageError(`${nameOf(file)} holds no progress; ${NEEDED}`)
+    } catch (error) {
+      // `find` and some shells also pass the `._*` files that macOS puts beside the real ones.
+      const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
+      if (wasNamed || !(error instanceof UsageError)) throw error
+      leftOut.push(error.message)
+    }
+  }
+  if (found.length === 0 && files.length > 0)
+    throw new UsageError(
+      files.length === 1 ? leftOut[0] : `none of the ${files.length} files holds any progress; ${NEEDED}`,
+    )
+  for (const reason of leftOut) io.stderr.write(`netsplit: left out: ${reason}\n`)
+  return found
+}
+
+const filesOf = (path: string): readonly string[] => {
+  const files = expandArgument(path, ['.jsonl', '.json']) ?? [path]
+  if (files.length === 0) throw new UsageError(`the folder ${nameOf(path)} has no .jsonl file; ${NEEDED}`)
+  // Importing the folder of another installation must not undo its resets.
+  const current = files.filter(file => !basename(file).startsWith(resetCopyPrefix))
+  return current.length > 0 ? current : files
+}

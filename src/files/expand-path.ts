@@ -1,0 +1,33 @@
+import { existsSync, statSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { filesIn, namesIn } from './list-files.ts'
+
+/**
+ * The files that a folder or a pattern stands for, sorted; null if the path is neither. A folder stands for its files with these
+ * extensions. Patterns (`*` and `?`) are expanded here because cmd.exe and PowerShell leave that to the program.
+ */
+export const expandPath = (path: string, extensions: readonly string[]): readonly string[] | null => {
+  if (!isFolder(path) && !isPattern(path)) return null
+  return matchesOf(path)
+    .flatMap(match => (isFolder(match) ? filesIn(match, extensions).map(name => join(match, name)) : match))
+    .filter(file => !isFolder(file))
+}
+
+/** A file that really has a `*` in its name is not a pattern. */
+export const isPattern = (path: string): boolean => /[*?]/.test(path) && !existsSync(path)
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
+
+const matchesOf = (path: string): readonly string[] => {
+  if (!isPattern(path) || dirname(path) === path) return existsSync(path) ? [path] : []
+  const pattern = patternOf(basename(path))
+  return matchesOf(dirname(path)).flatMap(folder =>
+    namesIn(folder).flatMap(name => (pattern.test(name.normalize()) ? join(folder, name) : [])),
+  )
+}
+
+/** Ignores case, as Windows does. */
+const patternOf = (name: string): RegExp => {
+  const escaped = name.normalize().replace(/[\\^$.+()[\]{}|]/g, '\\$&')
+  return new RegExp(`^${escaped.replaceAll('?', '.').replace(/\*+/g, '.*')}$`, 'iu')
+}
