@@ -1,7 +1,6 @@
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type Conf from 'conf'
-import { readFile } from '../files/read-file.ts'
+import { hasComments, parseEditedJson } from '../files/edited-json.ts'
+import { readFile, textOf, UnreadableFile } from '../files/read-file.ts'
 
 /** What holds for every run of the program. `settings.json` has the same members and may be edited. */
 export interface Settings {
@@ -13,49 +12,82 @@ export interface Settings {
 
 export const usualSettings: Settings = { speed: 1, theme: { colour: true, unicode: true } }
 
-/** What is kept; the usual in the place of whatever is missing or makes no sense. Never throws. */
-export const readSettings = async (directory: string): Promise<Settings> => {
+/** The saved settings, with the default for whatever is missing or invalid. `report` gets one sentence about what was ignored. */
+export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<Settings> => {
+  const path = pathOf(directory)
   try {
-    // Without the file there is no need to load conf, for which the home screen would wait.
-    if (!existsSync(pathOf(directory))) return usualSettings
-    const { speed, theme } = (await openConf(directory)).store
-    const { colour, unicode } = isRecord(theme) ? theme : usualSettings.theme
-    return {
-      speed: typeof speed === 'number' && Number.isFinite(speed) && speed > 0 ? speed : usualSettings.speed,
-      theme: { colour: colour !== false, unicode: unicode !== false },
-    }
-  } catch {
+    const { settings, mistakes } = interpret(membersOf(textIn(path)))
+    if (mistakes.length > 0) report?.(`In ${path}, ${mistakes.join(' and ')}; the default is used instead.`)
+    return settings
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+    report?.(`The default settings are used: ${path} ${error.message}.`)
     return usualSettings
   }
 }
 
 /**
- * Keeps the settings, or loses them on a full disk. Call it only where progress has just been saved: conf writes
- * synchronously, and where it has no permission it tries for a whole second.
+ * Saves the settings beside any unknown members, or loses them on a full disk. A file that cannot be read, or that has comments,
+ * is left as it is: the result is then a sentence that says so, and otherwise null.
+ *
+ * Call it only where progress has just been saved: conf writes synchronously, and without permission it tries for a whole second.
  */
-export const keepSettings = async (directory: string, settings: Settings): Promise<void> => {
+export const keepSettings = async (directory: string, settings: Settings): Promise<string | null> => {
+  const path = pathOf(directory)
+  const { default: Conf } = await import('conf')
   try {
-    const conf = await openConf(directory)
-    conf.set({ ...settings })
-  } catch {}
+    const text = textIn(path)
+    const members = membersOf(text)
+    if (hasComments(text)) return `This setting is not saved: ${path} would lose its comments; change it there.`
+    const conf = new Conf<Members>({
+      cwd: directory,
+      configName: 'settings',
+      accessPropertiesByDotNotation: false,
+      // conf itself decodes every file as UTF-8.
+      deserialize: () => members,
+    })
+    const theme = { ...(isRecord(members.theme) ? members.theme : {}), ...settings.theme }
+    // A change of speed must not replace a mistyped theme with the default.
+    const { colour, unicode } = interpret(members).settings.theme
+    const keepsTheme = 'theme' in members && colour === theme.colour && unicode === theme.unicode
+    conf.set({ ...settings, theme: keepsTheme ? members.theme : theme })
+    return null
+  } catch (error) {
+    return error instanceof UnreadableFile ? `This setting is not saved: ${path} ${error.message}.` : null
+  }
 }
+
+type Members = { readonly [name: string]: unknown }
 
 const pathOf = (directory: string): string => join(directory, 'settings.json')
 
 /** No settings are so long. Bytes. */
 const mostBytes = 2 ** 20
 
-const openConf = async (directory: string): Promise<Conf<{ [name: string]: unknown }>> => {
-  // Throws for a named pipe, for which conf would wait for ever.
-  readFile(pathOf(directory), mostBytes)
-  const { default: Conf } = await import('conf')
-  return new Conf({
-    cwd: directory,
-    configName: 'settings',
-    clearInvalidConfig: true,
-    accessPropertiesByDotNotation: false,
-  })
+const textIn = (path: string): string => textOf(readFile(path, mostBytes) ?? Buffer.alloc(0))
+
+const membersOf = (text: string): Members => {
+  const value = parseEditedJson(text) ?? {}
+  if (!isRecord(value)) throw new UnreadableFile('is not a JSON object; correct it or delete the file')
+  return value
 }
 
-const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
-  typeof value === 'object' && value !== null
+const interpret = (members: Members): { readonly settings: Settings; readonly mistakes: readonly string[] } => {
+  const mistakes: string[] = []
+  const valid = <T>(value: unknown, isValid: (value: unknown) => value is T, rule: string): T | undefined => {
+    if (isValid(value)) return value
+    if (value !== undefined) mistakes.push(rule)
+    return undefined
+  }
+  const speed = valid(members.speed, isSpeed, '"speed" must be a number above 0') ?? usualSettings.speed
+  const theme = valid(members.theme, isRecord, '"theme" must be an object')
+  const flag = (name: keyof Settings['theme']): boolean =>
+    valid(theme?.[name], value => typeof value === 'boolean', `"${name}" must be true or false`) ??
+    usualSettings.theme[name]
+  return { settings: { speed, theme: { colour: flag('colour'), unicode: flag('unicode') } }, mistakes }
+}
+
+const isSpeed = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value > 0
+
+const isRecord = (value: unknown): value is Members =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

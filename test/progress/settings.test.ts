@@ -2,6 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { keepSettings, readSettings, type Settings, usualSettings } from '../../src/progress/settings.ts'
+import { needsPosix } from '../files/needs-posix.ts'
+import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { freshHome } from './home.ts'
 
@@ -19,8 +21,7 @@ test('what is kept comes back', async () => {
 })
 
 test.each<[string, string, Settings]>([
-  ['damaged', '{"speed": 4', usualSettings],
-  ['of another kind', '[1]', usualSettings],
+  ['empty', '', usualSettings],
   ['that makes no sense in part', '{"speed":"fast","theme":7}', usualSettings],
   ['edited by hand', '{"theme":{"colour":false}}', { ...usualSettings, theme: { colour: false, unicode: true } }],
 ])('a file that is %s costs a setting, never the start', async (_, text, expected) => {
@@ -31,6 +32,66 @@ test.each<[string, string, Settings]>([
   expect(await readSettings(directory)).toEqual(chosen)
 })
 
+const homeWith = async (contents: string | Buffer) => {
+  const directory = freshHome()
+  const path = join(directory, 'settings.json')
+  writeFileSync(path, contents)
+  const notices: string[] = []
+  const settings = await readSettings(directory, notice => notices.push(notice))
+  return { directory, path, settings, notices }
+}
+
+test.each(savedForms)('a file with trailing commas in %s is read, and keeps its unknown members', async (_, save) => {
+  const { directory, path, settings, notices } = await homeWith(
+    save('{\n"speed": 4,\n"note": "é // ,}",\n"theme": {"unicode": false, "font": [1,],},\n}\n'),
+  )
+  expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
+  expect(await keepSettings(directory, { ...chosen, speed: 2 })).toBeNull()
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
+    speed: 2,
+    note: 'é // ,}',
+    theme: { ...chosen.theme, font: [1] },
+  })
+})
+
+test('a file with comments is read, and never loses them', async () => {
+  const text = '// my "own\n{"speed": 4, /* for\nSSH */ "theme": {"unicode": false}, // last\n}'
+  const { directory, path, settings, notices } = await homeWith(text)
+  expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
+  expect(await keepSettings(directory, usualSettings)).toContain('would lose its comments')
+  expect(readFileSync(path, 'utf8')).toBe(text)
+})
+
+test.each([
+  ['{"speed": 4\n', 'is not valid JSON at line 1'],
+  ['{\n"speed": 4\n"theme": {}\n}', 'is not valid JSON at line 3'],
+  ['/*\n*/{\n"speed": 4.5,\n"theme": {"colour": False}\n}', 'is not valid JSON at line 4'],
+  ['[1]', 'is not a JSON object'],
+  ['\0\0\0', 'is not text'],
+])('%j is reported and never overwritten', async (text, reason) => {
+  const { directory, path, settings, notices } = await homeWith(text)
+  expect({ settings, notices }).toEqual({
+    settings: usualSettings,
+    notices: [expect.stringContaining(`${path} ${reason}`)],
+  })
+  expect(await keepSettings(directory, chosen)).toContain(reason)
+  expect(readFileSync(path, 'utf8')).toBe(text)
+})
+
+test('an invalid value is reported, and the others are used', async () => {
+  const { settings, notices } = await homeWith('{"speed": 4, "theme": {"colour": "false", "unicode": false}}')
+  expect({ settings, notices }).toEqual({
+    settings: chosen,
+    notices: [expect.stringContaining('"colour" must be true or false')],
+  })
+})
+
+test('a change of speed leaves a mistyped theme as it is', async () => {
+  const { directory, path, settings } = await homeWith('{"theme": "dark"}')
+  await keepSettings(directory, { ...settings, speed: 2 })
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ speed: 2, theme: 'dark' })
+})
+
 test('members of a later version stay', async () => {
   const directory = freshHome()
   writeFileSync(join(directory, 'settings.json'), '{"sound":true}')
@@ -38,7 +99,8 @@ test('members of a later version stay', async () => {
   expect(JSON.parse(readFileSync(join(directory, 'settings.json'), 'utf8'))).toEqual({ sound: true, ...chosen })
 })
 
-test('a named pipe in the place of the file is left alone', async () => {
+test('a named pipe in the place of the file is left alone', async context => {
+  needsPosix(context, 'mkfifo')
   const directory = freshHome()
   makePipe(join(directory, 'settings.json'))
   expect(await readSettings(directory)).toEqual(usualSettings)
