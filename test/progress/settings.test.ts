@@ -50,7 +50,7 @@ test.each(savedForms)('a file with trailing commas in %s is read, and keeps its 
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
     speed: 2,
     note: 'é // ,}',
-    theme: { ...chosen.theme, font: [1] },
+    theme: { unicode: false, font: [1] },
   })
 })
 
