@@ -11,15 +11,19 @@ process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-gate-'))
 const report = join(scratch, 'vitest.json')
 
-const bin = name => join('node_modules', '.bin', process.platform === 'win32' ? `${name}.cmd` : name)
+/** The script behind a tool. Node runs it directly, because npm's .cmd shims need a shell, which splits paths at spaces. */
+const bin = (name, packageName = name) => {
+  const folder = join('node_modules', packageName)
+  return join(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).bin[name])
+}
 const onlyChanged = process.argv.includes('--changed')
 
 const CHECKS = [
-  { name: 'types', command: [bin('tsc'), '-b'] },
-  { name: 'lint', command: [bin('biome'), 'check', '--error-on-warnings', '.'] },
+  { name: 'types', command: [bin('tsc', 'typescript'), '-b'] },
+  { name: 'lint', command: [bin('biome', '@biomejs/biome'), 'check', '--error-on-warnings', '.'] },
 ]
 const MORE_CHECKS = [
-  { name: 'build', command: [process.execPath, 'build/build.mjs'] },
+  { name: 'build', command: ['build/build.mjs'] },
   { name: 'spelling', command: [bin('cspell'), 'lint', '--no-progress', '--no-summary'] },
   { name: 'dead code', command: [bin('knip')] },
 ]
@@ -36,11 +40,11 @@ const tests = {
 }
 
 /** Runs one step. What it prints is shown as it comes, or, of steps side by side, when it has ended. */
-const run = ({ name, command: [file, ...args] }, aside = false) =>
+const run = ({ name, command }, aside = false) =>
   new Promise(resolve => {
     const began = performance.now()
     const stdio = aside ? ['ignore', 'pipe', 'pipe'] : 'inherit'
-    const child = spawn(file, args, { stdio, shell: process.platform === 'win32' })
+    const child = spawn(process.execPath, command, { stdio })
     const printed = []
     for (const stream of [child.stdout, child.stderr]) stream?.on('data', chunk => printed.push(chunk))
     const end = (passed, trouble = '') => {
