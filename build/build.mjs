@@ -8,6 +8,7 @@ import { confPlugins } from './conf-plugins.mjs'
 import { compileContent } from './content.mjs'
 import { inkPlugins } from './ink-plugins.mjs'
 import { isMadeFrom, markMadeFrom, sourcesOfDist } from './made-from.mjs'
+import { noticesFor } from './notices.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 
@@ -53,6 +54,7 @@ const sources = sourcesOfDist()
 if (!isMadeFrom('dist', sources)) {
   mkdirSync('dist', { recursive: true })
   for (const name of readdirSync('dist')) if (name !== 'content') rmSync(join('dist', name), { recursive: true })
+  const bundled = []
   // A first start compiles all that it reads. So the tutor has a file of its own, without what only commands need.
   for (const [entry, name, plugins] of [
     ['home.ts', 'home.cjs', [onDemandApart, ...inkPlugins, ...confPlugins, withoutArrows]],
@@ -60,8 +62,10 @@ if (!isMadeFrom('dist', sources)) {
     ['main.ts', 'netsplit.cjs'],
   ]) {
     const outfile = join('dist', name)
-    await bundle(join('src', entry), outfile, { plugins })
+    const { metafile } = await bundle(join('src', entry), outfile, { plugins })
+    bundled.push(...Object.keys(metafile.inputs))
     stamp(outfile)
   }
+  writeFileSync(join('dist', 'THIRD-PARTY-NOTICES.txt'), noticesFor(bundled))
   if (await compileContent(join('dist', 'content'))) markMadeFrom('dist', sources)
 }

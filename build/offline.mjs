@@ -13,8 +13,10 @@ You need Node 20.19 or later, and nothing else. Open a terminal in this folder a
 
     node netsplit
 
-That is the same on Linux, macOS and Windows. Wherever the instructions say "netsplit" or "npx netsplit", type "node netsplit".
+Wherever the instructions say "netsplit", type "node netsplit".
 Your progress is saved on your own computer and not in this folder, so you can copy the folder and pass the stick on.
+
+The licence of netsplit is in LICENSE, and those of the packages that it contains are in dist/THIRD-PARTY-NOTICES.txt.
 `
 
 try {

@@ -1,0 +1,1 @@
+export const noticesFor: (files: readonly string[]) => string
