@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
+import { skipWithout } from '../support/platform.ts'
 
 const PROGRAM = '/*netsplit-9.9.9-0123456789abcdef*/const answer = () => 6 * 7\nconsole.log(answer())\n'
 const HOME = '/*netsplit-9.9.9-fedcba9876543210*/exports.openHome = () => process.env.NO_TERMINAL === undefined\n'
@@ -58,6 +59,7 @@ const isNewerThan = (file: string, time: number): boolean => statSync(file).mtim
 
 describe('the code cache', () => {
   it('is written by the first run, for its owner alone, named after all that it depends on', () => {
+    skipWithout('POSIX file modes')
     expect(run()).toBe(GOOD)
     const name = `netsplit-9.9.9-0123456789abcdef-${process.version}-${process.platform}-${process.arch}.v8`
     expect(caches()).toEqual([name])
@@ -88,6 +90,7 @@ describe('the code cache', () => {
   })
 
   it('that others could have written is not trusted', () => {
+    skipWithout('POSIX file modes')
     run()
     chmodSync(cache(), 0o666)
     const before = statSync(cache()).ino
@@ -96,6 +99,7 @@ describe('the code cache', () => {
   })
 
   it('is not written into a directory that others can write', () => {
+    skipWithout('POSIX file modes')
     mkdirSync(directory(), { recursive: true })
     chmodSync(directory(), 0o777)
     expect(run()).toBe(GOOD)
@@ -107,14 +111,19 @@ describe('the code cache', () => {
     expect(readdirSync(root)).not.toContain('cache')
   })
 
-  it.each([['/dev/null/none'], ['/proc/none']])('cannot be had at %s, and nothing is lost', place => {
-    expect(run({ XDG_CACHE_HOME: place })).toBe(GOOD)
+  it('cannot be had below a file, and nothing is lost', () => {
+    expect(run({ XDG_CACHE_HOME: join(root, 'dist', 'home.cjs', 'none') })).toBe(GOOD)
+  })
+
+  it('cannot be had under /proc, and nothing is lost', () => {
+    skipWithout('/proc')
+    expect(run({ XDG_CACHE_HOME: '/proc/none' })).toBe(GOOD)
   })
 
   it('lies under .cache in the home by default', () => {
-    expect(run({ XDG_CACHE_HOME: '' })).toBe(GOOD)
-    const place = process.platform === 'darwin' ? join(root, 'Library', 'Caches') : join(root, '.cache')
-    expect(readdirSync(join(place, 'netsplit'))).toHaveLength(1)
+    expect(run({ XDG_CACHE_HOME: '', LOCALAPPDATA: join(root, 'Local') })).toBe(GOOD)
+    const places: Record<string, string> = { darwin: 'Library/Caches/netsplit', win32: 'Local/netsplit/Cache' }
+    expect(readdirSync(join(root, places[process.platform] ?? '.cache/netsplit'))).toHaveLength(1)
   })
 
   it('of old versions is removed in the end', () => {

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
+import { skipWithout } from '../support/platform.ts'
 import { netsplit } from './session.ts'
 
 describe('help, version, completion', () => {
@@ -19,6 +20,7 @@ describe('help, version, completion', () => {
   })
 
   test('completion prints a script that bash takes', async () => {
+    skipWithout('bash')
     const { exit, out } = await netsplit(['completion'])
     expect(exit).toBe(0)
     await expect(out).toMatchFileSnapshot('golden/completion.txt')

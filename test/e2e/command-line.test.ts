@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
+import { skipWithout } from '../support/platform.ts'
 import { type Outcome, run, SHARED_CACHE } from './program.ts'
 import { TRIAL, temporary } from './tutor.ts'
 
@@ -49,6 +50,7 @@ describe('without a terminal', () => {
   })
 
   it('a reader that goes away is nothing to speak of', () => {
+    skipWithout('bash')
     const home = temporary()
     const script = `"${process.execPath}" bin/netsplit.js ${TRIAL.join(' ')} run raft --format json | head -c 1; echo "\${PIPESTATUS[0]}"`
     const out = execFileSync('bash', ['-c', `exec 2>&1; ${script}`], {
@@ -59,6 +61,7 @@ describe('without a terminal', () => {
   })
 
   it('a full disk behind the output is told, and is no success', () => {
+    skipWithout('bash', '/dev/full')
     const script = `"${process.execPath}" bin/netsplit.js progress export - > /dev/full; echo $?`
     const env = { PATH: process.env.PATH, HOME: temporary() }
     expect(execFileSync('bash', ['-c', `exec 2>&1; ${script}`], { encoding: 'utf8', env })).toBe(
@@ -67,6 +70,7 @@ describe('without a terminal', () => {
   })
 
   it('a history may come through a pipe that the shell makes', () => {
+    skipWithout('bash')
     const check = `"${process.execPath}" bin/netsplit.js check`
     const events = '{:type :invoke, :f :read, :process 1}\\n{:type :ok, :f :read, :value nil, :process 1}\\n'
     const history = `printf '${events}'`

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { bundle } from '../../build/bundle.mjs'
+import { skipWithout } from '../support/platform.ts'
 import { expectRestored } from './restored.ts'
 import { PATIENCE_MS, type RunningTerminal, startTerminal, type TerminalSettings } from './terminal.ts'
 
@@ -17,6 +18,7 @@ afterEach(async () => {
 })
 
 const open = async (settings: TerminalSettings = {}): Promise<RunningTerminal> => {
+  skipWithout('a POSIX terminal')
   const terminal = startTerminal({ command: process.execPath, args: [fixture], home: directory, ...settings })
   running.push(terminal)
   await terminal.until('last row')
@@ -106,6 +108,7 @@ describe('the terminal is given back', () => {
   })
 
   it('to a shell that can edit lines again', async () => {
+    skipWithout('bash')
     const terminal = startTerminal({
       command: 'bash',
       args: ['--norc', '-c', `"${process.execPath}" "${fixture}"; stty -a; echo "code $?"`],
@@ -122,6 +125,7 @@ describe('the terminal is given back', () => {
 
 describe('a job', () => {
   it.each(['ctrl+z', 'SIGTSTP'])('stopped by %s gives the terminal back, and repaints on fg', async how => {
+    skipWithout('bash')
     const shell = startTerminal({ command: 'bash', args: ['--norc', '-i'], home: directory, env: { PS1: '$ ' } })
     running.push(shell)
     await shell.until('$ ')

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
@@ -16,6 +16,7 @@ it('the folder for a USB stick runs in another place, with Node alone', async ()
     entry => entry.isSymbolicLink() || /[^\w.-]|\.node$/.test(entry.name),
   )
   expect(unfit).toEqual([])
+  expect(readFileSync(join(stick, 'dist', 'THIRD-PARTY-NOTICES.txt'), 'utf8')).toMatch(/^ink \d/m)
   expect(node(stick, 'netsplit', 'run', 'start/one-click', '--do', 'd@0 w@1', '--format', 'story').stdout).toContain(
     'paid twice',
   )

@@ -1,28 +1,37 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
+import { skipWithout } from '../support/platform.ts'
 import { launch, temporary } from './tutor.ts'
 
 it('the tarball runs where nothing else is installed', async () => {
+  skipWithout('a POSIX terminal')
   const folder = temporary()
   const npm = (args: readonly string[], cwd: string): string =>
-    execFileSync('npm', [...args, '--ignore-scripts', '--silent'], { cwd, encoding: 'utf8' })
+    execFileSync('npm', [...args, '--ignore-scripts', '--silent', '--no-update-notifier'], { cwd, encoding: 'utf8' })
   const [packed] = JSON.parse(npm(['pack', '--json', '--pack-destination', folder], process.cwd()))
   const [tarball = ''] = readdirSync(folder)
   // No code cache, which would fit one version of Node on one platform, and nothing that only a build needs.
   const unexpected = packed.files.filter(
     ({ path }: { readonly path: string }) =>
-      !/^(bin\/[\w-]+\.js(on)?|dist\/((home|on-demand|netsplit)\.cjs|content\/.*\.json)|lessons\/template\/.*|docs\/(labs|protocols|workshop)\.md|\w+\.md|LICENSE|package\.json)$/.test(
+      !/^(bin\/[\w-]+\.js(on)?|dist\/((home|on-demand|netsplit)\.cjs|THIRD-PARTY-NOTICES\.txt|content\/.*\.json)|lessons\/template\/.*|docs\/(labs|protocols|workshop)\.md|\w+\.md|LICENSE|package\.json)$/.test(
         path,
       ),
   )
   expect(unexpected).toEqual([])
-  npm(['install', '--offline', '--no-audit', '--no-fund', '--prefix', folder, join(folder, tarball)], folder)
-  expect(readdirSync(join(folder, 'node_modules')).filter(name => !name.startsWith('.'))).toEqual(['netsplit'])
+  npm(
+    ['install', '--global', '--offline', '--no-audit', '--no-fund', '--prefix', folder, join(folder, tarball)],
+    folder,
+  )
+  const installed = join(folder, 'lib', 'node_modules', 'netsplit')
+  expect(readdirSync(installed)).not.toContain('node_modules')
+  const notices = readFileSync(join(installed, 'dist', 'THIRD-PARTY-NOTICES.txt'), 'utf8')
+  for (const name of ['ink', 'react', 'yoga-layout', 'yargs', 'yaml', 'conf'])
+    expect(notices).toMatch(new RegExp(`=\\n${name} \\d[^=]+Copyright[^=]+Permission`))
 
-  const command = join(folder, 'node_modules', '.bin', 'netsplit')
+  const command = join(folder, 'bin', 'netsplit')
   const netsplit = (...args: readonly string[]): string =>
     execFileSync(command, args, { cwd: folder, encoding: 'utf8', env: environmentIn(folder) })
   expect(netsplit('--version')).toMatch(/^\d+\.\d+\.\d+\n$/)

@@ -1,4 +1,3 @@
-import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -6,6 +5,7 @@ import pty from '@lydell/node-pty'
 import serialize from '@xterm/addon-serialize'
 import xterm from '@xterm/headless'
 import { environmentIn } from '../support/environment.ts'
+import { processTree } from './processes.ts'
 
 /** The program as it is installed. `npm run build` must have run. */
 export const PROGRAM = resolve('bin', 'netsplit.js')
@@ -76,7 +76,9 @@ export interface RunningTerminal {
 
 /** The processor time that the programs in this terminal have used, as `ps` prints it. */
 const processorTime = (pid: number): string =>
-  spawnSync('ps', ['-o', 'time=', '--sid', String(pid)], { encoding: 'utf8' }).stdout
+  processTree(pid)
+    .map(({ time }) => time)
+    .join()
 
 /** A line of the screen. */
 const lineOf = (term: xterm.Terminal, y: number): string => {
@@ -211,8 +213,9 @@ export const startTerminal = (settings: TerminalSettings = {}): RunningTerminal 
     },
     kill,
     signalChild: signal => {
-      const children = execFileSync('ps', ['-o', 'pid=', '--ppid', String(child.pid)], { encoding: 'utf8' })
-      process.kill(Number(children.trim()), signal)
+      const [, program] = processTree(child.pid)
+      if (!program) throw new Error('ps shows no program in this shell')
+      process.kill(program.pid, signal)
     },
     hangUp: () => {
       hungUp = true

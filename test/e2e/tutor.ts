@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach } from 'vitest'
+import { skipWithout } from '../support/platform.ts'
 import { SHARED_CACHE } from './program.ts'
 import { type RunningTerminal, startTerminal, type TerminalSettings } from './terminal.ts'
 
@@ -24,6 +25,8 @@ export const temporary = (): string => {
 
 /** A program in a terminal that ends with the test, in a home of its own. */
 export const launch = (settings: TerminalSettings): RunningTerminal => {
+  skipWithout('a POSIX terminal')
+  if (settings.command === 'bash') skipWithout('bash')
   const terminal = startTerminal({ home: temporary(), ...settings, env: { ...SHARED_CACHE, ...settings.env } })
   running.push(terminal)
   return terminal
