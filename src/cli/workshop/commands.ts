@@ -1,7 +1,6 @@
-import { existsSync } from 'node:fs'
 import { allLessons } from '../../course/course.ts'
 import type { Course } from '../../course/load.ts'
-import { chosenCourse, folderOf } from '../../course/workshop/chosen-course.ts'
+import { chosenCourse } from '../../course/workshop/chosen-course.ts'
 import { MINUTES, planWorkshop } from '../../course/workshop/plan.ts'
 import { sanitize } from '../../tui/plain.ts'
 import { createTheme } from '../../tui/theme.ts'
@@ -11,17 +10,16 @@ import { requireLessons } from '../run-request.ts'
 import { UsageError } from '../usage-error.ts'
 import { classReport } from './class-report.ts'
 import { type Person, readGroup } from './group.ts'
+import { type Materials, materialsOf } from './materials.ts'
 import { reportHtml, reportText } from './report-text.ts'
 import type { ClassInvocation, TeachInvocation } from './rows.ts'
 import { handoutText, notesText, planText, type Teaching } from './teach-text.ts'
 
-const forShell = (word: string): string => (/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
-
 const teach = (
-  { what, minutes, only }: TeachInvocation,
+  { minutes, only, launch }: TeachInvocation,
   course: Course,
   group: readonly Person[],
-  folder: string | null,
+  materials: Materials,
 ): string => {
   const { tracks, misconceptions } = course.index
   const lessons = allLessons(course.index).map(({ id }) => course.lesson(id))
@@ -40,9 +38,8 @@ const teach = (
     title: tracks.map(({ title }) => title).join(', '),
     plan,
     misconceptions,
-    program: folder === null ? 'npx netsplit' : `npx netsplit --lessons ${forShell(folder)}`,
-    what: forShell(what),
-    needs: [folder ?? [], existsSync(what) ? folderOf(what) : []].flat(),
+    launch,
+    ...materials,
     exports: group.length,
   }
   const parts = Object.entries({ plan: planText, notes: notesText, handout: handoutText })
@@ -72,9 +69,17 @@ export const workshopCommand = async (
   const whole = await actions.course()
   const course = what === null ? whole : chosenCourse(what, whole)
   const group = await readGroup(asked.files, io)
-  const text = asked.kind === 'teach' ? teach(asked, course, group, options.lessons) : report(asked, course, group)
   const isForPrograms = asked.kind === 'class' && asked.format !== 'text'
   const theme = createTheme({ colour: false, unicode: isForPrograms || (io.unicode && !options.ascii) })
+  const text =
+    asked.kind === 'teach'
+      ? teach(
+          asked,
+          course,
+          group,
+          materialsOf(asked.what, options.lessons, whole, name => theme.text(sanitize(name))),
+        )
+      : report(asked, course, group)
   io.stdout.write(`${sanitize(text).split('\n').map(theme.text).join('\n')}\n`)
   return 0
 }

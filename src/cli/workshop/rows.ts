@@ -1,4 +1,5 @@
 import { type CommandRow, choice, flag, given, oneOf, type Values, value, wholeNumber, word } from '../command-row.ts'
+import { UsageError } from '../usage-error.ts'
 
 const PARTS = ['plan', 'notes', 'handout'] as const
 const FORMATS = ['text', 'json', 'html'] as const
@@ -9,6 +10,8 @@ export interface TeachInvocation {
   readonly minutes: number
   readonly files: readonly string[]
   readonly only: (typeof PARTS)[number] | null
+  /** The command that starts netsplit on the group's machines; null for plain `netsplit`. */
+  readonly launch: string | null
 }
 
 export interface ClassInvocation {
@@ -21,6 +24,12 @@ export interface ClassInvocation {
 
 const filesOf = (values: Values, name: string): readonly string[] =>
   [values[name]].flat().flatMap(file => given({ file }, 'file') ?? [])
+
+const launchOf = (values: Values): string | null => {
+  const line = given(values, 'launch')?.trim() ?? null
+  if (line === null || /^\P{Cc}+$/u.test(line)) return line
+  throw new UsageError('--launch takes the command that starts netsplit, on one line, as in --launch "node netsplit"')
+}
 
 export const learnRow: CommandRow = {
   name: 'learn',
@@ -60,14 +69,19 @@ export const teachRow: CommandRow = {
     minutes: value('How long the workshop is (default 90)'),
     times: { ...value('Exports of an earlier group: plan with the times measured in them'), array: true },
     only: choice('Print only this part', PARTS),
+    launch: value('The command that starts netsplit for the group (default netsplit)'),
   },
-  examples: [['$0 teach cap --minutes 90', 'prepare a workshop on CAP']],
+  examples: [
+    ['$0 teach cap --minutes 90', 'prepare a workshop on CAP'],
+    ['$0 teach cap --launch "node netsplit"', 'for a group with the offline folder'],
+  ],
   read: values => ({
     kind: 'teach',
     what: given(values, 'track') ?? '',
     minutes: wholeNumber(values, 'minutes', 600, 90),
     files: filesOf(values, 'times'),
     only: oneOf(values, 'only', PARTS),
+    launch: launchOf(values),
   }),
 }
 

@@ -3,21 +3,25 @@ import type { Misconceptions } from '../../course/misconceptions.ts'
 import { MINUTES, type Plan, type PlannedLesson } from '../../course/workshop/plan.ts'
 import { sum } from '../../course/workshop/times.ts'
 import { count, tableText } from '../table-text.ts'
+import type { Materials } from './materials.ts'
 import { pageNotes } from './page-notes.ts'
 import { clockTime, heading, paragraph } from './paper.ts'
 
-export interface Teaching {
+export interface Teaching extends Materials {
   readonly title: string
   readonly plan: Plan
   readonly misconceptions: Misconceptions
-  /** How the printed command lines begin, and the word in them that names the lessons. */
-  readonly program: string
-  readonly what: string
-  /** The files that everybody needs a copy of. */
-  readonly needs: readonly string[]
+  /** The command that starts netsplit, if the leader has named one. */
+  readonly launch: string | null
   /** How many exports the times may come from. */
   readonly exports: number
 }
+
+/** A command to paste. It has a line of its own, so that it is never wrapped. */
+const commandLine = ({ launch, lessons }: Teaching, words: string): string =>
+  `  ${launch ?? 'netsplit'}${lessons === null ? '' : ` --lessons ${lessons}`} ${words}`
+
+const namesOf = (copies: Materials['copies']): string => copies.map(({ name }) => `"${name}"`).join(' and ')
 
 const sourceOf = ({ pages }: PlannedLesson): string =>
   pages.every(page => page.isMeasured)
@@ -81,7 +85,7 @@ const SITUATIONS = {
   Rejoin:
     'Somebody who has quit pastes the line from the handout again and uses @. Their votes are still there. The projector saves nothing, so start it again and use @ there, too.',
   Asked:
-    'For questions from the room, look under "More" in the notes of the page. Everybody has that text behind ?, and / looks up a word. For real products such as MongoDB or PostgreSQL, run "npx netsplit atlas" in a second terminal.',
+    'For questions from the room, look under "More" in the notes of the page. Everybody has that text behind ?, and / looks up a word. For real products such as MongoDB or PostgreSQL, run this in a second terminal:',
 } as const
 
 const KINDS = {
@@ -123,20 +127,28 @@ const lessonNotes = (
   ]
 }
 
+const aboutCopies = ({ copies }: Teaching): string => {
+  if (copies.length === 0) return ''
+  const renamed = copies.filter(({ isRenamed }) => isRenamed)
+  const rename = renamed.length > 0 ? ` Rename what you hand out: the commands expect ${namesOf(renamed)}.` : ''
+  return ` They also need a copy of ${namesOf(copies)}.${rename} All commands, yours included, are run in the folder that contains ${copies.length > 1 ? 'both' : 'it'}.`
+}
+
 export const notesText = (teaching: Teaching): readonly string[] => {
-  const { program, what, plan, needs } = teaching
+  const { what, plan } = teaching
   return [
     heading('Notes for the leader', '='),
     paragraph(
-      `Keep these notes to yourself, because they have the answers. Everybody else needs ${['Node.js', ...needs].join(', ')} and the handout. On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
+      `Keep these notes to yourself, because they have the answers. Everybody else needs Node.js, netsplit and the handout.${aboutCopies(teaching)} On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
     ),
-    `  ${program} learn ${what} --projector`,
+    commandLine(teaching, `learn ${what} --projector`),
     paragraph(
       'It shows either the words or the picture, and tab switches between them. Enter turns the page, and backspace turns it back. The screens are not connected, so everybody turns their own pages. What you do depends on the kind of page:',
     ),
     ...Object.entries(ROUTINES).map(note),
     heading('When something comes up'),
     ...Object.entries(SITUATIONS).map(note),
+    commandLine({ ...teaching, lessons: null }, 'atlas'),
     heading('0:00  Welcome'),
     note([
       'Say',
@@ -154,7 +166,7 @@ export const notesText = (teaching: Teaching): readonly string[] => {
       'Do',
       'Everybody quits with q and exports their progress, as the handout says. Collect the files in one folder. This shows what to repeat next time:',
     ]),
-    `  ${program} class report *.jsonl --about ${what}`,
+    commandLine(teaching, `class report *.jsonl --about ${what}`),
   ]
 }
 
@@ -169,23 +181,38 @@ const KEYS = [
   ['?  q', 'all keys, quit'],
 ]
 
-export const handoutText = ({ title, program, what, plan, needs }: Teaching): readonly string[] => [
-  heading(`Handout: ${title}`, '='),
+const howToInstall = ({ copies }: Teaching): readonly string[] => [
   paragraph(
-    `Open a terminal of at least 80 columns and 24 rows${needs.length > 0 ? `, in a folder with your copy of ${needs.join(' and ')}` : ''}. Paste this line:`,
+    'If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this, with the name of that file, and paste the line again:',
   ),
-  `  ${program} learn ${what} --workshop`,
-  tableText(KEYS, ['left', 'left']).join('\n'),
+  '  npm install -g ./netsplit-VERSION.tgz',
   paragraph(
-    'When a page asks what will happen, press the number of your answer and hold it up with V. Talk to your neighbour, then vote again. Wait for the leader before you start the run with space.',
+    `If you get the folder netsplit-offline, there is nothing to install. ${copies.length > 0 ? `Copy ${namesOf(copies)} into it. ` : ''}Open the terminal in that folder, and begin each command with "node netsplit" instead of "netsplit".`,
   ),
-  paragraph(
-    'If you are late or lost, press @ and type where the group is: 1.5 and enter takes you to lesson 1, page 5. If you have quit, paste the line again first. Your votes are saved.',
-  ),
-  ['Today:', ...plan.lessons.map(({ lesson }, at) => `  ${at + 1}. ${lesson.title}`)].join('\n'),
-  paragraph(
-    'At the end, make this file and give it to the leader if you like. It has all your answers in netsplit, and when you gave them.',
-  ),
-  '  npx netsplit progress export YOUR-NAME.jsonl',
-  paragraph('In a few days, "npx netsplit review" asks you again what you got wrong.'),
 ]
+
+export const handoutText = (teaching: Teaching): readonly string[] => {
+  const { title, launch, what, plan, copies } = teaching
+  return [
+    heading(`Handout: ${title}`, '='),
+    paragraph(
+      `Open a terminal of at least 80 columns and 24 rows${copies.length > 0 ? `, in a folder with your copy of ${namesOf(copies)}` : ''}. Paste this line:`,
+    ),
+    commandLine(teaching, `learn ${what} --workshop`),
+    ...(launch === null ? howToInstall(teaching) : []),
+    tableText(KEYS, ['left', 'left']).join('\n'),
+    paragraph(
+      'When a page asks what will happen, press the number of your answer and hold it up with V. Talk to your neighbour, then vote again. Wait for the leader before you start the run with space.',
+    ),
+    paragraph(
+      'If you are late or lost, press @ and type where the group is: 1.5 and enter takes you to lesson 1, page 5. If you have quit, paste the line again first. Your votes are saved.',
+    ),
+    ['Today:', ...plan.lessons.map(({ lesson }, at) => `  ${at + 1}. ${lesson.title}`)].join('\n'),
+    paragraph(
+      'At the end, make this file and give it to the leader if you like. It has all your answers in netsplit, and when you gave them.',
+    ),
+    commandLine({ ...teaching, lessons: null }, 'progress export YOUR-NAME.jsonl'),
+    paragraph('In a few days, this asks you again what you got wrong:'),
+    commandLine(teaching, 'review'),
+  ]
+}
