@@ -1,18 +1,7 @@
-import { lexer, type Token, type Tokens } from 'marked'
+import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { ContentError } from './content-error.ts'
-import type { Block, Inline } from './prose.ts'
-
-const entities: { readonly [entity: string]: string } = {
-  '&amp;': '&',
-  '&lt;': '<',
-  '&gt;': '>',
-  '&quot;': '"',
-  '&#39;': "'",
-}
-
-const decode = (text: string): string => text.replace(/&(?:amp|lt|gt|quot|#39);/g, entity => entities[entity] ?? entity)
-
-const glossaryLink = /^glossary:([a-z0-9-]+)$/
+import { inlines, located, type Where } from './markdown-inlines.ts'
+import type { Block } from './prose.ts'
 
 /**
  * The longest text that is parsed, in characters. The time that marked takes can grow with the square of the length: what
@@ -20,50 +9,11 @@ const glossaryLink = /^glossary:([a-z0-9-]+)$/
  */
 const LONGEST = 5000
 
-interface Where {
-  readonly file: string
-  readonly line: number
-}
+/** The widest margin, in columns. Deeper nesting would leave no room for the words. */
+const WIDEST_MARGIN = 12
 
-/** Markdown inlines: text, `**strong**`, `*emphasis*`, `` `code` `` and `[words](glossary:entry)`. */
-const inlines = (tokens: readonly Token[], where: Where): Inline[] =>
-  tokens.flatMap((token): Inline[] => {
-    switch (token.type) {
-      case 'text':
-      case 'escape': {
-        const nested = 'tokens' in token ? token.tokens : undefined
-        if (nested && nested.length > 0) return inlines(nested, where)
-        return [{ text: decode(token.raw.replace(/^\\/, '')).replace(/\s*\n\s*/g, ' ') }]
-      }
-      case 'strong':
-        return [{ text: words(token as Tokens.Strong), style: 'strong' }]
-      case 'em':
-        return [{ text: words(token as Tokens.Em), style: 'emphasis' }]
-      case 'codespan':
-        return [{ text: decode((token as Tokens.Codespan).text), style: 'code' }]
-      case 'br':
-        return [{ text: ' ' }]
-      case 'link':
-        return [glossaryTerm(token as Tokens.Link, where)]
-      default:
-        throw new ContentError(
-          where,
-          `${token.type} is not part of a lesson's Markdown; use plain words, emphasis, code or a glossary link`,
-        )
-    }
-  })
-
-const words = (token: { readonly text: string }): string => decode(token.text).replace(/\s*\n\s*/g, ' ')
-
-const glossaryTerm = (link: Tokens.Link, where: Where): Inline => {
-  const term = glossaryLink.exec(link.href)?.[1]
-  if (term === undefined)
-    throw new ContentError(
-      where,
-      `the link "${link.text}" goes to ${link.href}; link to glossary:entry or name the address among the sources`,
-    )
-  return { text: words(link), style: 'term', term }
-}
+const tooDeep = (where: Where): ContentError =>
+  new ContentError(where, 'this page has lists or quotes within one another, too many to read; write them one by one')
 
 const tokensOf = (text: string, where: Where): readonly Token[] => {
   if (text.length > LONGEST)
@@ -76,56 +26,69 @@ const tokensOf = (text: string, where: Where): readonly Token[] => {
   } catch (error) {
     // marked calls itself for each level of lists and quotes until the stack is full.
     if (!(error instanceof RangeError)) throw error
-    throw new ContentError(
-      where,
-      'this page has lists or quotes within one another, too many to read; write them one by one',
-    )
+    throw tooDeep(where)
   }
 }
 
 /** A lesson's Markdown as blocks. `firstLine` is the line of the file on which `text` begins. */
 export const parseMarkdown = (text: string, file: string, firstLine: number): Block[] => {
+  const where = { file, line: firstLine }
+  return blocksOf(tokensOf(text, where), where, '')
+}
+
+/** Nested blocks are flattened: each gets a margin that shows the quotes and list items around it. */
+const blocksOf = (tokens: readonly Token[], start: Where, margin: string): Block[] => {
+  if (margin.length > WIDEST_MARGIN) throw tooDeep(start)
+  return located(tokens, start).flatMap(([token, where]) =>
+    blocksOfToken(token, where, margin).map(block => (margin === '' ? block : { margin, ...block })),
+  )
+}
+
+const blocksOfToken = (token: MarkedToken, where: Where, margin: string): Block[] => {
+  // Only at the top level could a heading be mistaken for the title of a page.
+  if (token.type === 'heading' && margin !== '')
+    return [{ kind: 'paragraph', text: inlines(token.tokens, where, 'strong') }]
+  switch (token.type) {
+    case 'space':
+    case 'checkbox':
+      return []
+    case 'paragraph':
+    case 'text':
+      return [{ kind: 'paragraph', text: inlines(token.tokens ?? [token], where) }]
+    case 'blockquote':
+      return blocksOf(token.tokens, where, `${margin}│ `)
+    case 'list':
+      return listBlocks(token, where, margin)
+    case 'code':
+      return [{ kind: 'code', language: token.lang ?? '', lines: token.text.split('\n') }]
+    default: {
+      const what = token.type === 'hr' ? 'a horizontal rule' : token.type === 'def' ? 'a link definition' : token.type
+      throw new ContentError(
+        where,
+        `${what} is not part of a lesson's Markdown; use paragraphs, lists, quotes and code`,
+      )
+    }
+  }
+}
+
+/** Whatever follows the first paragraph of an item is indented below it, and the list then continues in a new block. */
+const listBlocks = ({ ordered, start, items }: Tokens.List, first: Where, margin: string): Block[] => {
   const blocks: Block[] = []
-  let line = firstLine
-  for (const token of tokensOf(text, { file, line })) {
-    const where = { file, line }
-    line += token.raw.split('\n').length - 1
-    if (token.type === 'space') continue
-    blocks.push(block(token, where))
+  const indented = margin + (ordered ? '   ' : '  ')
+  for (const [index, [token, where]] of located(items, first).entries()) {
+    const { tokens, task, checked } = token as Tokens.ListItem
+    const inside = blocksOf(tokens, where, indented)
+    const nested = located(tokens, where).find(([{ type }]) => type === 'list')
+    if (nested) throw new ContentError(nested[1], 'a list stands within a list; make it two lists or a sentence')
+    const [head] = inside
+    const opensWithWords = head?.kind === 'paragraph' && head.margin === indented
+    const item = [...(task ? [{ text: checked ? '[x] ' : '[ ] ' }] : []), ...(opensWithWords ? head.text : [])]
+    const last = blocks.at(-1)
+    const number = ordered ? Number(start) + index : 1
+    if (last?.kind === 'list' && last.margin === undefined)
+      blocks[blocks.length - 1] = { ...last, items: [...last.items, item] }
+    else blocks.push({ kind: 'list', ordered, items: [item], ...(number !== 1 && { start: number }) })
+    blocks.push(...inside.slice(opensWithWords ? 1 : 0))
   }
   return blocks
 }
-
-const block = (token: Token, where: Where): Block => {
-  switch (token.type) {
-    case 'paragraph':
-      return { kind: 'paragraph', text: inlines((token as Tokens.Paragraph).tokens, where) }
-    case 'text':
-      return { kind: 'paragraph', text: inlines((token as Tokens.Text).tokens ?? [token], where) }
-    case 'blockquote':
-      return { kind: 'quote', text: quoteText(token as Tokens.Blockquote, where) }
-    case 'list': {
-      const list = token as Tokens.List
-      return { kind: 'list', ordered: list.ordered, items: list.items.map(item => itemText(item, where)) }
-    }
-    case 'code': {
-      const code = token as Tokens.Code
-      return { kind: 'code', language: code.lang ?? '', lines: code.text.split('\n') }
-    }
-    default:
-      throw new ContentError(
-        where,
-        `${token.type} is not part of a lesson's Markdown; use paragraphs, lists, quotes and code`,
-      )
-  }
-}
-
-const quoteText = (quote: Tokens.Blockquote, where: Where): Inline[] =>
-  quote.tokens.flatMap(token => ('tokens' in token && token.tokens ? inlines(token.tokens, where) : []))
-
-const itemText = (item: Tokens.ListItem, where: Where): Inline[] =>
-  item.tokens.flatMap(token => {
-    if (token.type === 'list')
-      throw new ContentError(where, 'a list stands within a list; make it two lists or a sentence')
-    return 'tokens' in token && token.tokens ? inlines(token.tokens, where) : []
-  })

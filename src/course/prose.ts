@@ -17,8 +17,17 @@ export const linkedTerms = (blocks: readonly Block[], to: 'term' | 'system' = 't
 }
 
 /** A block of prose. Code and pictures keep their line breaks; everything else is wrapped to the pane. */
-export type Block =
+export type Block = {
+  /** What is drawn to the left of a nested block: a bar for each quote around it, and an indent for each list item. */
+  readonly margin?: string
+} & (
   | { readonly kind: 'paragraph'; readonly text: readonly Inline[] }
-  | { readonly kind: 'list'; readonly ordered: boolean; readonly items: readonly (readonly Inline[])[] }
-  | { readonly kind: 'quote'; readonly text: readonly Inline[] }
+  | {
+      readonly kind: 'list'
+      readonly ordered: boolean
+      /** The number of the first item (default 1). */
+      readonly start?: number
+      readonly items: readonly (readonly Inline[])[]
+    }
   | { readonly kind: 'code'; readonly language: string; readonly lines: readonly string[] }
+)

@@ -1,9 +1,62 @@
 import { describe, expect, it } from 'vitest'
+import { parseMarkdown } from '../../src/course/markdown.ts'
 import { parseTiny, refusal, tinyLesson } from './tiny-lesson.ts'
 
 /** The refusal of the tiny lesson with this text on its first page. */
 const refusedWith = (text: string): string =>
   refusal(() => parseTiny({ lesson: tinyLesson.lesson.replace('They ', () => `${text}\n\nThey `) }))
+
+const parse = (text: string) => parseMarkdown(text, 'lesson.md', 1)
+
+/** One string for each paragraph, item or line of code, with styles as `style(text)`. */
+const outline = (markdown: string) =>
+  parse(markdown).flatMap(block => {
+    const margin = block.margin ?? ''
+    if (block.kind === 'code') return block.lines.map(line => `${margin}code(${line})`)
+    return (block.kind === 'list' ? block.items : [block.text]).map((inlines, index) => {
+      const sign = block.kind !== 'list' ? '' : block.ordered ? `${(block.start ?? 1) + index}. ` : '• '
+      return margin + sign + inlines.map(({ text, style }) => (style ? `${style}(${text})` : text)).join('')
+    })
+  })
+
+it.each([
+  ['**Press `w` now**', ['strong(Press )code(w)strong( now)']],
+  ['*see [a **big** `quorum`](glossary:quorum)*', ['emphasis(see )term(a big quorum)']],
+  ['***both*** **a _b_**', ['strong(both) strong(a )emphasis(b)']],
+  ['**a\\***', ['strong(a)strong(*)']],
+  ['**<Enter>** *https://example.org*', ['strong(<Enter>) emphasis(https://example.org)']],
+  ['**注意：**这', ['strong(注意：)这']],
+  ['*注意。*这', ['emphasis(注意。)这']],
+  ['2 * 3 * 4, 2 ** 3 ** 4', ['2 * 3 * 4, 2 ** 3 ** 4']],
+  ['\\d &rarr; &#233;&#xe9; &amp;lt; R&D; \\&name; `&lt;`', ['\\d → éé &lt; R&D; &name; code(&lt;)']],
+  ['> a\n> - b\n> - *c*\n>\n> d', ['│ a', '│ • b', '│ • emphasis(c)', '│ d']],
+  ['> # a\n> b\n>\n> c\n> > d\n>\n> ```\n> e\n> ```', ['│ strong(a)', '│ b', '│ c', '│ │ d', '│ code(e)']],
+  ['1. a\n\n   b\n   ```\n   c\n   ```\n2. d\n3. e', ['1. a', '   b', '   code(c)', '2. d', '3. e']],
+  ['- > - a\n- b', ['• ', '  │ • a', '• b']],
+  ['7. a\n8. b', ['7. a', '8. b']],
+  ['- [x] a\n- [ ] b', ['• [x] a', '• [ ] b']],
+  ['- [x] a\n\n- [ ] b', ['• [x] a', '• [ ] b']],
+])('%j is neither shown raw nor lost', (markdown, shown) => {
+  expect(outline(markdown)).toEqual(shown)
+})
+
+it.each([
+  ['a\n**![b](c.png)**', '2: image'],
+  ['*a ~~b~~*', '1: strikethrough'],
+  ['**a<br>b**', '1: html'],
+  ['**a <i>b</i> c**', '1: html'],
+  ['- a\n\n- *[b](https://example.org)*', '3: the link'],
+  ['> a\n>\n> |b|\n> |-|', '3: table'],
+  ['> a\n>\n> ---', '3: a horizontal rule'],
+  ['- a\n\n  <div>b</div>', '3: html'],
+  ['> - a\n>   - b', '2: a list stands within a list'],
+  ['a[^1]\n\n[^1]: b c d', '3: a footnote'],
+  ['&#27;', '1: &#27; cannot be shown'],
+  ['&constructor;', '1: &constructor; cannot be shown'],
+  ['>>>>>>> a', '1: this page has lists or quotes within'],
+])('%j is refused at line %s', (markdown, sentence) => {
+  expect(refusal(() => parse(markdown))).toContain(`lesson.md:${sentence}`)
+})
 
 describe('Markdown that would take minutes to parse is refused', () => {
   it('because a page is too long', () => {

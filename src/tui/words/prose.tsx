@@ -49,17 +49,18 @@ export const Hanging = ({ sign, children }: { readonly sign: ReactNode; readonly
   </Box>
 )
 
+const signOf = ({ margin = '', ordered, start = 1 }: Extract<Block, { kind: 'list' }>, index: number): string =>
+  margin + (ordered ? `${start + index}. ` : '• ')
+
 const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
   switch (block.kind) {
     case 'paragraph':
-      return (
+      return block.margin === undefined ? (
         <Flowing>
           <Inlines text={block.text} />
         </Flowing>
-      )
-    case 'quote':
-      return (
-        <Hanging sign={<Say style="old">│ </Say>}>
+      ) : (
+        <Hanging sign={<Say style="old">{block.margin}</Say>}>
           <Inlines text={block.text} />
         </Hanging>
       )
@@ -68,14 +69,14 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
         <Box flexDirection="column">
           {block.items.map((item, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a list never changes its items
-            <Hanging key={index} sign={<Say style="old">{block.ordered ? `${index + 1}. ` : '• '}</Say>}>
+            <Hanging key={index} sign={<Say style="old">{signOf(block, index)}</Say>}>
               <Inlines text={item} />
             </Hanging>
           ))}
         </Box>
       )
     case 'code':
-      return <Say style="accent">{block.lines.map(sanitizeLine).join('\n')}</Say>
+      return <Say style="accent">{block.lines.map(line => (block.margin ?? '') + sanitizeLine(line)).join('\n')}</Say>
     default:
       return assertNever(block)
   }
@@ -87,8 +88,8 @@ export const rowsOfProse = (blocks: readonly Block[], columns: number): number =
     wrap(withUnits(inlines.map(({ text }) => text).join('')), columns - indent - 1).length
   const rows = blocks.flatMap(block => {
     if (block.kind === 'code') return block.lines.length
-    if (block.kind === 'list') return block.items.map(item => rowsOf(item, block.ordered ? 3 : 2))
-    return rowsOf(block.text, block.kind === 'quote' ? 2 : 0)
+    if (block.kind === 'list') return block.items.map((item, index) => rowsOf(item, signOf(block, index).length))
+    return rowsOf(block.text, block.margin?.length ?? 0)
   })
   return rows.reduce((sum, one) => sum + one, blocks.length - 1)
 }
