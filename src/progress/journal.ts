@@ -34,8 +34,10 @@ export const parseJournal = (text: string): Journal => {
 /** Reads an export, or a `progress.json` from before the journal: one JSON value, with each event on a line of its own. */
 export const parseProgress = (text: string): Journal => {
   try {
-    const { events } = JSON.parse(text)
-    if (Array.isArray(events)) return { lines: events.filter(isLine), damaged: 0 }
+    const value = JSON.parse(text)
+    if (Array.isArray(value.events)) return { lines: value.events.filter(isLine), damaged: 0 }
+    // `jq --slurp` and PowerShell's ConvertTo-Json turn an export into an array.
+    if (Array.isArray(value)) return parseJournal(formatJournal(value))
   } catch {
     // Several lines are no JSON value. Of a damaged progress.json the whole lines count.
   }
@@ -66,8 +68,8 @@ export const eventsOf = (lines: readonly StoredEvent[], more: readonly StoredEve
 
 const parseLine = (text: string): StoredEvent | null => {
   try {
-    // In a progress.json a comma parted the events.
-    const value: unknown = JSON.parse(text.endsWith(',') ? text.slice(0, -1) : text)
+    // In a progress.json a comma parted the events, and an edit may leave one before the last brace.
+    const value: unknown = JSON.parse(text.replace(/,\s*(\}?)$/, '$1'))
     return isLine(value) ? value : null
   } catch {
     return null
