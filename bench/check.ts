@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { checkHistory } from '../src/check/command.ts'
+import { BadHistory } from '../src/check/history/bad-history.ts'
+import { textOf } from '../src/files/read-file.ts'
+import { longHistories } from '../test/check/jepsen-forms.ts'
 
-const folder = join('test', 'check', 'histories')
-const etcdLimitMs = 800
-const c10LimitMs = 200
 const memoryLimitMb = 500
 
 /** Milliseconds that `work` takes. */
@@ -17,31 +17,53 @@ const timed = (work: () => void): number => {
 
 const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? 0
 
-/** Checks one file as `netsplit check` does, from reading it to the verdict with its evidence. */
-const checkFile = (file: string): void => {
-  const { exit } = checkHistory({ text: readFileSync(join(folder, file), 'utf8'), file })
-  if (exit > 1) throw new Error(`${file}: exit ${exit}`)
+type Sample = readonly [name: string, text: () => string]
+
+const generated: readonly Sample[] = Object.entries(longHistories).map(([name, make]) => [
+  `20,000 ${name}`,
+  () => make(20_000, true),
+])
+
+const samplesIn = (folder: string): readonly Sample[] =>
+  (statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [])
+    .filter(name => /^[^.].*\.(?:edn|log|txt|jsonl?)$/i.test(name))
+    .sort()
+    .map(name => [name, () => textOf(readFileSync(join(folder, name)))])
+
+const answerTo = (text: string, file: string): string => {
+  try {
+    return checkHistory({ text, file }).verdicts[0]?.answer ?? 'unknown'
+  } catch (error) {
+    if (error instanceof BadHistory) return `refused (${error.reason})`
+    throw error
+  }
 }
 
-/** The checker on recorded histories: the 30 etcd logs in one cold process, the c10 files, and the memory at the end. */
-export const main = (_args: readonly string[]): void => {
-  const files = readdirSync(folder)
-  const etcd = files.filter(file => file.startsWith('etcd_'))
-  const etcdMs = timed(() => {
-    for (const file of etcd) checkFile(file)
-  })
-  const lines = [`${etcd.length} etcd histories: ${etcdMs.toFixed(0)} ms (at most ${etcdLimitMs})`]
-  let good = etcdMs <= etcdLimitMs
-  for (const file of files.filter(one => one.startsWith('c10'))) {
-    const ms = timed(() => checkFile(file))
-    good &&= ms <= c10LimitMs
-    lines.push(`${file}: ${ms.toFixed(0)} ms (at most ${c10LimitMs})`)
+/** Times the checker, from the text to the verdict with its evidence, on the histories in a folder or else on generated ones. */
+export const main = ([folder]: readonly string[]): void => {
+  const samples = folder === undefined ? generated : samplesIn(resolve(process.env.INIT_CWD ?? '', folder))
+  if (samples.length === 0) {
+    process.stderr.write(`${folder} is not a folder with .edn, .log, .txt, .json or .jsonl files; check the path\n`)
+    process.exitCode = 2
+    return
+  }
+  let totalMs = 0
+  for (const [name, read] of samples) {
+    const text = read()
+    let answer = ''
+    const ms = timed(() => {
+      answer = answerTo(text, name)
+    })
+    totalMs += ms
+    if (answer !== 'holds' && answer !== 'violated') process.exitCode = 1
+    process.stdout.write(`${name}: ${answer}, ${ms.toFixed(0)} ms\n`)
   }
   const peakMb = process.resourceUsage().maxRSS / 1024
-  good &&= peakMb <= memoryLimitMb
-  lines.push(`peak memory: ${peakMb.toFixed(0)} MB resident (at most ${memoryLimitMb})`)
+  if (peakMb > memoryLimitMb) process.exitCode = 1
   const floorMs = median(Array.from({ length: 7 }, () => timed(() => spawnSync(process.execPath, ['-e', '0']))))
-  lines.push(`node -e 0: ${floorMs.toFixed(0)} ms; the etcd histories take ${(etcdMs / floorMs).toFixed(1)} x that`)
+  const lines = [
+    `peak memory: ${peakMb.toFixed(0)} MB resident (at most ${memoryLimitMb})`,
+    `node -e 0: ${floorMs.toFixed(0)} ms; the ${samples.length} histories take ${(totalMs / floorMs).toFixed(1)} x that`,
+  ]
   process.stdout.write(`${lines.join('\n')}\n`)
-  if (!good) process.exitCode = 1
 }

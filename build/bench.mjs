@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runTypeScript } from './run-typescript.mjs'
 
+// Paths in the arguments are relative to the caller's folder, which npm passes on in this variable.
+process.env.INIT_CWD ??= process.cwd()
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 
 const [name, ...args] = process.argv.slice(2)
@@ -13,7 +15,7 @@ if (name !== undefined && existsSync(file)) {
   await runTypeScript(file, args)
 } else {
   process.stderr.write(
-    `usage: npm run bench NAME, where NAME is one of: ${known.map(each => each.slice(0, -3)).join(', ')}\n`,
+    `usage: npm run bench NAME [ARGUMENT ...], where NAME is one of: ${known.map(each => each.slice(0, -3)).join(', ')}\n`,
   )
   process.exitCode = 2
 }
