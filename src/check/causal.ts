@@ -11,6 +11,7 @@ import {
   type PatternSearch,
 } from './causality/patterns.ts'
 import { readsFrom } from './causality/reads-from.ts'
+import { failedWriteSeenBy } from './failed-write.ts'
 import { type Model, models } from './model.ts'
 import { finish, part, type Slices } from './slices.ts'
 import type { Consistency, Evidence, Verdict } from './verdict.ts'
@@ -89,6 +90,13 @@ export const patternEvidence = (pattern: Pattern, explanation: string = explain(
   return { ops, key: pattern.accesses[0]?.key ?? '', clash: ops.map(op => op.id), explanation }
 }
 
+/** The evidence for a pattern, which names the failed write if that is where a value from thin air came from. */
+const evidenceIn = (history: History, pattern: Pattern): Evidence => {
+  const [read] = pattern.accesses
+  const failed = pattern.name === 'ThinAirRead' && read !== undefined ? failedWriteSeenBy(read.op, history) : undefined
+  return patternEvidence(pattern, failed === undefined ? undefined : `${explain(pattern)} ${failed}`)
+}
+
 function* patternAgainst(variant: CausalVariant, causality: Causality): PatternSearch {
   const found = yield* causalPattern(causality)
   if (found !== undefined || variant === 'CC') return found
@@ -104,7 +112,7 @@ export function* causalConsistency(history: History, model: Model, options: Caus
   const causality = untangle(history, model, options.initial)
   if ('why' in causality) {
     if (causality.thin === undefined) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
-    const evidence = patternEvidence({ name: 'ThinAirRead', accesses: [causality.thin] })
+    const evidence = evidenceIn(history, { name: 'ThinAirRead', accesses: [causality.thin] })
     return { answer: 'violated', consistency, steps: 0, evidence }
   }
   const steps = causality.list.length
@@ -120,7 +128,7 @@ export function* causalConsistency(history: History, model: Model, options: Caus
   const soFar = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
   const pattern = yield* part(patternAgainst(variant, causality), soFar)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
-  return { answer: 'violated', consistency, steps, evidence: patternEvidence(pattern) }
+  return { answer: 'violated', consistency, steps, evidence: evidenceIn(history, pattern) }
 }
 
 /** Does the whole check at once; see `causalConsistency`. */

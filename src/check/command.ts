@@ -2,7 +2,8 @@ import type { Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type CausalVariant, causalConsistency } from './causal.ts'
 import { BadHistory } from './history/bad-history.ts'
-import { type ReadHistory, readHistory } from './history/read-history.ts'
+import { type ReadHistory, type ReadOptions, readHistory } from './history/read-history.ts'
+import { leftOutOf } from './left-out.ts'
 import { linearizability } from './linearizable.ts'
 import { type Model, type ModelName, models, mutexStepOf } from './model.ts'
 import { modelFor } from './partition.ts'
@@ -13,16 +14,12 @@ import { finish, type Slices } from './slices.ts'
 import type { Consistency, Verdict } from './verdict.ts'
 import { shown } from './wording.ts'
 
-export interface CheckRequest {
-  /** The whole file, decoded as UTF-8. */
+export interface CheckRequest extends ReadOptions {
+  /** The whole file, decoded. */
   readonly text: string
   /** Its name, for messages. */
   readonly file: string
   readonly model?: ModelName
-  /** The start value, instead of the model's own. */
-  readonly initial?: Json
-  /** Values are Jepsen's independent tuples `[key value]`. */
-  readonly independent?: boolean
   readonly consistency?: Question
   /** Steps to search before the answer is unknown. Infinity leaves that to whoever does the slices. */
   readonly budget?: number
@@ -61,8 +58,16 @@ const chooseModel = (read: ReadHistory, asked: ModelName | undefined, file: stri
     const value = shown(wrong.kind === 'add' ? wrong.input : wrong.output)
     throw new BadHistory(file, lineOf(wrong, read), `a counter counts numbers, and this is ${value}`)
   }
+  const scalar = model.name === 'set' ? read.history.find(isNoList) : undefined
+  if (scalar !== undefined) {
+    const reason = `a read of a set returns a list of its elements, and this is ${shown(scalar.output)}`
+    throw new BadHistory(file, lineOf(scalar, read), reason)
+  }
   return model
 }
+
+const isNoList = ({ kind, output, outcome }: Operation): boolean =>
+  kind === 'read' && outcome === 'ok' && output !== null && !Array.isArray(output)
 
 const isNoNumber = ({ kind, input, output, outcome }: Operation): boolean => {
   const value = kind === 'add' ? input : outcome === 'ok' ? output : null
@@ -82,6 +87,9 @@ const checkStart = ({ name }: Model, { initial, file }: CheckRequest): void => {
   throw new BadHistory(file, undefined, `a ${name} cannot start with ${shown(initial)}; give ${right}`)
 }
 
+/** Below this many operations on an object the search is quick, and it finds the earliest violation. */
+const directFrom = 100
+
 interface Part {
   readonly consistency: Consistency
   readonly work: Slices<Verdict>
@@ -90,10 +98,11 @@ interface Part {
 /** What has to be checked to answer the question, one after the other. */
 const partsOf = (read: ReadHistory, model: Model, request: CheckRequest): readonly Part[] => {
   const { history, times } = read
-  const initial = request.initial === undefined ? {} : { initial: request.initial }
+  const start = read.initial ?? request.initial
+  const initial = start === undefined ? {} : { initial: start }
   const budget = request.budget === undefined ? {} : { budget: request.budget }
   const slice = request.slice === undefined ? {} : { slice: request.slice }
-  const options = { ...initial, ...budget, ...slice, wording: wordings[times] }
+  const options = { ...initial, ...budget, ...slice, wording: wordings[times], directFrom }
   switch (request.consistency ?? 'linearizable') {
     case 'linearizable':
       return [{ consistency: 'linearizable', work: linearizability(history, model, options) }]
@@ -107,7 +116,7 @@ const partsOf = (read: ReadHistory, model: Model, request: CheckRequest): readon
     case 'sessions':
       return sessionGuarantees.map(guarantee => ({
         consistency: guarantee,
-        work: sessionGuarantee(history, model, guarantee, request.initial),
+        work: sessionGuarantee(history, model, guarantee, start),
       }))
   }
 }
@@ -118,6 +127,7 @@ const reportOn = (read: ReadHistory, model: Model, request: CheckRequest, all: r
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? all.slice(0, 1) : all
   const has = (answer: Verdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
+  const leftOut = leftOutOf(read.history, question === 'linearizable' || question === 'sequential', read.skipped)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: request.file,
@@ -129,12 +139,14 @@ const reportOn = (read: ReadHistory, model: Model, request: CheckRequest, all: r
     keys: new Set(read.history.map(op => op.key)).size,
     verdicts,
     ...variants,
+    succeeded: read.history.filter(op => op.outcome === 'ok').length + leftOut.nilReads,
+    leftOut,
   }
 }
 
 /** Reads a history file, at once, and checks it in slices. @throws BadHistory for a file that is no history. */
 export function* historyCheck(request: CheckRequest): Slices<CheckReport> {
-  const read = readHistory(request.text, request.file, request.independent)
+  const read = readHistory(request.text, request.file, request)
   const model = chooseModel(read, request.model, request.file)
   checkStart(model, request)
   const parts = partsOf(read, model, request)

@@ -1,8 +1,10 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { clashEvidence } from './linearization/clash.ts'
+import { clashEvidence, evidenceFor } from './linearization/clash.ts'
 import { Decision } from './linearization/decision.ts'
-import type { Model } from './model.ts'
+import { replayClash } from './linearization/replay.ts'
+import { setClash } from './linearization/set-order.ts'
+import { type Model, models } from './model.ts'
 import { type Partition, partitionsOf } from './partition.ts'
 import { finish, part, type Slices } from './slices.ts'
 import type { Evidence, Undecided, Verdict } from './verdict.ts'
@@ -20,6 +22,8 @@ export interface LinearizableOptions {
   readonly wording?: Wording
   /** False to be told only that it is violated, which is quicker: the evidence is then empty. */
   readonly evidence?: boolean
+  /** Sets and transactions with at least this many operations are decided without a search where possible (default never). */
+  readonly directFrom?: number
 }
 
 /** Enough for the hardest public histories many times over. */
@@ -40,6 +44,17 @@ const whatIsKnown = ({ key, operations }: Partition, decision: Decision | undefi
   const untilUs = decision?.explained?.returnedUs ?? null
   const by = (op: Operation): boolean => op.returnedUs !== null && untilUs !== null && op.returnedUs <= untilUs
   return { key, operations: operations.length, explained: operations.filter(by).length, untilUs }
+}
+
+/**
+ * The search copies the state at every step, which takes quadratic time when the state grows with the history. This returns the
+ * operations at odds, none if the object is linearizable, or undefined if only the search can tell.
+ */
+const directClash = (partition: Partition, { directFrom, initial }: LinearizableOptions): History | undefined => {
+  const { operations, model } = partition
+  if (directFrom === undefined || operations.length < directFrom) return undefined
+  if (model.name === 'set') return setClash(partition)
+  return operations.some(op => op.kind === 'txn') ? replayClash(operations, models.register.init(initial)) : undefined
 }
 
 /** The verdict on an object that has no linearization. While the evidence is looked for, it is already certain. */
@@ -89,6 +104,19 @@ export function* linearizability(history: History, model: Model, options: Linear
       undecided: [...undecided].map(([partition, decision]) => whatIsKnown(partition, decision)),
     },
   })
+  for (const partition of partitions) {
+    const clash = directClash(partition, options)
+    if (clash === undefined) continue
+    steps += partition.operations.length
+    const [breaker] = clash
+    if (breaker !== undefined) {
+      const last = clash.reduce((a, b) => ((b.returnedUs ?? 0) > (a.returnedUs ?? 0) ? b : a))
+      const evidence = evidenceFor(partition, breaker, clash, last, options.wording)
+      return { answer: 'violated', consistency, steps, evidence }
+    }
+    undecided.delete(partition)
+    yield unknown
+  }
   for (let round = firstRound; undecided.size > lost.size; round *= 2) {
     for (const [partition, begun] of undecided) {
       if (lost.has(partition)) continue

@@ -133,20 +133,21 @@ const registerStep = (op: Operation): Step | undefined => {
 }
 
 /** The text that a kv operation carries; `nil` counts as the empty string. */
-const text = (value: Json): string => (typeof value === 'string' ? value : value === null ? '' : canonicalJson(value))
+export const kvText = (value: Json): string =>
+  typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)
 
 const kvStep = (op: Operation): Step | undefined => {
   if (op.outcome === 'fail') return undefined
   switch (op.kind) {
     case 'get': {
       if (op.outcome !== 'ok') return undefined
-      const saw = text(op.output)
+      const saw = kvText(op.output)
       return observation(state => state === saw, `r${saw}`, saw)
     }
     case 'put':
-      return blindWrite(text(op.input))
+      return blindWrite(kvText(op.input))
     case 'append': {
-      const tail = text(op.input)
+      const tail = kvText(op.input)
       return { apply: state => state + tail, observes: tail === '', silent: true, label: `a${tail}` }
     }
     default:
@@ -213,7 +214,7 @@ export const models: { readonly [name in ModelName]: Model } = {
   kv: {
     name: 'kv',
     kinds: ['get', 'put', 'append'],
-    init: (initial = '') => text(initial),
+    init: (initial = '') => kvText(initial),
     step: kvStep,
     excludes: (state, saw) => !saw.startsWith(state),
   },

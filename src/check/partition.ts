@@ -20,7 +20,11 @@ export const partitionsOf = (history: History, model: Model, initial?: Json): re
   const leader = new Map<string, string>()
   const find = (key: string): string => {
     let at = key
-    for (let up = leader.get(at); up !== undefined && up !== at; up = leader.get(at)) at = up
+    for (let up = leader.get(at); up !== undefined && up !== at; up = leader.get(at)) {
+      // Path splitting keeps a long chain of transactions from taking quadratic time.
+      leader.set(at, leader.get(up) ?? up)
+      at = up
+    }
     return at
   }
   for (const op of history) {

@@ -1,6 +1,7 @@
 import type { Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import type { ReadHistory } from './history/read-history.ts'
+import { type LeftOut, leftOutLines } from './left-out.ts'
 import type { ModelName } from './model.ts'
 import { accesses } from './transaction.ts'
 import type { Evidence, Known, Undecided, Verdict } from './verdict.ts'
@@ -22,6 +23,9 @@ export interface CheckReport {
   readonly verdicts: readonly Verdict[]
   /** For a causal question also the stronger variants: causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
+  /** Operations that completed with ok. */
+  readonly succeeded: number
+  readonly leftOut: LeftOut
 }
 
 /** How the times of a file are told. */
@@ -74,7 +78,10 @@ const startHint = ({ ops, clash }: Evidence): readonly string[] => {
   const over = (op: Operation) => writes(op) && op.outcome === 'ok' && (op.returnedUs ?? Infinity) < read.invokedUs
   const [value, ...others] = new Set(seenBy(read).map(one => (typeof one === 'string' ? one : JSON.stringify(one))))
   if (value === undefined || others.length > 0 || !/^[\w.-]+$/.test(value) || ops.some(over)) return []
-  return [`  If ${value} is the start value, check again with --initial ${value}`]
+  // Without the quotes, the command line would take the string "1" for a number.
+  const quoted =
+    read.kind !== 'get' && typeof seenBy(read)[0] === 'string' && /^(?:-?[\d.]+|true|false|null)$/.test(value)
+  return [`  If ${value} is the start value, check again with --initial ${quoted ? `'"${value}"'` : value}`]
 }
 
 const answerLines = (verdict: Verdict, { times }: CheckReport): readonly string[] => {
@@ -102,7 +109,15 @@ export const checkText = (report: CheckReport): readonly string[] => {
   const heading = `${printable(file)}: ${count}, model ${model}`
   const further =
     variants === undefined ? [] : [`  causal convergence (CCv): ${variants.CCv}; causal memory (CM): ${variants.CM}`]
-  return [heading, ...verdicts.flatMap(verdict => answerLines(verdict, report)), ...further]
+  const vacuous =
+    report.succeeded === 0 ? ['No operation succeeded, so this verdict says little about the system.'] : []
+  return [
+    heading,
+    ...verdicts.flatMap(verdict => answerLines(verdict, report)),
+    ...further,
+    ...leftOutLines(report.leftOut),
+    ...vacuous,
+  ]
 }
 
 const unsafe = /[\u007f-\u009f\u2028\u2029]/g

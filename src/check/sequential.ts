@@ -1,6 +1,7 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { causalConsistency } from './causal.ts'
+import { failedWriteSeenBy } from './failed-write.ts'
 import { linearizability, mostBytes, outOfMemory, stepsFor } from './linearizable.ts'
 import { type Model, type ObjectState, type Step, withoutAnswer } from './model.ts'
 import { type Programs, programsOf } from './program-order.ts'
@@ -15,6 +16,8 @@ export interface SequentialOptions {
   readonly budget?: number
   /** Configurations to reach between two looks at the clock. */
   readonly slice?: number
+  /** Passed to the check of linearizability, which is tried first. */
+  readonly directFrom?: number
 }
 
 interface Node {
@@ -203,11 +206,12 @@ function* evidenceOf(history: History, fails: Fails): Generator<void, Evidence, 
     undefined,
   )
   const ids = clash.filter(op => op !== last).map(op => op.id)
+  const failed = last && failedWriteSeenBy(last, history)
   return {
     ops: clash,
     key: keys.join(','),
     clash: last === undefined ? ids : [last.id, ...ids],
-    explanation: tell(clash),
+    explanation: failed === undefined ? tell(clash) : `${tell(clash)} ${failed}`,
   }
 }
 

@@ -36,10 +36,10 @@ export const plain = (text: string): string => {
   return safe.length <= longest ? safe : `${safe.slice(0, longest - 12)}\u2026${safe.slice(-11)}`
 }
 
-/** A value as a learner sees it: `nil`, `2`, `"a b"`. */
+/** A value as a learner sees it: `nil`, `2`, `"a b"`. A string or set that is already spelled as EDN stays as it is. */
 export const shown = (value: Json | undefined): string => {
   if (value === null || value === undefined) return 'nil'
-  if (typeof value === 'string') return plain(/^[\w.:-]+$/.test(value) ? value : JSON.stringify(value))
+  if (typeof value === 'string') return plain(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
   return plain(canonicalJson(value))
 }
 

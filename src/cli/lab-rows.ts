@@ -135,7 +135,7 @@ export const labRows: readonly CommandRow[] = [
     name: 'check',
     usage: 'check <file>',
     describe: 'Judge a history: exit 0 holds, 1 violated, 3 unknown',
-    positionals: { file: word('A netsplit history, a Jepsen etcd log or Jepsen EDN; - for standard input') },
+    positionals: { file: word('A history from netsplit or Jepsen (EDN, JSON, log, text); - for standard input') },
     options: {
       model: choice('What the operations act on; they decide if it is not given', checkModels),
       initial: value('The value before the first write'),

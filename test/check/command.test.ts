@@ -44,7 +44,7 @@ describe("Jepsen's log", () => {
     )
     expect(check(text, { independent: true })).toMatchObject({ exit: 0, keys: 2 })
     expect(check(text.replace('[1\t4]', '[1\t5]'), { independent: true })).toMatchObject({ exit: 1, keys: 2 })
-    expect(check(text)).toMatchObject({ exit: 2, line: 2, reason: expect.stringContaining('--independent') })
+    expect(check(text)).toMatchObject({ exit: 2, line: 1, reason: expect.stringContaining('--independent') })
   })
 })
 
@@ -67,7 +67,7 @@ describe('what is no history', () => {
     ['an empty file', '', {}, undefined, 'the file is empty'],
     ['white space', ' \n\n', {}, undefined, 'the file is empty'],
     ['a binary file', '\u0000\u0001PNG', {}, undefined, 'binary'],
-    ['bytes that are no UTF-8', 'ab\ufffd', {}, undefined, 'binary'],
+    ['other text with a replacement character', 'ab\ufffd', {}, 1, 'no history in a form that is known'],
     ['some other text', 'hello\nworld', {}, 1, 'no history in a form that is known'],
     ['an empty vector', '[]', {}, undefined, 'no operations of clients'],
     ['an answer without a call', log('0 :ok :read 1'), {}, 1, 'returned before it was called, or twice'],

@@ -4,13 +4,26 @@ import { BadHistory } from './bad-history.ts'
 /** An EDN value with the line on which it starts. */
 export type Edn =
   | { readonly is: 'nil' | 'true' | 'false'; readonly line: number }
-  | { readonly is: 'number' | 'string' | 'keyword' | 'symbol'; readonly text: string; readonly line: number }
+  | {
+      readonly is: 'number' | 'string' | 'character' | 'keyword' | 'symbol'
+      readonly text: string
+      readonly line: number
+    }
   | { readonly is: 'list' | 'set'; readonly items: readonly Edn[]; readonly line: number }
   | { readonly is: 'map'; readonly entries: readonly (readonly [Edn, Edn])[]; readonly line: number }
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
+/** JSON is read as a dialect of EDN, because `JSON.parse` gives no line numbers and rounds 64-bit integers. */
+export type Syntax = 'edn' | 'json'
+
+/** Stands in for a value that the file omits. */
+export const nil: Edn = { is: 'nil', line: 0 }
+
+/** A value without its tags. */
+export const untagged = (value: Edn): Edn => (value.is === 'tagged' ? untagged(value.value) : value)
+
 const deepest = 100
-const closers: { readonly [opener: string]: string } = { '(': ')', '[': ']', '{': '}', '#{': '}' }
+const closers: ReadonlyMap<string, string> = new Map(Object.entries({ '(': ')', '[': ']', '{': '}', '#{': '}' }))
 const escapes: { readonly [letter: string]: string } = {
   n: '\n',
   t: '\t',
@@ -20,8 +33,11 @@ const escapes: { readonly [letter: string]: string } = {
   '"': '"',
   '\\': '\\',
 }
-const token =
-  /[\s,]+|;[^\n]*|#_|#\{|##[A-Za-z]+|\^|[()[\]{}]|"(?:[^"\\]|\\[\s\S])*"|\\(?:newline|space|tab|return|u[0-9a-fA-F]{4}|[\s\S])|#?[^\s,;()[\]{}"\\^]+/y
+/** The group captures what separates values. */
+const tokens: { readonly [syntax in Syntax]: RegExp } = {
+  edn: /([\s,]+|;[^\n]*)|#_|#\{|#<[^<>\n]*>|\^|[()[\]{}]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|\\(?:newline|space|tab|return|formfeed|backspace|u[0-9a-fA-F]{4}|[\s\S])|[^\s,;()[\]{}"\\^]+/y,
+  json: /([\s,:]+)|[[\]{}]|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|(?:null|true|false|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)(?![\w.+-])/y,
+}
 
 const unquote = (text: string): string =>
   text
@@ -30,25 +46,28 @@ const unquote = (text: string): string =>
       code === undefined ? (escapes[letter ?? ''] ?? letter ?? '') : String.fromCharCode(Number.parseInt(code, 16)),
     )
 
-const atom = (text: string, line: number): Edn => {
+/** The value of a single token. */
+export const atom = (text: string, line: number): Edn => {
   if (text === 'nil' || text === 'true' || text === 'false') return { is: text, line }
   if (text.startsWith('"')) return { is: 'string', text: unquote(text), line }
   if (text.startsWith(':')) return { is: 'keyword', text: text.slice(1), line }
-  if (text.startsWith('\\')) return { is: 'string', text: text.slice(1), line }
+  if (text.startsWith('\\')) return { is: 'character', text: text.slice(1), line }
   return { is: /^[+-]?\d/.test(text) ? 'number' : 'symbol', text, line }
 }
 
 /**
- * Reads EDN values, one after the other. Own code rather than the `edn-data` package, because that one reads a single value and
- * knows no line numbers, and a history is thousands of values of which one is wrong on some line.
+ * Reads EDN values, one after the other. Own code rather than the `edn-data` package, because that one knows no line
+ * numbers, and a history is thousands of values of which one is wrong on some line.
  */
 export class EdnReader {
   readonly #text: string
   readonly #file: string
+  readonly #syntax: Syntax
   #at = 0
   #line = 1
 
-  constructor(text: string, file: string) {
+  constructor(text: string, file: string, syntax: Syntax = 'edn') {
+    this.#syntax = syntax
     this.#text = text
     this.#file = file
   }
@@ -67,17 +86,23 @@ export class EdnReader {
 
   /** The next token that is no white space or comment. */
   #token(): { readonly text: string; readonly line: number } | undefined {
+    const token = tokens[this.#syntax]
     while (this.#at < this.#text.length) {
       token.lastIndex = this.#at
-      const text = token.exec(this.#text)?.[0]
+      const found = token.exec(this.#text)
+      const text = found?.[0]
       if (text === undefined || text === '') {
         const rest = this.#text.slice(this.#at, this.#at + 20)
-        this.#fail(rest.startsWith('"') ? 'a string is not closed' : `cannot read ${plain(rest)}`)
+        this.#fail(
+          rest.startsWith('"')
+            ? 'a string is not closed'
+            : `cannot read ${plain(rest)} as ${this.#syntax.toUpperCase()}`,
+        )
       }
       const line = this.#line
       this.#at += text.length
       if (text.includes('\n')) this.#line += text.split('\n').length - 1
-      if (!/^[\s,;]/.test(text)) return { text, line }
+      if (found?.[1] === undefined) return { text, line }
     }
     return undefined
   }
@@ -93,13 +118,14 @@ export class EdnReader {
       this.#one(line, depth)
       return this.#one(line, depth)
     }
-    const closer = closers[text]
+    const closer = closers.get(text)
     if (closer !== undefined) return this.#collection(text, closer, line, depth)
     if (/^[)\]}]$/.test(text)) this.#fail(`"${text}" closes nothing`, line)
-    if (text.startsWith('#') && !text.startsWith('##')) {
+    // ##Inf, the var #'f and the object #<Object> are whole values, not tags.
+    if (/^#(?![#'<])/.test(text)) {
       return { is: 'tagged', tag: text.slice(1), value: this.#one(line, depth), line }
     }
-    return atom(text, line)
+    return atom(this.#syntax === 'json' && text === 'null' ? 'nil' : text, line)
   }
 
   /** The next value, which has to be there. */

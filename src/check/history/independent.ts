@@ -1,37 +1,50 @@
+import { plain } from '../wording.ts'
 import { BadHistory } from './bad-history.ts'
-import type { Edn } from './edn.ts'
-import { nameOf } from './edn-json.ts'
-import type { RecordedKind } from './record.ts'
+import { untagged } from './edn.ts'
+import { ednText, nameOf } from './edn-json.ts'
+import { type Entry, isGiven, itemsOf } from './entry.ts'
+import { answerOf, type Pair } from './pair-up.ts'
 
-interface Tuple {
-  readonly key: string
-  readonly value: Edn
-}
-
-const untagged = (value: Edn): Edn => (value.is === 'tagged' ? untagged(value.value) : value)
-
-/** Key and value of one of Jepsen's independent tuples: `[key value]`, or a record with both. @throws BadHistory */
-export const tupleOf = (value: Edn | undefined, line: number, file: string): Tuple => {
-  const bare = value === undefined ? undefined : untagged(value)
-  if (bare?.is === 'list' && bare.items.length === 2)
-    return { key: nameOf(bare.items[0] as Edn), value: bare.items[1] as Edn }
+/** Splits one of Jepsen's independent tuples: `[key value]`, or a record with both. */
+const split = (entry: Entry, independent: boolean, file: string): Entry => {
+  const marked = entry.value?.is === 'tagged' && entry.value.tag.startsWith('jepsen.independent')
+  if (entry.key !== undefined || !(independent || marked)) return entry
+  const bare = entry.value && untagged(entry.value)
+  if (bare?.is === 'list' && bare.items.length === 2) return { ...entry, key: bare.items[0], value: bare.items[1] }
   const members = bare?.is === 'map' ? new Map(bare.entries.map(([name, one]) => [nameOf(name), one])) : undefined
-  const [key, inner] = [members?.get('key'), members?.get('value') ?? members?.get('val')]
-  if (key !== undefined && inner !== undefined) return { key: nameOf(key), value: inner }
-  throw new BadHistory(file, line, 'with --independent every :value is a pair [key value], but this one is not')
+  const [key, value] = [members?.get('key'), members?.get('value') ?? members?.get('val')]
+  if (key !== undefined && value !== undefined) return { ...entry, key, value }
+  throw new BadHistory(file, entry.line, 'with --independent every :value is a pair [key value], but this one is not')
 }
 
-/** True for a tuple that is marked as one. */
-export const isMarkedTuple = (value: Edn | undefined): boolean =>
-  value?.is === 'tagged' && value.tag.startsWith('jepsen.independent')
+/** An operation with its key taken out of its values, if they are independent tuples. @throws BadHistory */
+export const withKey = (pair: Pair, independent: boolean, file: string): Pair => {
+  const call = split(pair.call, independent, file)
+  const answer = answerOf(pair)
+  const end = answer && split(answer, independent, file)
+  if (end?.key !== undefined && (call.key === undefined || ednText(end.key) !== ednText(call.key))) {
+    const called = `process ${plain(ednText(call.process))} called ${call.f} at line ${call.line}`
+    throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
+  }
+  return { ...pair, call, end: end ?? pair.end }
+}
 
 /**
- * Refuses the call of a read with the value `[key nil]`: only an independent tuple has a key there, for a read is asked for without a
- * value. Taken for one register, such a history would be judged wrongly. @throws BadHistory
+ * Refuses tuples that nothing marks as such, because they would be judged as the values of one register. Two things give them away:
+ * a read that is called with `[key nil]`, and `[key [old new]]` in a history in which every value starts with a key. @throws BadHistory
  */
-export const refuseUnmarkedTuple = (kind: RecordedKind, value: Edn | undefined, line: number, file: string): void => {
-  if (kind !== 'read' && kind !== 'get') return
-  if (value?.is !== 'list' || value.items.length !== 2 || value.items[1]?.is !== 'nil') return
-  const reason = "this read has a key, as Jepsen's independent tuples [key value] do; check it with --independent"
-  throw new BadHistory(file, line, reason)
+export const refuseUnmarkedTuples = (pairs: readonly Pair[], file: string): void => {
+  const allKeyed = pairs.every(({ call }) => {
+    const [key, ...rest] = itemsOf(call.value) ?? []
+    return rest.length === 1 && isGiven(key) && itemsOf(key) === undefined
+  })
+  for (const { kind, call } of pairs) {
+    const items = itemsOf(call.value)
+    if (call.key !== undefined || items?.length !== 2) continue
+    const reads = kind === 'read' || kind === 'get'
+    const nested = allKeyed && (reads || kind === 'cas' || kind === 'txn') && itemsOf(items[1]) !== undefined
+    if (!nested && !(reads && !isGiven(items[1]))) continue
+    const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`
+    throw new BadHistory(file, call.line, reason)
+  }
 }

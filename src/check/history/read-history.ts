@@ -1,17 +1,31 @@
+import type { Json } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
+import type { Skipped } from '../left-out.ts'
 import type { ModelName } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
+import { jepsenHistory } from './jepsen-history.ts'
 import { readJepsenEdn } from './read-jepsen-edn.ts'
-import { looksLikeJepsenLog, readJepsenLog } from './read-jepsen-log.ts'
+import { looksLikeHistoryTxt, looksLikeJepsenLog, readHistoryTxt, readJepsenLog } from './read-jepsen-log.ts'
 import { readNetsplit } from './read-netsplit.ts'
 
 /** A history read from a file, with what the file says of itself. */
 export interface ReadHistory {
   readonly history: History
-  readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-edn'
+  readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
   /** What the times are: microseconds, the lines of the file, or the places of records in it. */
   readonly times: 'microseconds' | 'lines' | 'records'
   readonly model?: ModelName
+  readonly skipped?: Skipped
+  /** The start value, if the history spells it differently than the user did. */
+  readonly initial?: Json
+}
+
+/** What the user says about a file. */
+export interface ReadOptions {
+  /** Values are Jepsen's independent tuples `[key value]`. */
+  readonly independent?: boolean
+  /** The start value, instead of the model's own. */
+  readonly initial?: Json
 }
 
 /** Larger files are refused, in bytes or characters: some 300,000 operations. */
@@ -28,15 +42,15 @@ export const tooLarge = (bytes: number, file: string): BadHistory | undefined =>
       )
 
 /** Reads a history, whatever form it has. @throws BadHistory */
-export const readHistory = (text: string, file: string, independent = false): ReadHistory => {
+export const readHistory = (text: string, file: string, options: ReadOptions = {}): ReadHistory => {
   const large = tooLarge(text.length, file)
   if (large !== undefined) throw large
   const start = text.slice(0, 65_536)
-  if (start.includes('\u0000') || start.includes('\ufffd')) {
+  if (start.includes('\u0000')) {
     throw new BadHistory(file, undefined, 'this is a binary file, not the text of a history')
   }
-  const bare = text.replace(/^\ufeff/, '')
-  const found = readBare(bare, file, independent)
+  const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  const found = readBare(bare, file, options)
   if (found.history.length === 0)
     throw new BadHistory(
       file,
@@ -46,15 +60,36 @@ export const readHistory = (text: string, file: string, independent = false): Re
   return found
 }
 
-const readBare = (text: string, file: string, independent: boolean): ReadHistory => {
+const formatOf = (text: string): ReadHistory['format'] | undefined => {
+  if (/^\s*(?:\[\s*)?\{\s*"/.test(text)) {
+    const jepsen = !/"format"\s*:\s*"netsplit/.test(text) && /":?(?:process|type)"\s*:/.test(text)
+    return jepsen ? 'jepsen-json' : 'netsplit'
+  }
+  // A log may start with a bracket, too: that of a timestamp.
+  if (looksLikeJepsenLog(text)) return 'jepsen-log'
+  const first = /^[^\S\n]*(?!;|# )(\S)/m.exec(text)?.[1] ?? ''
+  if ('[({#^,'.includes(first)) return 'jepsen-edn'
+  if (looksLikeHistoryTxt(text)) return 'jepsen-txt'
+  return /\bjepsen\.(?:util|print|core)\b/.test(text) ? 'jepsen-log' : undefined
+}
+
+const readBare = (text: string, file: string, options: ReadOptions): ReadHistory => {
   if (text.trim() === '') throw new BadHistory(file, undefined, 'the file is empty')
-  if (/^\s*\{\s*"/.test(text) || /^\s*\[\s*\{\s*"/.test(text)) {
-    return { ...readNetsplit(text, file), format: 'netsplit', times: 'microseconds' }
+  const format = formatOf(text)
+  switch (format) {
+    case 'netsplit':
+      return { ...readNetsplit(text, file), format, times: 'microseconds' }
+    case 'jepsen-edn':
+      return { ...jepsenHistory(readJepsenEdn(text, file, 'edn'), 'knossos', file, options), format }
+    case 'jepsen-json':
+      return { ...jepsenHistory(readJepsenEdn(text, file, 'json'), 'knossos', file, options), format }
+    case 'jepsen-log':
+      return { ...jepsenHistory(readJepsenLog(text, file), 'log', file, options), format }
+    case 'jepsen-txt':
+      return { ...jepsenHistory(readHistoryTxt(text, file), 'log', file, options), format }
+    case undefined: {
+      const known = `netsplit's JSON, Jepsen's log or history.txt, or Jepsen's operations in EDN or JSON`
+      throw new BadHistory(file, 1, `this is no history in a form that is known here: ${known}`)
+    }
   }
-  if (/^[\s,]*[[({#;^]/.test(text)) {
-    return { ...readJepsenEdn(text, file, independent), format: 'jepsen-edn' }
-  }
-  if (looksLikeJepsenLog(text)) return { ...readJepsenLog(text, file, independent), format: 'jepsen-log' }
-  const known = `netsplit's JSON, Jepsen's log lines, or Jepsen's operation maps in EDN`
-  throw new BadHistory(file, 1, `this is no history in a form that is known here: ${known}`)
 }

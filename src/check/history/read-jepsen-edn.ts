@@ -1,98 +1,60 @@
-import type { Json } from '../../kernel/json.ts'
-import type { Operation } from '../../kernel/operation.ts'
-import { withoutAnswer } from '../model.ts'
-import { plain, shown } from '../wording.ts'
+import { plain } from '../wording.ts'
 import { BadHistory } from './bad-history.ts'
-import { type Edn, EdnReader } from './edn.ts'
-import { jsonOf, nameOf } from './edn-json.ts'
-import { isMarkedTuple, refuseUnmarkedTuple, tupleOf } from './independent.ts'
-import { kindNamed, type Paired, pairUp, type Recorded, typeNamed } from './record.ts'
+import { type Edn, EdnReader, type Syntax, untagged } from './edn.ts'
+import { nameOf } from './edn-json.ts'
+import { type Entry, isGiven, isNemesis, wordOf } from './entry.ts'
 
 type Members = ReadonlyMap<string, Edn>
-type EdnMap = Extract<Edn, { readonly is: 'map' }>
 
-const untagged = (value: Edn): Edn => (value.is === 'tagged' ? untagged(value.value) : value)
-const membersOf = (map: EdnMap): Members => new Map(map.entries.map(([key, value]) => [nameOf(key), value]))
+const fields: ReadonlySet<string> = new Set(['process', 'type', 'f', 'key', 'value', 'error', 'history'])
 
-/** The operation maps of a file: maps one after another, lists of maps, or a test map with its `:history`. */
-function* operationMaps(values: Iterable<Edn>, file: string): Generator<EdnMap> {
-  for (const tagged of values) {
-    const value = untagged(tagged)
-    if (value.is === 'list') yield* operationMaps(value.items, file)
-    else if (value.is !== 'map')
-      throw new BadHistory(file, value.line, 'expected an operation map {:process … :type … :f … :value …}')
-    else {
-      const history = membersOf(value).get('history')
-      if (history === undefined) yield value
-      else yield* operationMaps([history], file)
-    }
+const membersOf = (map: Edn, file: string): Members => {
+  if (map.is !== 'map')
+    throw new BadHistory(file, map.line, 'expected an operation map {:process … :type … :f … :value …}')
+  const members = new Map<string, Edn>()
+  for (const [key, value] of map.entries) {
+    const name = wordOf(key)
+    if (members.has(name)) throw new BadHistory(file, key.line, `the operation has :${name} twice; remove one`)
+    if (fields.has(name)) members.set(name, value)
   }
+  return members
 }
 
-/**
- * Jepsen's micro-operations, as the kernel's transactions have them. In `[[:r x nil] [:w y 1]]`, the form of Jepsen's later tests, a
- * read of nil saw the start value. In Knossos's own `[[:read x nil] [:write y 1]]` it tells nothing (`MultiRegister` in
- * knossos/model.clj), so it is left out of an answer.
- */
-const transaction = (value: Json, answered: boolean, line: number, file: string): Json => {
-  const list: readonly Json[] = Array.isArray(value) ? value : []
-  return list.flatMap(one => {
-    const [f, key, amount = null] = Array.isArray(one) ? (one as readonly Json[]) : []
-    if (f !== ':r' && f !== ':w' && f !== ':read' && f !== ':write') {
-      throw new BadHistory(file, line, `a transaction may read (:r) and write (:w) registers, not ${shown(f)}`)
-    }
-    if (answered && f === ':read' && amount === null) return []
-    return [{ f: f.charAt(1), key: typeof key === 'string' ? key.replace(/^:/, '') : shown(key), value: amount }]
-  })
-}
-
-const recordOf = (map: EdnMap, independent: boolean, file: string): Recorded | undefined => {
-  const { line } = map
-  const members = membersOf(map)
+const entryOf = (members: Members, line: number, file: string): Entry => {
   const need = (name: string): Edn => {
     const value = members.get(name)
-    if (value === undefined) throw new BadHistory(file, line, `the operation has no :${name}`)
-    return value
+    if (isGiven(value)) return value
+    throw new BadHistory(file, line, `the operation has no :${name}; each needs :process, :type and :f`)
   }
   const process = need('process')
-  // `:nemesis` is no client.
-  if (process.is === 'keyword') return undefined
-  const type = typeNamed(nameOf(need('type')), file, line)
-  const kind = kindNamed(nameOf(need('f')), file, line)
+  if (isNemesis(process)) return { line, process, type: 'info', f: '' }
   const error = members.get('error')
-  const reason = error === undefined || error.is === 'nil' ? {} : { reason: plain(nameOf(error)) }
-  // The value of an operation that failed or was never answered says no more than its call's.
-  if (type === 'fail' || type === 'info') {
-    return { line, process: nameOf(process), type, kind, key: '', value: null, ...reason }
+  return {
+    line,
+    process,
+    type: wordOf(need('type')),
+    f: wordOf(need('f')),
+    key: members.get('key'),
+    value: members.get('value'),
+    error: isGiven(error) ? plain(nameOf(error)) : undefined,
   }
-  const whole = members.get('value')
-  const known = members.get('key')
-  const split = known === undefined && (independent || isMarkedTuple(whole))
-  const tuple = split ? tupleOf(whole, line, file) : { key: known === undefined ? '' : nameOf(known), value: whole }
-  const plainValue = tuple.value === undefined ? null : jsonOf(tuple.value)
-  const value = kind === 'txn' ? transaction(plainValue, type === 'ok', line, file) : plainValue
-  if (!split && known === undefined && type === 'invoke') refuseUnmarkedTuple(kind, whole, line, file)
-  return { line, process: nameOf(process), type, kind, key: tuple.key, value }
 }
 
-/**
- * What an operation tells by the convention of these histories, which is that of Knossos: one that failed did not take place, so it is
- * no observation either, not even a cas (`without-failures` in knossos/history.clj); and of a read that returned nil "we don't know what
- * the read was" (`Register` in knossos/model.clj).
- */
-const asKnossosReadsIt = (op: Operation): Operation => {
-  if (op.outcome === 'fail') return { ...op, reason: op.reason ?? 'it did not take place' }
-  const unknown = op.outcome === 'ok' && (op.kind === 'read' || op.kind === 'get') && op.output === null
-  return unknown ? withoutAnswer(op) : op
+function* entriesIn(values: Iterable<Edn>, file: string): Generator<Entry> {
+  for (const tagged of values) {
+    const value = untagged(tagged)
+    if (value.is === 'list') {
+      yield* entriesIn(value.items, file)
+      continue
+    }
+    const members = membersOf(value, file)
+    const history = members.has('process') ? undefined : members.get('history')
+    if (history === undefined) yield entryOf(members, value.line, file)
+    else yield* entriesIn([history], file)
+  }
 }
 
-/** Reads Jepsen's operation maps in EDN. The order of the maps is the order in time. */
-export const readJepsenEdn = (text: string, file: string, independent: boolean): Paired => {
-  const records: Recorded[] = []
-  for (const map of operationMaps(new EdnReader(text, file).values(), file)) {
-    const record = recordOf(map, independent, file)
-    if (record !== undefined) records.push(record)
-  }
-  const paired = pairUp(records, file)
-  return { ...paired, history: paired.history.map(asKnossosReadsIt) }
-}
+/** Reads Jepsen's operation maps, or their export to JSON: one after another, in lists, or as the `:history` of a test map. */
+export const readJepsenEdn = (text: string, file: string, syntax: Syntax): readonly Entry[] => [
+  ...entriesIn(new EdnReader(text, file, syntax).values(), file),
+]

@@ -1,81 +1,94 @@
-import type { Json } from '../../kernel/json.ts'
 import { plain } from '../wording.ts'
 import { BadHistory } from './bad-history.ts'
-import { type Edn, EdnReader } from './edn.ts'
-import { jsonOf, nameOf } from './edn-json.ts'
-import { isMarkedTuple, refuseUnmarkedTuple, tupleOf } from './independent.ts'
-import { kindNamed, type Paired, pairUp, type Recorded, type RecordedKind, typeNamed } from './record.ts'
+import { atom, type Edn, EdnReader } from './edn.ts'
+import { nameOf } from './edn-json.ts'
+import { type Entry, isGiven, isNemesis } from './entry.ts'
 
-/** `INFO  jepsen.util - 3  :invoke  :cas  [1 2]`, the form that Jepsen's log gives an operation. */
-const line = /\bINFO\b.*?\bjepsen\.util\s*[-:]\s+(\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/
+/** The logger's name before an operation. Depending on the layout, a dash, a colon or just a space follows it. */
+const logger = /\bjepsen\.(?:util|print)(?:[ \t]*[-:])?[ \t]+/
+/** Process, type, function, and the value with an optional error (`op->str` in jepsen/util.clj). */
+const operation = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
+/** A line that starts like this is meant as an operation, so it must not be skipped. */
+const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b)/
+const testStart = /\bjepsen\.core\b[\s:-]+Running test\b/
+const colour = /\p{Cc}\[[\d;]*m/gu
 
-/** True when a text holds lines of Jepsen's log. */
-export const looksLikeJepsenLog = (text: string): boolean => /\bINFO\b.*?\bjepsen\.util\s*[-:]\s/.test(text)
+const rowsOf = (text: string): readonly string[] => text.replace(colour, '').split('\n')
 
-/** What stands after an operation's name: its value, and after a failure perhaps the reason. */
-const valuesOf = (text: string, file: string, at: number): readonly Edn[] => {
+/** Whether a text is Jepsen's log. A log line that is merely quoted in a string or a comment of EDN does not count. */
+export const looksLikeJepsenLog = (text: string): boolean =>
+  /jepsen\.(?:util|print)/.test(text) &&
+  rowsOf(text).some(row => {
+    const found = logger.exec(row)
+    if (found === null || /[";]/.test(row.slice(0, found.index))) return false
+    return operation.test(row.slice(found.index + found[0].length))
+  })
+
+/** Whether a text has the lines of history.txt, which are those of the log without the logger's prefix. */
+export const looksLikeHistoryTxt = (text: string): boolean =>
+  /^[ \t]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:/mu.test(text)
+
+/** Why an operation failed: the text after its value, or in place of the pair of a cas. Errors need not be EDN. */
+const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
-    return [...new EdnReader(text, file).values()]
-  } catch (error) {
-    throw error instanceof BadHistory ? new BadHistory(file, at, `cannot read the value ${plain(text)}`) : error
-  }
-}
-
-/** Why an operation failed: what stands after its value, or in place of it where the value is a pair. */
-const reasonOf = (kind: RecordedKind, text: string, file: string, at: number): string | undefined => {
-  let values: readonly Edn[]
-  try {
-    values = valuesOf(text, file, at)
+    const [value, after, ...more] = new EdnReader(text, file).values()
+    if (more.length > 0) return plain(text.slice(text.indexOf('\t') + 1))
+    const error = after ?? (f === 'cas' && value?.is !== 'list' && value?.is !== 'tagged' ? value : undefined)
+    return isGiven(error) ? plain(nameOf(error)) : undefined
   } catch {
     return plain(text)
   }
-  const [value, after] = values
-  const reason = after ?? (kind === 'cas' && value?.is !== 'list' && value?.is !== 'tagged' ? value : undefined)
-  return reason === undefined || reason.is === 'nil' ? undefined : plain(nameOf(reason))
 }
 
-/** The key and the value of a call or of an answer that came. */
-const keyAndValue = (
-  kind: RecordedKind,
-  value: Edn | undefined,
-  independent: boolean,
-  file: string,
-  at: number,
-): Pick<Recorded, 'key' | 'value'> => {
-  const split = independent || isMarkedTuple(value)
-  const tuple = split ? tupleOf(value, at, file) : { key: '', value }
-  const json: Json = tuple.value === undefined ? null : jsonOf(tuple.value)
-  if (kind === 'cas' && (!Array.isArray(json) || json.length !== 2))
-    throw new BadHistory(file, at, 'a cas needs a value of the form [old new]')
-  return { key: tuple.key, value: json }
-}
-
-const recordOf = (row: string, at: number, independent: boolean, file: string): Recorded | undefined => {
-  const found = line.exec(row)
-  const [, process = '', typeName = '', f = '', rest = ''] = found ?? []
-  // The nemesis logs its doings in the same form; it is no client.
-  if (found === null || process.startsWith(':')) return undefined
-  const kind = kindNamed(f, file, at)
-  const type = typeNamed(typeName, file, at)
-  const text = rest.trim()
-  const record = { line: at, process, type, kind }
-  // After :info stands the reason (`:timed-out`), not a value; a failure's value says no more than its call's.
-  if (type === 'info') return { ...record, key: '', value: null }
-  if (type === 'fail') {
-    const reason = reasonOf(kind, text, file, at)
-    return { ...record, key: '', value: null, ...(reason === undefined ? {} : { reason }) }
+const firstValue = (text: string, line: number, file: string): Edn | undefined => {
+  try {
+    const [value] = new EdnReader(text, file).values()
+    return value
+  } catch (error) {
+    if (!(error instanceof BadHistory)) throw error
+    throw new BadHistory(file, line, `cannot read the value ${plain(text)}; complete or remove the line`)
   }
-  const [value] = valuesOf(text, file, at)
-  if (type === 'invoke' && !independent) refuseUnmarkedTuple(kind, value, at, file)
-  return { ...record, ...keyAndValue(kind, value, independent, file, at) }
 }
 
-/** Reads the operations in Jepsen's log. Lines of other kinds are passed over. */
-export const readJepsenLog = (text: string, file: string, independent: boolean): Paired => {
-  const records: Recorded[] = []
-  for (const [index, row] of text.split(/\r?\n/).entries()) {
-    const record = recordOf(row, index + 1, independent, file)
-    if (record !== undefined) records.push(record)
+const entryOf = (row: string, line: number, file: string): Entry => {
+  const [, name = row.split(/\s/, 1)[0] ?? '', type, f = '', rest = ''] = operation.exec(row) ?? []
+  const process = atom(name, line)
+  if (isNemesis(process)) return { line, process, type: 'info', f }
+  if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
+    const found = plain(row.replace(/\s+/g, ' '))
+    throw new BadHistory(file, line, `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`)
   }
-  return pairUp(records, file)
+  // Older logs put the error (`:timed-out`) in place of the value of an :info.
+  if (type === 'info') return { line, process, type, f }
+  if (type === 'fail') return { line, process, type, f, error: errorOf(f, rest, file) }
+  return { line, process, type, f, value: firstValue(rest, line, file) }
+}
+
+/** Reads the operations in Jepsen's log and skips its other messages. @throws BadHistory */
+export const readJepsenLog = (text: string, file: string): readonly Entry[] => {
+  const entries: Entry[] = []
+  let secondTest: number | undefined
+  for (const [index, row] of rowsOf(text).entries()) {
+    if (entries.length > 0 && testStart.test(row)) secondTest ??= index + 1
+    const found = logger.exec(row)
+    const message = found === null ? '' : row.slice(found.index + found[0].length).trim()
+    if (!operationStart.test(message) && !(operation.test(message) && /\bINFO\b/.test(row))) continue
+    if (secondTest !== undefined)
+      throw new BadHistory(file, secondTest, 'a second test starts here; check each test in a file of its own')
+    entries.push(entryOf(message, index + 1, file))
+  }
+  return entries
+}
+
+/** Reads history.txt. Every line is an operation or a comment, except that an error may run over several lines. @throws BadHistory */
+export const readHistoryTxt = (text: string, file: string): readonly Entry[] => {
+  const entries: Entry[] = []
+  for (const [index, padded] of rowsOf(text).entries()) {
+    const row = padded.trim()
+    if (/^(?:$|[#;])/.test(row)) continue
+    const last = entries.at(-1)
+    const mayBeError = last?.type === 'info' || last?.error !== undefined
+    if (!mayBeError || operationStart.test(row) || operation.test(row)) entries.push(entryOf(row, index + 1, file))
+  }
+  return entries
 }

@@ -4,7 +4,7 @@ import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { type ModelName, models } from '../model.ts'
 import { plain, shown } from '../wording.ts'
 import { BadHistory } from './bad-history.ts'
-import { operationKinds } from './record.ts'
+import { operationKinds } from './pair-up.ts'
 
 /** The name of netsplit's own format, in its files and here. */
 export const netsplitFormat = 'netsplit-history/1'
@@ -31,6 +31,24 @@ const fields = (value: Json | undefined): Fields | undefined =>
   value !== null && typeof value === 'object' && !Array.isArray(value) ? (value as Fields) : undefined
 
 const outcomes: readonly Outcome[] = ['ok', 'fail', 'unknown']
+
+const isStep = (step: Json): boolean => {
+  const { f, key, value } = fields(step) ?? {}
+  return key !== undefined && (f === 'r' || ((f === 'w' || f === 'add') && value !== undefined))
+}
+
+/** What is wrong with the input or output of a cas or a transaction that may have taken effect. */
+const shapeError = ({ kind, input, output, outcome, reason }: Operation): string | undefined => {
+  if (outcome === 'fail' && reason !== undefined) return undefined
+  if (kind === 'cas' && fields(input)?.to === undefined) return 'the input of a cas has to be {"from": …, "to": …}'
+  if (kind !== 'txn') return undefined
+  if (!Array.isArray(input) || !input.every(isStep))
+    return 'the input of a transaction has to be a list of {"f": "r", "key": …} and {"f": "w", "key": …, "value": …}'
+  const lastRead = input.findLastIndex(step => fields(step)?.f !== 'w')
+  if (outcome === 'ok' && lastRead >= (Array.isArray(output) ? output.length : 0))
+    return 'the output of a transaction has to be a list with the result of each step'
+  return undefined
+}
 
 const operationOf = (value: Json, fail: (reason: string) => never): Operation => {
   const raw = fields(value) ?? fail('an operation has to be an object')
@@ -95,6 +113,8 @@ export const readNetsplit = (text: string, file: string): { readonly history: Hi
       )
     }
     const op = operationOf(value, fail)
+    const malformed = shapeError(op)
+    if (malformed !== undefined) fail(malformed)
     if (seen.has(op.id)) fail('there are two operations of this id: it was called or returned twice')
     seen.add(op.id)
     return op

@@ -3,9 +3,9 @@ import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { type ObjectState, withoutAnswer } from '../model.ts'
 import type { Partition } from '../partition.ts'
 import type { Evidence } from '../verdict.ts'
-import { shown, type Wording } from '../wording.ts'
+import type { Wording } from '../wording.ts'
 import type { Decision } from './decision.ts'
-import { explainClash, isWrite, overwrites, plainClash } from './explain.ts'
+import { explainClash, isWrite, overwrites, plainClash, wroteResultOf } from './explain.ts'
 import { foresee } from './foresight.ts'
 import { planOf } from './plan.ts'
 import { Search } from './search.ts'
@@ -161,11 +161,20 @@ export function* clashEvidence(partition: Partition, decision: Decision, wording
     (yield* essential(yield* latestFailing(prefix, partition, trial), last, trial))
   // Of several answers at one moment any may be the one that broke it; whichever is left over is.
   const breaker = strict.find(op => op.id === last.id) ?? strict.at(-1) ?? last
-  const known = new Set(prefix.map(op => op.id))
+  return evidenceFor(partition, breaker, strict, last, wording)
+}
+
+/** The evidence that `breaker` is at odds with the operations `strict`, in the history up to the answer to `last`. */
+export const evidenceFor = (
+  partition: Partition,
+  breaker: Operation,
+  strict: History,
+  last: Operation,
+  wording?: Wording,
+): Evidence => {
+  const known = new Set(upTo(partition.operations, last).map(op => op.id))
   const ops = partition.operations.filter(op => known.has(op.id))
-  const sources = isRead(breaker)
-    ? ops.filter(op => isWrite(op) && shown(overwrites(op)) === shown(breaker.output))
-    : []
+  const sources = isRead(breaker) ? ops.filter(op => wroteResultOf(breaker, op)) : []
   const clash = new Set([...strict, ...(sources.length === 1 ? sources : [])].map(op => op.id))
   clash.delete(breaker.id)
   const others = ops.filter(op => clash.has(op.id))

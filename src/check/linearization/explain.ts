@@ -1,6 +1,7 @@
-import type { Json } from '../../kernel/json.ts'
+import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
-import { casInput, casMissed } from '../model.ts'
+import { failedWriteSeenBy } from '../failed-write.ts'
+import { casInput, casMissed, kvText, type ObjectState } from '../model.ts'
 import type { Partition } from '../partition.ts'
 import { inSeconds, named, operationWords, plain, shown, type Wording } from '../wording.ts'
 
@@ -21,10 +22,15 @@ const before = (a: Operation, b: Operation): boolean =>
 
 const got = (read: Operation): string => shown(read.kind === 'get' ? (read.output ?? '') : read.output)
 
-const startOf = ({ model, initial }: Partition): string => {
-  if (model.name === 'kv') return shown(initial)
-  return model.name === 'register' ? shown(JSON.parse(initial) as Json) : ''
-}
+/** Values are compared as the model compares them, because different values may be shown alike. */
+const stateFor = (read: Operation, value: Json): ObjectState =>
+  read.kind === 'get' ? kvText(value) : canonicalJson(value)
+
+const sawStart = (read: Operation, { initial }: Partition): boolean => stateFor(read, read.output) === initial
+
+/** Whether `op` wrote the value that `read` returned. */
+export const wroteResultOf = (read: Operation, op: Operation): boolean =>
+  isWrite(op) && stateFor(read, overwrites(op)) === stateFor(read, read.output)
 
 /**
  * The latest write that had overwritten for good what `read` returned: it was over before the read was asked for, and began after
@@ -33,13 +39,10 @@ const startOf = ({ model, initial }: Partition): string => {
 const overwriterOf = (read: Operation, all: History, partition: Partition): Operation | undefined => {
   const grows = all.some(op => op.kind === 'append' || op.kind === 'add' || op.kind === 'txn')
   if (grows || !isRead(read)) return undefined
-  const value = got(read)
-  const sources = all.filter(op => isWrite(op) && shown(overwrites(op)) === value)
-  if (value === startOf(partition) ? sources.some(op => op.outcome === 'unknown') : sources.length === 0)
-    return undefined
+  const sources = all.filter(op => wroteResultOf(read, op))
+  if (sawStart(read, partition) ? sources.some(op => op.outcome === 'unknown') : sources.length === 0) return undefined
   return all.findLast(
-    op =>
-      isWrite(op) && shown(overwrites(op)) !== value && before(op, read) && sources.every(source => before(source, op)),
+    op => isWrite(op) && !wroteResultOf(read, op) && before(op, read) && sources.every(source => before(source, op)),
   )
 }
 
@@ -48,8 +51,8 @@ const fromNowhere = (read: Operation, all: History, partition: Partition): boole
   isRead(read) &&
   partition.model.name === 'register' &&
   !all.some(op => op.kind === 'txn') &&
-  got(read) !== startOf(partition) &&
-  !all.some(op => isWrite(op) && shown(overwrites(op)) === got(read))
+  !sawStart(read, partition) &&
+  !all.some(op => wroteResultOf(read, op))
 
 /** The clash where it can be seen at once: a value from nowhere, or one that had been overwritten. */
 export const plainClash = (breaker: Operation, all: History, partition: Partition): History | undefined => {
@@ -60,7 +63,7 @@ export const plainClash = (breaker: Operation, all: History, partition: Partitio
 
 const explainStale = (read: Operation, over: Operation, all: History, wording: Wording): string => {
   const value = got(read)
-  const sources = all.filter(op => isWrite(op) && shown(overwrites(op)) === value)
+  const sources = all.filter(op => wroteResultOf(read, op))
   const source = sources.at(-1)
   const writer =
     source === undefined || sources.length > 1
@@ -86,6 +89,8 @@ export const explainClash = (
   const opening = `${named(breaker.client)} ${operationWords(breaker)}${where}${when}, asked ${wording.at(breaker.invokedUs)}.`
   const over = overwriterOf(breaker, all, partition)
   if (over !== undefined) return `${opening} ${explainStale(breaker, over, all, wording)}`
+  const failed = failedWriteSeenBy(breaker, all)
+  if (failed !== undefined && others.length === 0) return `${opening} ${failed}`
   if (fromNowhere(breaker, all, partition)) {
     return `${opening} Nobody had asked for ${got(breaker)} to be written by then.`
   }
@@ -93,5 +98,5 @@ export const explainClash = (
   const many = 6
   const list = others.slice(-many).map(op => `${named(op.client)} ${operationWords(op)} (${span(op, wording)})`)
   const more = others.length > many ? ` (and ${others.length - many} earlier operations)` : ''
-  return `${opening} That is at odds with: ${list.join('; ')}${more}. No single order of these operations, each placed between its call and its answer, explains every answer.`
+  return `${opening} That is at odds with: ${list.join('; ')}${more}. No single order of these operations, each placed between its call and its answer, explains every answer.${failed === undefined ? '' : ` ${failed}`}`
 }
