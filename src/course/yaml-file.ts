@@ -16,12 +16,14 @@ export interface YamlFile {
 /** Reads a YAML text. `firstLine` is the line of the file on which it begins (front matter begins at 2). */
 export const readYaml = (file: string, text: string, firstLine = 1): YamlFile => {
   const lines = new LineCounter()
-  const document = parseDocument(text, { lineCounter: lines, uniqueKeys: true, prettyErrors: false })
+  const document = parseDocument(withPlainSpaces(text), { lineCounter: lines, uniqueKeys: true, prettyErrors: false })
   const at = (offset: number): { file: string; line: number; column: number } => {
     const { line, col } = lines.linePos(offset)
     return { file, line: line + firstLine - 1, column: col }
   }
   const [error] = document.errors
+  if (error && text.trimStart().startsWith('```'))
+    throw new ContentError(at(text.indexOf('```')), 'a Markdown code fence is not YAML; remove the lines with ```')
   if (error) throw new ContentError(at(error.pos[0]), `this is no valid YAML: ${sentence(error.message)}`)
   // `{ do: cut(n1,n2) }` is two keys, and the second has no value.
   visit(document, {
@@ -49,6 +51,10 @@ export const readYaml = (file: string, text: string, firstLine = 1): YamlFile =>
     )
   return { file, value, locate }
 }
+
+/** Text copied from a web page has no-break spaces in its indentation and after its keys, where YAML needs plain ones. */
+const withPlainSpaces = (text: string): string =>
+  text.replace(/^[ \u00a0]*(?:-[ \u00a0]+)*(?:[\w-]+:[ \u00a0]+)?/gm, syntax => syntax.replaceAll('\u00a0', ' '))
 
 /** The plain value. Aliases are refused: a file of lessons needs none, and a few of them can stand for gigabytes. */
 const toValue = (document: ReturnType<typeof parseDocument>, refuse: () => never): unknown => {
@@ -97,6 +103,7 @@ const offsetOf = (root: Node | null, path: Path): number => {
 export const validate = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
   const result = schema.safeParse(yaml.value)
   if (result.success) return result.data
+  if (yaml.value === null) throw new ContentError(yaml.locate([]), 'the YAML here is empty; add its keys and values')
   const issue = deepest(result.error.issues)
   throw new ContentError(yaml.locate(issuePath(issue)), remedy(issue))
 }

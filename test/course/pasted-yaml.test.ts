@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { z } from 'zod'
+import { readYaml, validate } from '../../src/course/yaml-file.ts'
+
+test('no-break spaces count as spaces in the syntax, and stay in the text', () => {
+  const text = 'items:\n__-_say:_5_ms\n____id:_a\n'.replaceAll('_', '\u00a0')
+  expect(readYaml('quiz.yaml', text).value).toEqual({ items: [{ say: '5\u00a0ms', id: 'a' }] })
+})
+
+test.each([
+  ['```yaml\ntitle: Monday\n```\n', 'remove the lines with ```'],
+  ['# nothing yet\n', 'is empty'],
+])('the refusal of %j names the cause', (text, cause) => {
+  expect(() => validate(readYaml('quiz.yaml', text), z.object({}))).toThrow(cause)
+})
