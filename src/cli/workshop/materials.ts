@@ -25,7 +25,7 @@ export interface Materials {
  * What sh, cmd.exe or PowerShell interprets even within double quotes, what Windows forbids in a file name, and a leading dash,
  * which would begin an option. & and ^ are included because PowerShell drops the quotes before it calls npm's .cmd shim.
  */
-const UNPORTABLE = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
+const NOT_PORTABLE = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 
 /** Double quotes are the only kind that all three shells understand. */
 const forShell = (word: string): string => (/^(\.\/|[a-z])[\w./-]*$/i.test(word) ? word : `"${word}"`)
@@ -38,7 +38,7 @@ export const materialsOf = (
   printed: (text: string) => string,
 ): Materials => {
   const isId = (name: string): boolean => [...index.tracks, ...allLessons(index)].some(({ id }) => id === name)
-  const portable = (name: string): string => printed(name).replace(UNPORTABLE, '_')
+  const portable = (name: string): string => printed(name).replace(NOT_PORTABLE, '_')
   const copies = new Map<string, Copy>()
 
   const handOut = (path: string): string => {
