@@ -1,5 +1,6 @@
 import { type MessageId, messageId, type NodeId } from '../kernel/ids.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
+import { lookup } from '../kernel/lookup.ts'
 import type { MessageInfo } from '../kernel/protocol.ts'
 import type { LossReason, MessageRecord } from '../kernel/trace.ts'
 import { sampleUs, toUs } from './distribution.ts'
@@ -11,9 +12,9 @@ import type { LinkState, Parcel, World } from './world.ts'
 
 /** The link's memory, to be changed, made at its first use. */
 export const linkOf = (world: World, from: NodeId, to: NodeId): LinkState => {
-  const known = world.links[from]?.[to]
-  if (known !== undefined) return known
   world.links[from] ??= {}
+  const known = lookup(world.links[from], to)
+  if (known !== undefined) return known
   world.links[from][to] = { sent: 0, cut: false, freeUs: 0, lastArrivalUs: 0 }
   return world.links[from][to]
 }
@@ -26,7 +27,7 @@ const propertiesOf = (step: Step, link: LinkState, from: NodeId, to: NodeId): Li
 
 /** The node behind an address, or null. A name without an entry in the table is a node's own. */
 const resolve = (step: Step, address: NodeId): NodeId | null => {
-  const entry = step.world.addresses[address]
+  const entry = lookup(step.world.addresses, address)
   if (entry !== undefined) return entry
   return step.plan.nodes.has(address) ? address : null
 }
@@ -110,7 +111,7 @@ const queueForWire = (
 ): number | undefined => {
   if (bandwidth === null) return departsUs
   const isShared = line !== undefined && line !== null
-  const freeUs = isShared ? (world.lines?.[line] ?? 0) : link.freeUs
+  const freeUs = isShared ? (lookup(world.lines ?? {}, line) ?? 0) : link.freeUs
   const backlogUs = Math.max(0, freeUs - departsUs)
   const backlogBytes = (backlogUs * bandwidth) / 1e6
   if (queueBytes !== null && backlogUs > 0 && backlogBytes + bytes > queueBytes) return undefined

@@ -1,5 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Copy } from '../../kernel/view.ts'
 import type { Scene } from '../scene.ts'
@@ -20,7 +21,7 @@ const signature = (copy: Copy): string => {
 /** The copies of `key` on servers that are up. What may still be rolled back does not count. */
 export const copiesOf = (key: string, scene: Scene): readonly Held[] =>
   scene.servers.flatMap(node => {
-    const copy = scene.status(node) === 'up' ? scene.view(node).values[key] : undefined
+    const copy = scene.status(node) === 'up' ? lookup(scene.view(node).values, key) : undefined
     if (copy === undefined || copy.tentative) return []
     const ops = [copy.op, ...(copy.siblings ?? []).map(one => one.op)].filter(op => op !== null)
     return [{ node, value: signature(copy), ops }]

@@ -1,4 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Scene } from '../scene.ts'
 import { appliedIn } from './run-notes.ts'
 import { sharedFold } from './shared-fold.ts'
@@ -65,7 +66,7 @@ export const settledFrom = (state: Survival, closedUs: number, scene: Scene): nu
 export const reflected = (state: Survival, key: string, scene: Scene): ReadonlySet<RequestId> => {
   const kept = new Set<RequestId>()
   for (const node of scene.servers) {
-    const copy = scene.status(node) === 'up' ? scene.view(node).values[key] : undefined
+    const copy = scene.status(node) === 'up' ? lookup(scene.view(node).values, key) : undefined
     for (const op of [copy?.op, ...(copy?.siblings ?? []).map(one => one.op)]) {
       if (op !== null && op !== undefined) kept.add(op)
     }

@@ -3,6 +3,7 @@ import { suggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
+import { checkReservedNames } from './check-reserved-names.ts'
 import { labDefaults } from './defaults.ts'
 import type { Knob, Lab, LabKey, ProtocolRegistry } from './lab.ts'
 import { LabError, readAt } from './lab-error.ts'
@@ -73,6 +74,7 @@ const usualModel = (
  * wrong, with the path to it.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
+  checkReservedNames(definition)
   const own = { ...labDefaults, ...definition }
   const roles = resolveRoles(definition, registry)
   const nodes = resolveNodes(definition, roles, registry)
@@ -104,6 +106,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     map: resolveMap(definition.map, nodes),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
+    // Without a prototype, because any written value is looked up here.
+    words: Object.assign(Object.create(null), own.words),
     addresses: Object.fromEntries(addresses.map(([name, node]) => [name, readNode(node, nodes, ['addresses', name])])),
     settlingUs: Math.round(own.settlingMs * 1000),
     deadlineUs: Math.round(own.deadlineMs * 1000),

@@ -1,5 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, copyJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest, Completion } from '../../kernel/operation.ts'
 import type { NodeEvent, State, TimerRange } from '../../kernel/protocol.ts'
 import type { Cause, Effect, MessageRecord } from '../../kernel/trace.ts'
@@ -132,7 +133,7 @@ export class Reactions {
 
   /** The number of a message, or null where its address leads nowhere. */
   message(from: NodeId, address: NodeId, content: Json): number | null {
-    const entry = this.world.addresses[address]
+    const entry = lookup(this.world.addresses, address)
     const to = entry === undefined ? address : entry
     const [sender, receiver] = [this.places.get(from), to === null ? undefined : this.places.get(to)]
     if (sender === undefined || receiver === undefined || to === null) return null

@@ -1,6 +1,7 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { suggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
+import { pathToProto, reservedName } from './reserved-name.ts'
 
 /** A text that cannot be read. `at` is the offset of the trouble in `text`; `message` says what is wrong there and what to do about it. */
 export class ScriptError extends Error {
@@ -103,6 +104,7 @@ export class Scanner {
   word(what: string): string {
     const found = this.peekWord()
     if (found === undefined) this.fail(`${what} is missing.`)
+    this.refuseProto(found, this.at)
     this.at += found.length
     return found
   }
@@ -146,11 +148,18 @@ export class Scanner {
   }
 
   private json(text: string, start: number): Json {
+    let value: Json
     try {
-      return JSON.parse(text) as Json
+      value = JSON.parse(text) as Json
     } catch {
       return this.fail(`${text} is not a JSON value.`, start)
     }
+    this.refuseProto(value, start)
+    return value
+  }
+
+  private refuseProto(value: Json, at: number): void {
+    if (pathToProto(value) !== null) this.fail(reservedName(), at)
   }
 
   private structure(what: string): Json {

@@ -4,6 +4,7 @@ import type { Consistency, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -113,7 +114,7 @@ const everyNode = (
 }
 
 const hasValue = (view: NodeView, key: string, value: Json): boolean => {
-  const copy = view.values[key]
+  const copy = lookup(view.values, key)
   return (
     copy !== undefined &&
     (isSameJson(copy.value, value) || (copy.siblings ?? []).some(sibling => isSameJson(sibling.value, value)))

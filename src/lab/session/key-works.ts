@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Lab, LabKey } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import type { NodeSet } from '../language/node-set.ts'
@@ -30,7 +31,7 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
  */
 export const keyWorks = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
   const takesPart = (word: string): boolean => {
-    const group = lab.groups[word]
+    const group = lookup(lab.groups, word)
     if (group !== undefined) return group.some(node => present.includes(node))
     return !lab.nodes.some(({ id }) => id === word) || present.some(node => node === word)
   }

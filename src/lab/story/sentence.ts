@@ -1,3 +1,5 @@
+import { lookup } from '../../kernel/lookup.ts'
+
 /** What a sentence is filled with: each a name, a value, or several of them. */
 export type Values = { readonly [name: string]: readonly string[] }
 
@@ -19,7 +21,7 @@ export const sentence = (template: string, values: Values): string => {
   const text = template.replace(/\{([^{}]*)\}/g, (_, inside: string) => {
     const [one = '', many] = inside.split('|')
     if (many !== undefined) return several ? many : one
-    const found = values[inside.replace(/^#/, '')] ?? []
+    const found = lookup(values, inside.replace(/^#/, '')) ?? []
     several = found.length > 1
     return inside.startsWith('#') ? (NUMBERS[Number(found[0])] ?? joined(found)) : joined(found)
   })

@@ -1,6 +1,7 @@
 import type { Phenomenon } from '../../check/phenomenon.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
 import type { Effect, TraceEvent } from '../../kernel/trace.ts'
 import { type Arrow, arrow, arrowsOf, isAmongArrows, type PassedOn, passedOn, wayOf } from './arrows.ts'
@@ -160,7 +161,7 @@ const sameWords = (a: readonly string[] = [], b: readonly string[] = []): boolea
 
 /** The names in which two sentences of one template differ. */
 const differences = (a: Told, b: Part): readonly string[] =>
-  namesIn(b.template).filter(name => !sameWords(a.values[name], b.values[name]))
+  namesIn(b.template).filter(name => !sameWords(lookup(a.values, name), lookup(b.values, name)))
 
 /** Neighbours of one kind become one sentence: `n1 cannot reach n3, n4 and n5`, or the same once more. Null where they cannot. */
 const folded = (last: Told, part: Part, event: TraceEvent): Told | null => {

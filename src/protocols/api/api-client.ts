@@ -15,6 +15,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -120,7 +121,7 @@ const readPage = (memory: ApiClientMemory, op: string, page: Page, answerNs: num
 const askOf = (memory: ApiClientMemory, op: string, page: Page, count: number): Ask => {
   const { config } = memory
   const { conditional, delta, fields, format, gzip, connection, headBytes } = config
-  const cached = memory.cache[page.key]
+  const cached = lookup(memory.cache, page.key)
   const have = page.kind === 'read' && (conditional || delta) && cached !== undefined ? cached.version : null
   page.calls += 1
   return {
@@ -178,7 +179,7 @@ const request = (memory: ApiClientMemory, asked: ClientRequest, now: number, out
     out.complete(op, { outcome: 'fail', reason: 'the client knows no server' })
     return
   }
-  const cached = memory.cache[key]
+  const cached = lookup(memory.cache, key)
   const isFresh = cached !== undefined && now - cached.atUs < config.cacheMs * 1000
   const isAtHand = kind === 'read' && (config.atHand || isFresh)
   const page: Page = {

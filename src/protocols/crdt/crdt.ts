@@ -21,6 +21,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, freezeJson } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Copy, NodeView } from '../../kernel/view.ts'
@@ -246,7 +247,7 @@ const view = ({ disk, memory }: CrdtState): NodeView => {
     values[key] = {
       value: dataTypes[type].valueOf(changesOf(item, type)),
       version: contextText(item.context),
-      op: disk.latest[key] ?? null,
+      op: lookup(disk.latest, key) ?? null,
     }
   const changes = Object.values(disk.items).reduce((sum, { versions }) => sum + versions.length, 0)
   return { role: 'replica', values, facts: [{ label: 'changes', value: String(changes) }] }

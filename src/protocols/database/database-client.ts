@@ -8,6 +8,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -84,10 +85,10 @@ const compute = ({ steps, seen }: Pick<Open, 'steps' | 'seen'>) => {
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
   // What the transaction only reads is a cover: an overdraft is fine while another account makes up for it.
-  const cover = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (seen[key] ?? 0) : 0), 0)
+  const cover = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step
-    const from = values[key] ?? 0
+    const from = lookup(values, key) ?? 0
     if (f === 'r') {
       output.push({ f, key, value: from })
       continue
@@ -119,7 +120,7 @@ const finish = (memory: Memory, open: Open, out: Out): void => {
   const output = compute(open)?.output ?? []
   for (const step of open.steps) {
     if (step.f !== 'add' || step.value >= 0) continue
-    memory.took[step.key] = (memory.took[step.key] ?? 0) - step.value
+    memory.took[step.key] = (lookup(memory.took, step.key) ?? 0) - step.value
     memory.takenBack = false
   }
   const first = output[0] as { readonly value: number } | undefined

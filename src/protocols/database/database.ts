@@ -22,6 +22,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { freezeJson } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Copy, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, choice, flag, number, options, texts } from '../options.ts'
@@ -202,7 +203,9 @@ const apologise = (state: Node, key: string, now: number, out: Out): void => {
   const all = Object.values(state.disk.entries).flat()
   const gone = all.flatMap(({ takesBack }) => takesBack ?? [])
   const [last] = all
-    .filter(entry => (entry.changes[key] ?? 0) < 0 && entry.takesBack === undefined && !gone.includes(nameOf(entry)))
+    .filter(
+      entry => (lookup(entry.changes, key) ?? 0) < 0 && entry.takesBack === undefined && !gone.includes(nameOf(entry)),
+    )
     .sort((a, b) => b.atUs - a.atUs || (nameOf(a) < nameOf(b) ? 1 : -1))
   if (last?.database !== state.disk.name) return
   const changes = Object.fromEntries(Object.entries(last.changes).map(([name, difference]) => [name, -difference]))

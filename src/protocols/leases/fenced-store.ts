@@ -11,6 +11,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Copy, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, choice, options } from '../options.ts'
@@ -45,7 +46,7 @@ const remembered = 64
 
 /** Lets a token pass and raises the fence to it; false where a higher one has been here. */
 const passes = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: number, out: Out): boolean => {
-  const fence = disk.fences[key] ?? 0
+  const fence = lookup(disk.fences, key) ?? 0
   if (token < fence) {
     disk.refused += 1
     out.sync()
@@ -60,7 +61,7 @@ const passes = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: numbe
 }
 
 const refuse = ({ disk }: FencedStoreState, from: NodeId, { key, op, n }: Get | Put, out: Out): void =>
-  out.send(from, { t: 'refused', op, n, fence: disk.fences[key] ?? 0 })
+  out.send(from, { t: 'refused', op, n, fence: lookup(disk.fences, key) ?? 0 })
 
 const get = (state: FencedStoreState, from: NodeId, m: Get, out: Out): void => {
   const { key, op, n, token } = m

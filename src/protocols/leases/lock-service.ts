@@ -14,6 +14,7 @@
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, number, options } from '../options.ts'
@@ -48,7 +49,7 @@ type Out = Outbox<LeaseMessage, LockServiceTimer>
 type Acquire = Extract<LeaseMessage, { t: 'acquire' }>
 
 const lockOf = ({ locks }: LockServiceDisk, key: string): Lock => {
-  locks[key] ??= { token: 0, holder: null }
+  locks[key] = lookup(locks, key) ?? { token: 0, holder: null }
   return locks[key]
 }
 
@@ -80,10 +81,11 @@ const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number,
     // A holder that asks afresh has forgotten its lease: what it did under the old token must not be taken for the new.
     lock.token += 1
     lock.holder = from
-    memory.waiting[key] = (memory.waiting[key] ?? []).filter(one => one !== from)
+    memory.waiting[key] = (lookup(memory.waiting, key) ?? []).filter(one => one !== from)
     grant(state, from, m, now, out)
   } else {
-    if (!(memory.waiting[key] ?? []).includes(from)) memory.waiting[key] = [...(memory.waiting[key] ?? []), from]
+    if (!(lookup(memory.waiting, key) ?? []).includes(from))
+      memory.waiting[key] = [...(lookup(memory.waiting, key) ?? []), from]
     out.send(from, { t: 'held', key, n, by: lock.holder })
   }
 }
@@ -92,7 +94,7 @@ const free = ({ disk, memory }: LockServiceState, key: string, out: Out): void =
   lockOf(disk, key).holder = null
   out.sync()
   out.cancelTimer(`term:${key}`)
-  for (const node of memory.waiting[key] ?? []) out.send(node, { t: 'free', key })
+  for (const node of lookup(memory.waiting, key) ?? []) out.send(node, { t: 'free', key })
   delete memory.waiting[key]
 }
 
@@ -152,7 +154,7 @@ const view = ({ disk, memory }: LockServiceState): NodeView => ({
   role: 'lock-service',
   values: {},
   facts: Object.entries(disk.locks).flatMap(([key, { token, holder }]): Fact[] => {
-    const waiting = memory.waiting[key] ?? []
+    const waiting = lookup(memory.waiting, key) ?? []
     return [
       { label: 'holder', value: holder ?? 'nobody' },
       { label: 'token', value: String(token) },

@@ -12,6 +12,7 @@
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -150,7 +151,7 @@ const route = (state: Locator, task: Task, now: number, out: Out): void => {
 }
 
 const nextAddress = (memory: Memory, addresses: readonly Address[], now: number): Address => {
-  const good = addresses.filter(address => (memory.avoid[address] ?? 0) <= now)
+  const good = addresses.filter(address => (lookup(memory.avoid, address) ?? 0) <= now)
   const among = good.length > 0 ? good : addresses
   memory.turn += 1
   return among[memory.turn % among.length] as Address

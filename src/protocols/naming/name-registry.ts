@@ -17,6 +17,7 @@
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, choice, number, options, texts } from '../options.ts'
@@ -80,7 +81,7 @@ const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address
   return disk.registrations
     .filter(one => one.name === name)
     .map(({ address }) => address)
-    .filter(address => config.keptBy === 'heartbeats' || (unanswered[address] ?? 0) < mostUnanswered)
+    .filter(address => config.keptBy === 'heartbeats' || (lookup(unanswered, address) ?? 0) < mostUnanswered)
     .sort()
 }
 
@@ -96,9 +97,9 @@ const publish = (state: Registry, now: number, out: Out): void => {
   const { disk, memory } = state
   for (const [name, subscribers] of Object.entries(memory.subscribers)) {
     const addresses = addressesOf(state, name)
-    if (memory.told[name] === addresses.join(' ')) continue
+    if (lookup(memory.told, name) === addresses.join(' ')) continue
     memory.told[name] = addresses.join(' ')
-    const version = (disk.versions[name] ?? 0) + 1
+    const version = (lookup(disk.versions, name) ?? 0) + 1
     disk.versions[name] = version
     out.sync()
     for (const [node, sinceUs] of Object.entries(subscribers))
@@ -108,10 +109,12 @@ const publish = (state: Registry, now: number, out: Out): void => {
 
 const subscribe = (state: Registry, from: NodeId, name: string, now: number, out: Out): void => {
   const { disk, memory } = state
-  const known = Object.entries(memory.subscribers[name] ?? {}).filter(([, sinceUs]) => now - sinceUs <= subscriptionUs)
+  const known = Object.entries(lookup(memory.subscribers, name) ?? {}).filter(
+    ([, sinceUs]) => now - sinceUs <= subscriptionUs,
+  )
   memory.subscribers[name] = { ...Object.fromEntries(known), [from]: now }
   publish(state, now, out)
-  out.send(from, { t: 'update', name, addresses: addressesOf(state, name), version: disk.versions[name] ?? 0 })
+  out.send(from, { t: 'update', name, addresses: addressesOf(state, name), version: lookup(disk.versions, name) ?? 0 })
 }
 
 const keyOf = ({ name, address }: Registration): string => `${name} ${address}`
@@ -167,7 +170,7 @@ const checkHealth = ({ disk, memory }: Registry, out: Out): void => {
   memory.probes += 1
   for (const { address } of disk.registrations) {
     out.send(address, { t: 'probe', n: memory.probes, address })
-    memory.unanswered[address] = (memory.unanswered[address] ?? 0) + 1
+    memory.unanswered[address] = (lookup(memory.unanswered, address) ?? 0) + 1
   }
 }
 

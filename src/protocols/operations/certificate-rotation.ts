@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Root } from './certificate.ts'
 import type { DomainConfig } from './domain-config.ts'
 import { hourUs, isBetween, localH, universalH } from './office-clock.ts'
@@ -58,7 +59,7 @@ const atMoment = (config: DomainConfig, stage: Stage, now: number): Stage => {
 /** Whether all neighbours accept the new root. The domain behind must be among those that were heard. */
 const allAccept = ({ next }: DomainConfig, neighbours: Neighbours): boolean => {
   const known = Object.values(neighbours)
-  if (known.length === 0 || (next !== '' && neighbours[next] === undefined)) return false
+  if (known.length === 0 || (next !== '' && lookup(neighbours, next) === undefined)) return false
   return known.every(({ accepts }) => accepts.includes('new'))
 }
 

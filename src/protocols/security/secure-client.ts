@@ -16,6 +16,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest, Completion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
@@ -90,7 +91,7 @@ const send = (memory: Memory, pending: Pending, reader: NodeId | null, session: 
   const { self, config } = memory
   const { asked, address, service, nonce, stampUs } = pending
   const { id: op, kind, key, input } = asked
-  const token = memory.tokens[key]
+  const token = lookup(memory.tokens, key)
   const common = { op, kind, key, input, as: self, to: service, stampUs, nonce: `${self}:${nonce}` }
   const plain: Request = token === undefined ? common : { ...common, token }
   const contents: Contents = { request: config.signs ? out.sign(plain) : plain, replyTo: self, session, record: 1 }

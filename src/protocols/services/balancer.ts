@@ -16,6 +16,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -94,7 +95,7 @@ const sendTo = ({ config, rotation }: BalancerMemory, task: Task, to: NodeId, ou
   const { op, kind, key, input, session, attempt: first } = task.call
   const attempt = (first - 1) * (config.retries + 1) + 1 + (config.fanOut === 'one' ? task.tries.length : 0)
   task.tries.push({ to, attempt, is: 'open', output: null })
-  const member = rotation.members[to]
+  const member = lookup(rotation.members, to)
   if (member !== undefined) member.outstanding += 1
   out.send(to, { t: 'call', op, attempt, kind, key, input, session })
 }
@@ -107,7 +108,7 @@ const conclude = (state: BalancerState, name: string, task: Task, out: Out): voi
   out.cancelTimer(`try:${name}`)
   // Nobody waits any more for those that have not answered.
   for (const each of task.tries) {
-    const member = each.is === 'open' ? memory.rotation.members[each.to] : undefined
+    const member = each.is === 'open' ? lookup(memory.rotation.members, each.to) : undefined
     if (member !== undefined) member.outstanding = Math.max(0, member.outstanding - 1)
   }
   const [first] = oks

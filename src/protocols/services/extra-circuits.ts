@@ -1,5 +1,6 @@
 /** A service has a circuit breaker (`retry-policy.ts`) for each of its extras, so that answers from one do not hide the silence of another. */
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { countFailure, freshRetryState, mayCall, type RetryPolicy, type RetryState } from '../shared/retry-policy.ts'
@@ -11,7 +12,7 @@ type Service = {
 }
 
 export const mayAskExtra = ({ config, circuits }: Service, extra: NodeId, now: number): boolean => {
-  const retry = circuits[extra]
+  const retry = lookup(circuits, extra)
   return retry === undefined || mayCall({ config, retry }, now)
 }
 
@@ -24,7 +25,7 @@ export const recordExtra = (
   out: Pick<Outbox<never, never>, 'note'>,
 ): void => {
   if (config.breakerFailures === 0) return
-  const retry = circuits[extra] ?? freshRetryState(config)
+  const retry = lookup(circuits, extra) ?? freshRetryState(config)
   circuits[extra] = retry
   const before = retry.circuit.is
   // Calls that were sent before the circuit opened tell nothing new.
@@ -37,7 +38,10 @@ export const recordExtra = (
 export const circuitFacts = ({ config, circuits }: Service): readonly Fact[] =>
   config.breakerFailures === 0
     ? []
-    : config.extras.map(extra => ({ label: `circuit ${extra}`, value: circuits[extra]?.circuit.is ?? 'closed' }))
+    : config.extras.map(extra => ({
+        label: `circuit ${extra}`,
+        value: lookup(circuits, extra)?.circuit.is ?? 'closed',
+      }))
 
 export const circuitTells = {
   'circuit open': '{node} stops asking {extra}',

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { type ConfigOf, choice, number, options, texts } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
@@ -70,7 +71,7 @@ export const updateRotation = (rotation: Rotation, config: RotationConfig): void
   const { members } = rotation
   const next: Rotation['members'] = {}
   for (const node of config.backends) {
-    const member = members[node] ?? fresh()
+    const member = lookup(members, node) ?? fresh()
     if (config.checkMs === 0) Object.assign(member, { healthy: true, contrary: 0 })
     if (config.ejectAfter === 0) Object.assign(member, { ejected: false, failures: 0 })
     next[node] = member
@@ -82,7 +83,7 @@ const takesPart = (member: Member | undefined): member is Member => member?.heal
 
 /** Those that get requests, in the order of the config. */
 export const inRotation = ({ members }: Rotation, { backends }: RotationConfig): readonly NodeId[] =>
-  backends.filter(node => takesPart(members[node]))
+  backends.filter(node => takesPart(lookup(members, node)))
 
 /** The next server to ask, by the policy; `tried` ones only if there is no other. Undefined when all are out. */
 export const pick = (rotation: Rotation, config: RotationConfig, tried: readonly NodeId[]): NodeId | undefined => {
@@ -92,7 +93,7 @@ export const pick = (rotation: Rotation, config: RotationConfig, tried: readonly
   const from = untried.length > 0 ? untried : able
   const ahead = (node: NodeId): number => (backends.indexOf(node) - rotation.turn + backends.length) % backends.length
   const load = (node: NodeId): number =>
-    policy === 'least-outstanding' ? (rotation.members[node]?.outstanding ?? 0) : 0
+    policy === 'least-outstanding' ? (lookup(rotation.members, node)?.outstanding ?? 0) : 0
   const [chosen] = from.toSorted((a, b) => load(a) - load(b) || ahead(a) - ahead(b))
   if (chosen !== undefined) rotation.turn = (backends.indexOf(chosen) + 1) % backends.length
   return chosen
@@ -121,7 +122,7 @@ export const nextRound = (rotation: Rotation, out: Out): number => {
 
 /** The answer to a check. One that comes after its round was counted as missed. */
 export const heardCheck = (rotation: Rotation, node: NodeId, round: number, out: Out): void => {
-  const member = rotation.members[node]
+  const member = lookup(rotation.members, node)
   if (member === undefined || round !== rotation.round || member.heard === round) return
   member.heard = round
   judge(member, node, true, out)
@@ -135,7 +136,7 @@ export const recordTry = (
   { ejectAfter, ejectMs }: RotationConfig,
   out: Out,
 ): void => {
-  const member = rotation.members[node]
+  const member = lookup(rotation.members, node)
   if (member === undefined) return
   member.outstanding = Math.max(0, member.outstanding - 1)
   member.failures = answered ? 0 : member.failures + 1
@@ -147,7 +148,7 @@ export const recordTry = (
 
 /** Its time outside is over: it gets requests again, and one more failure ejects it again. */
 export const takeBack = (rotation: Rotation, node: string, { ejectAfter }: RotationConfig, out: Out): void => {
-  const member = rotation.members[node]
+  const member = lookup(rotation.members, node)
   if (member?.ejected !== true) return
   member.ejected = false
   member.failures = Math.max(0, ejectAfter - 1)

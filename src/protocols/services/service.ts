@@ -23,6 +23,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -245,7 +246,7 @@ const startWork = (memory: ServiceMemory, now: number, out: Out): void => {
 const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
   const { queue, config, self } = memory
   const { op, key } = job.call
-  if (config.cacheMs > 0 && isRead(job.call) && job.arrivedUs < (memory.freshUntilUs[key] ?? -Infinity)) {
+  if (config.cacheMs > 0 && isRead(job.call) && job.arrivedUs < (lookup(memory.freshUntilUs, key) ?? -Infinity)) {
     answerCall(self, out, job.from, job.call, { outcome: 'ok', output: memory.lastSeen[key] ?? null })
     return
   }

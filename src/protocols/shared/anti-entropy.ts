@@ -1,3 +1,4 @@
+import { lookup } from '../../kernel/lookup.ts'
 import type { MessageInfo, TimerRange } from '../../kernel/protocol.ts'
 import { jsonBytes, messageInfo } from './call-message.ts'
 import { digestOf, type Item } from './versioned-item.ts'
@@ -29,9 +30,13 @@ export const itemsOf = (copies: Copies, keys: readonly string[]): Items =>
 /** The answer to digests; null where both hold the same. */
 export const exchangeFor = (copies: Copies, mine: DigestsByKey, { digests }: Digests): Exchange | null => {
   const keys = [...new Set([...Object.keys(mine), ...Object.keys(digests)])].sort()
-  const differ = keys.filter(key => mine[key] !== digests[key])
+  const differ = keys.filter(key => lookup(mine, key) !== lookup(digests, key))
   if (differ.length === 0) return null
-  return { t: 'exchange', items: itemsOf(copies, differ), want: differ.filter(key => digests[key] !== undefined) }
+  return {
+    t: 'exchange',
+    items: itemsOf(copies, differ),
+    want: differ.filter(key => lookup(digests, key) !== undefined),
+  }
 }
 
 /** The pause before the next round: a tenth more or less, so that nodes do not fall into step. */

@@ -1,0 +1,21 @@
+import { pathToProto, reservedName } from '../language/reserved-name.ts'
+import { type DefinitionPath, LabError } from './lab-error.ts'
+import type { LabDefinition } from './lab-schema.ts'
+
+const check = (name: string, path: DefinitionPath): void => {
+  if (name in Object.prototype) throw new LabError(path, reservedName(name))
+}
+
+/**
+ * Refuses `__proto__` anywhere, and a node, role, knob or goal named after a member that every object inherits. Tables may therefore be
+ * indexed by those four directly; any other name needs `lookup`.
+ */
+export const checkReservedNames = (definition: LabDefinition): void => {
+  const path = pathToProto(definition)
+  if (path !== null) throw new LabError(path, reservedName())
+  for (const list of Object.keys(definition.nodes))
+    for (const name of list.split(',')) check(name.trim(), ['nodes', list])
+  for (const part of ['roles', 'knobs'] as const)
+    for (const name of Object.keys(definition[part] ?? {})) check(name, [part, name])
+  for (const [index, { id }] of (definition.goals ?? []).entries()) check(id, ['goals', index, 'id'])
+}
