@@ -10,12 +10,25 @@ import type { NodeState, TimerState } from './world.ts'
 /** Classes of timer names that share a count of draws, at each node. */
 export const timerClasses = 32
 
-/** Sets, or sets anew, a timer; the draw is the timer's own. A range upside down or below zero is mended, not refused. */
+/** A range in whole microseconds. One that is upside down or below zero is mended, not refused. */
+const mended = (range: TimerRange): TimerRange => {
+  const minUs = Math.max(0, Math.round(range.minUs))
+  return { minUs, maxUs: Math.max(minUs, Math.round(range.maxUs)) }
+}
+
+/** The range of real time after which a timer fires on a clock of this rate. */
+export const inRealTime = (range: TimerRange, ratePpm: number): TimerRange => {
+  const { minUs, maxUs } = mended(range)
+  const rate = 1 + ratePpm / 1e6
+  return { minUs: Math.ceil(minUs / rate), maxUs: Math.ceil(maxUs / rate) }
+}
+
+/** Sets, or sets anew, a timer; the draw is the timer's own. */
 export const setTimer = (step: Step, id: NodeId, name: string, range: TimerRange): void => {
   const { world } = step
   const node = nodeOf(step, id)
-  const minUs = Math.max(0, Math.round(range.minUs))
-  const span = Math.max(0, Math.round(range.maxUs) - minUs)
+  const { minUs, maxUs } = mended(range)
+  const span = maxUs - minUs
   const delayUs = span === 0 ? minUs : minUs + Math.floor(drawOf(step, id, node, name) * (span + 1))
   const dueUs = monotonicUs(node.clock, world.nowUs) + delayUs
   const firesUs = realTimeOf(node.clock, dueUs)

@@ -1,5 +1,6 @@
 import { type NodeId, requestId } from '../../kernel/ids.ts'
 import { isOpen } from '../../kernel/operation.ts'
+import { inRealTime } from '../../sim/timers.ts'
 import { linkOf } from '../definition/lab-spec.ts'
 import { type Cut, cutsOf } from './cuts.ts'
 import { Outlook } from './outlook.ts'
@@ -23,6 +24,7 @@ import {
   type StepNames,
   TIMER,
 } from './steps.ts'
+import { isQueuedSync, pendingSyncs } from './sync-timers.ts'
 import { CHANGES, Witnesses } from './witnesses.ts'
 
 /** Is told a step, as a number, and the situation after it, which is overwritten by the next one. */
@@ -96,15 +98,18 @@ export class AllRuns {
     for (const [at, id] of this.ids.entries()) {
       const node = world.nodes[id]
       if (node === undefined) continue
-      const timers = node.timers.map(({ name }) => name).sort()
+      const syncs = pendingSyncs(world, id)
+      const timers = [...node.timers.map(({ name }) => name), ...syncs.map(({ timer }) => timer)].sort()
       const { state, durable = null, seals } = node
-      standings.push(this.reactions.numberOf(at, { state, durable, timers, syncs: [], seals }))
+      standings.push(
+        this.reactions.numberOf(at, { state, durable, timers, syncs: syncs.map(({ disk }) => disk), seals }),
+      )
       for (const name of timers) {
-        const { minUs, maxUs, setUs } = ranges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: this.startUs }
-        const rate = 1 + node.clock.ratePpm / 1e6
-        const isNever = minUs / rate > run.setup.lab.untilUs - setUs
-        for (const us of [minUs, maxUs])
-          windows.push(isNever ? NEVER : Math.max(0, Math.ceil(us / rate) + setUs - this.startUs))
+        const dueUs = syncs.find(({ timer }) => timer === name)?.doneUs ?? this.startUs
+        const { setUs, ...range } = ranges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: dueUs }
+        const { minUs, maxUs } = inRealTime(range, node.clock.ratePpm)
+        const isNever = minUs > run.setup.lab.untilUs - setUs
+        for (const us of [minUs, maxUs]) windows.push(isNever ? NEVER : Math.max(0, us + setUs - this.startUs))
       }
     }
     const isWaiting = (node: number) => world.history.some(op => op.client === this.ids[node] && isOpen(op))
@@ -193,7 +198,7 @@ export class AllRuns {
       for (const timer of situations.timersOf(row, node)) {
         const elapsedUs = row[at] as number
         at += 2
-        if (elapsedUs > latest || elapsedUs === NEVER) continue
+        if (elapsedUs > latest || elapsedUs === NEVER || isQueuedSync(timer)) continue
         const number = this.timerNumber(timer)
         const step = TIMER + EACH * (number * NODES + node)
         this.react(row, node, this.timerStimuli[number] as number, step, visit, { elapsedUs })

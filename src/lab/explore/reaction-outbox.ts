@@ -4,8 +4,12 @@ import type { Completion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { Sealed, Signed } from '../../kernel/signature.ts'
 import type { Effect } from '../../kernel/trace.ts'
+import { quantileMs, toUs } from '../../sim/distribution.ts'
 import { open, seal, sign, verify } from '../../sim/seal.ts'
+import type { NodeSpec } from '../../sim/spec.ts'
+import { inRealTime } from '../../sim/timers.ts'
 import type { Message, Standing } from './reactions.ts'
+import { syncTimer } from './sync-timers.ts'
 
 type WithoutNow<Event> = Event extends unknown ? Omit<Event, 'now'> : never
 
@@ -20,23 +24,26 @@ export class ReactionOutbox implements Outbox<Json, string> {
   readonly sends: number[] = []
   readonly effects: Effect[] = []
   readonly closes: { readonly op: RequestId; readonly result: Completion }[] = []
-  /** Each with its place among those that the node had before, or with a new range. */
+  /** Each with its place among those that the node had before, or with a new range of real time. */
   readonly timers: Map<string, number | TimerRange>
   /** What happens to the node at once: a message to itself, or a disk that takes no time. */
   readonly waiting: WithoutNow<NodeEvent<Json, string, Json>>[] = []
-  readonly syncs: Json[] = []
+  readonly syncs: Json[]
   wantsSync = false
   seals: number
   private readonly post: Post
   private readonly seed: number
   private readonly self: NodeId
+  private readonly ratePpm: number
 
-  constructor(post: Post, seed: number, self: NodeId, before: Standing) {
+  constructor(post: Post, seed: number, self: NodeId, before: Standing, ratePpm: number) {
     this.post = post
     this.seed = seed
     this.self = self
     this.timers = new Map(before.timers.map((name, at) => [name, at]))
     this.seals = before.seals
+    this.syncs = [...before.syncs]
+    this.ratePpm = ratePpm
   }
 
   send(to: NodeId, message: Json): void {
@@ -55,9 +62,8 @@ export class ReactionOutbox implements Outbox<Json, string> {
     this.effects.push({ type: 'completed', node: this.self, op, outcome: result.outcome, output })
   }
 
-  setTimer(timer: string, { minUs, maxUs }: TimerRange): void {
-    const least = Math.max(0, Math.round(minUs))
-    this.timers.set(timer, { minUs: least, maxUs: Math.max(least, Math.round(maxUs)) })
+  setTimer(timer: string, range: TimerRange): void {
+    this.timers.set(timer, inRealTime(range, this.ratePpm))
   }
 
   cancelTimer(timer: string): void {
@@ -66,6 +72,23 @@ export class ReactionOutbox implements Outbox<Json, string> {
 
   sync(): void {
     this.wantsSync = true
+  }
+
+  /** A sync takes real time, whatever the rate of the node's clock. */
+  beginSync(disk: Json, syncMs: NodeSpec['syncMs']): void {
+    const range = { minUs: toUs(quantileMs(syncMs, 1e-9)), maxUs: toUs(quantileMs(syncMs, 1 - 1e-9)) }
+    this.timers.set(syncTimer(this.syncs.length), range)
+    this.syncs.push(copyJson(disk))
+  }
+
+  /** Ends the oldest sync and returns the disk that it made durable. The other syncs move up one place. */
+  finishSync(): Json | undefined {
+    for (const place of this.syncs.keys()) {
+      const next = this.timers.get(syncTimer(place + 1))
+      if (next === undefined) this.timers.delete(syncTimer(place))
+      else this.timers.set(syncTimer(place), next)
+    }
+    return this.syncs.shift()
   }
 
   note(text: string, data: Json = null): void {

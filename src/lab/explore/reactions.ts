@@ -6,12 +6,12 @@ import type { NodeEvent, State, TimerRange } from '../../kernel/protocol.ts'
 import type { Cause, Effect, MessageRecord } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { wallUs } from '../../sim/clock.ts'
-import { quantileMs, toUs } from '../../sim/distribution.ts'
 import { type NodePlan, planOf } from '../../sim/plan.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 import { Numbered } from './numbered.ts'
 import { ReactionOutbox } from './reaction-outbox.ts'
+import { OLDEST_SYNC } from './sync-timers.ts'
 
 /** A message as far as it matters for what comes next: what it says, and between whom. */
 export interface Message {
@@ -57,9 +57,6 @@ export interface Reaction {
 }
 
 type Result = Omit<Reaction, 'number' | 'changesAuthority'>
-
-/** The timer by which a disk that takes time says that it is done. */
-export const DISK = 'disk'
 
 /**
  * What every node does about everything that can happen to it. Protocols are pure, so each case is worked out once and looked up after
@@ -187,31 +184,25 @@ export class Reactions {
       stimulus.type === 'start'
         ? protocol.boot(id, peers, disk === null ? undefined : copyJson(disk), copyJson(config))
         : copyJson(before.state as State<Json, Json>)
-    const out = new ReactionOutbox(this, this.spec.seed, id, before)
+    const out = new ReactionOutbox(this, this.spec.seed, id, before, clock.ratePpm)
     if (stimulus.type === 'start') out.effects.push({ type: 'status', node: id, status: 'up' })
-    const done = stimulus.type === 'timer' && stimulus.timer === DISK ? before.syncs[0] : undefined
+    const done = stimulus.type === 'timer' && stimulus.timer === OLDEST_SYNC ? out.finishSync() : undefined
     const now = wallUs(clock, nowUs)
     out.waiting.push(this.eventOf(stimulus))
-    if (stimulus.type === 'timer') out.cancelTimer(stimulus.timer)
+    if (stimulus.type === 'timer' && done === undefined) out.cancelTimer(stimulus.timer)
     for (let event = out.waiting.shift(); event !== undefined; event = out.waiting.shift()) {
       protocol.on(state, { ...event, now } as NodeEvent<Json, string, Json>, out)
       if (!out.wantsSync) continue
       out.wantsSync = false
       if (instantDisk) out.waiting.push({ type: 'synced' })
-      else out.syncs.push(copyJson(state.disk))
+      else out.beginSync(state.disk, spec.syncMs)
     }
-    const syncs = [...(done === undefined ? before.syncs : before.syncs.slice(1)), ...out.syncs]
-    if (syncs.length > 0 && (done !== undefined || before.syncs.length === 0))
-      out.setTimer(DISK, {
-        minUs: toUs(quantileMs(spec.syncMs, 1e-9)),
-        maxUs: toUs(quantileMs(spec.syncMs, 1 - 1e-9)),
-      })
     const kept = instantDisk ? null : (done ?? (stimulus.type === 'start' ? disk : before.durable))
     const timers = [...out.timers.keys()].sort()
-    const standing: Standing = { state, durable: kept, timers, syncs, seals: out.seals }
+    const standing: Standing = { state, durable: kept, timers, syncs: out.syncs, seals: out.seals }
     return {
       next: this.numberOf(node, standing),
-      timers: timers.map(name => inRealTime(out.timers.get(name) ?? 0, 1 + clock.ratePpm / 1e6)),
+      timers: timers.map(name => out.timers.get(name) ?? 0),
       sends: out.sends,
       cause: this.causeOf(id, stimulus),
       effects: out.effects,
@@ -228,7 +219,7 @@ export class Reactions {
       case 'start':
         return { type: 'started', restarted: true } as const
       case 'timer':
-        return stimulus.timer === DISK ? ({ type: 'synced' } as const) : stimulus
+        return stimulus.timer === OLDEST_SYNC ? ({ type: 'synced' } as const) : stimulus
       default:
         return { type: 'request', request: copyJson(stimulus.request) } as const
     }
@@ -247,8 +238,3 @@ export class Reactions {
     }
   }
 }
-
-const inRealTime = (timer: number | TimerRange, rate: number): number | TimerRange =>
-  typeof timer === 'number' || rate === 1
-    ? timer
-    : { minUs: Math.ceil(timer.minUs / rate), maxUs: Math.ceil(timer.maxUs / rate) }

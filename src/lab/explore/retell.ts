@@ -9,6 +9,7 @@ import { advance, placeNow, waitUntil } from '../run/scheduler.ts'
 import type { Message } from './reactions.ts'
 import type { RequestCommand } from './requests.ts'
 import type { Step } from './steps.ts'
+import { OLDEST_SYNC } from './sync-timers.ts'
 
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 
@@ -135,7 +136,7 @@ class Teller {
 
   private waitFor(node: NodeId, timer: string): boolean {
     const isIt = ({ due }: Entry): boolean =>
-      timer === 'disk'
+      timer === OLDEST_SYNC
         ? due.type === 'synced' && due.node === node
         : due.type === 'timer' && due.node === node && due.timer === timer
     return this.goTo(isIt) === 'there'

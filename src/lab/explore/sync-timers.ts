@@ -1,0 +1,24 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { Json } from '../../kernel/json.ts'
+import type { World } from '../../sim/world.ts'
+
+const PREFIX = '#sync '
+
+/** The explorer models each unfinished sync as a timer, numbered from the oldest. Syncs overlap, but finish in order. */
+export const syncTimer = (place: number): string => `${PREFIX}${place}`
+
+/** The timer of the sync that finishes next. */
+export const OLDEST_SYNC = syncTimer(0)
+
+/** Whether this timer stands for a sync that has to wait for an older one. */
+export const isQueuedSync = (timer: string): boolean => timer !== OLDEST_SYNC && timer.startsWith(PREFIX)
+
+/** A node's unfinished syncs in the simulator, oldest first. */
+export const pendingSyncs = (
+  { queue }: World,
+  node: NodeId,
+): readonly { readonly timer: string; readonly disk: Json; readonly doneUs: number }[] =>
+  queue
+    .toSorted((a, b) => a.us - b.us || a.seq - b.seq)
+    .flatMap(({ us, due }) => (due.type === 'synced' && due.node === node ? [{ disk: due.disk, doneUs: us }] : []))
+    .map((sync, place) => ({ ...sync, timer: syncTimer(place) }))
