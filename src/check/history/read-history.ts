@@ -41,6 +41,9 @@ export const tooLarge = (bytes: number, file: string): BadHistory | undefined =>
         `the file has ${Math.ceil(bytes / 1024 / 1024)} MB, more than the ${largestHistory / 1024 / 1024} MB that are read; split it by key or by time`,
       )
 
+/** Code fences and comment lines around a pasted history. They are blanked, so that line numbers stay right. */
+const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
+
 /** Reads a history, whatever form it has. @throws BadHistory */
 export const readHistory = (text: string, file: string, options: ReadOptions = {}): ReadHistory => {
   const large = tooLarge(text.length, file)
@@ -50,7 +53,7 @@ export const readHistory = (text: string, file: string, options: ReadOptions = {
     throw new BadHistory(file, undefined, 'this is a binary file, not the text of a history')
   }
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
-  const found = readBare(bare, file, options)
+  const found = readBare(bare.replace(decoration, ''), file, options)
   if (found.history.length === 0)
     throw new BadHistory(
       file,

@@ -5,11 +5,11 @@ import { nameOf } from './edn-json.ts'
 import { type Entry, isGiven, isNemesis } from './entry.ts'
 
 /** The logger's name before an operation. Depending on the layout, a dash, a colon or just a space follows it. */
-const logger = /\bjepsen\.(?:util|print)(?:[ \t]*[-:])?[ \t]+/
+const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
 /** Process, type, function, and the value with an optional error (`op->str` in jepsen/util.clj). */
 const operation = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
 /** A line that starts like this is meant as an operation, so it must not be skipped. */
-const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b)/
+const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b|[^{]*:(?:invoke|ok|fail|info)\s+:)/
 const testStart = /\bjepsen\.core\b[\s:-]+Running test\b/
 const colour = /\p{Cc}\[[\d;]*m/gu
 
@@ -26,7 +26,7 @@ export const looksLikeJepsenLog = (text: string): boolean =>
 
 /** Whether a text has the lines of history.txt, which are those of the log without the logger's prefix. */
 export const looksLikeHistoryTxt = (text: string): boolean =>
-  /^[ \t]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:/mu.test(text)
+  /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
 /** Why an operation failed: the text after its value, or in place of the pair of a cas. Errors need not be EDN. */
 const errorOf = (f: string, text: string, file: string): string | undefined => {

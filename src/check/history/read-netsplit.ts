@@ -33,8 +33,8 @@ const fields = (value: Json | undefined): Fields | undefined =>
 const outcomes: readonly Outcome[] = ['ok', 'fail', 'unknown']
 
 const isStep = (step: Json): boolean => {
-  const { f, key, value } = fields(step) ?? {}
-  return key !== undefined && (f === 'r' || ((f === 'w' || f === 'add') && value !== undefined))
+  const { f, key } = fields(step) ?? {}
+  return key !== undefined && (f === 'r' || f === 'w' || f === 'add')
 }
 
 /** What is wrong with the input or output of a cas or a transaction that may have taken effect. */

@@ -6,7 +6,7 @@ import { canonicalJson, copyJson } from '../../../src/kernel/json.ts'
 
 const read = (text: string, syntax?: Syntax) => [...new EdnReader(text, 'h', syntax).values()]
 const inherited = Object.getOwnPropertyNames(Object.prototype)
-const word = fc.constantFrom(...inherited, 'null', 'a.b/c', 'ok?', '->x', 'a#', 'ключ')
+const word = fc.constantFrom(...inherited, 'null', 'a.b/c', 'ok?', '->x', 'a#', 'λ')
 
 /** A text, and the value that it stands for without line numbers. */
 type Sample = readonly [string, object]

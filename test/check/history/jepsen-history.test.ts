@@ -83,6 +83,15 @@ describe.each(Object.entries(forms))('in the form %s', (name, write) => {
     }
   })
 
+  test('a code fence and a comment around it are ignored', () => {
+    const pasted = ['```text', '// from the nightly run', write(stored('1', '2')), '```'].join('\n')
+    expect(told(check(pasted))).toContain('Process 1 read 2 at line 6')
+  })
+
+  test('non-breaking spaces from a web page separate like spaces', () => {
+    expect(check(write(stored('1', '2')).replace(/[ \t]/g, '\u00a0'))).toMatchObject({ exit: 1, operations: 2 })
+  })
+
   test('the report says what was left out, and that nothing succeeded', () => {
     const faults = [':nemesis info start', ':clock-nemesis invoke bump', '7 info crash']
     const report = check(write([...faults, '0 invoke write 1', '0 fail write 1', '1 invoke read']))
@@ -176,6 +185,7 @@ describe('damaged and noisy files', () => {
   test('an error may be any text, but history.txt has nothing else between operations', () => {
     const failed = ['2 invoke write 3', '2 fail write 3\tbad "reply \ufffd (\n  at line 2']
     expect(check(forms.txt([...failed, ...good]))).toMatchObject({ exit: 0, operations: 3 })
+    expect(check(`${forms.txt(failed)}\n:ok :read 1`)).toMatchObject(refusal(4, 'is not an operation'))
     expect(check(`${forms.txt(good)}\nsome words`)).toMatchObject(refusal(5, 'is not an operation'))
   })
 
