@@ -1,4 +1,5 @@
 import { assertNever } from '../kernel/assert-never.ts'
+import { migrateEvent, pageToReopen } from './first-release/migrate-events.ts'
 import type { Answer, Certainty } from './grade.ts'
 import { isUnderstood, type ProgressEvent, type StoredEvent } from './progress-event.ts'
 
@@ -108,15 +109,15 @@ export const earlier = (left: ProgressEvent, right: ProgressEvent): number => {
 
 /** Folds events into what is shown. The result depends on the set of events alone, not on their order. */
 export const foldProgress = (events: readonly StoredEvent[]): Progress => {
-  const understood = events.filter(isUnderstood).sort(earlier)
+  const understood = events.filter(isUnderstood).map(migrateEvent).sort(earlier)
   const lessons = new Map<string, Draft>()
   let position: Progress['position'] = null
   for (const event of understood) {
     const draft = lessons.get(event.lesson) ?? freshLesson(event.lesson)
     lessons.set(event.lesson, draft)
     if (event.kind === 'position') {
-      position = { lesson: event.lesson, page: event.page, at: event.at }
-      draft.page = event.page
+      draft.page = pageToReopen(event)
+      position = { lesson: event.lesson, page: draft.page, at: event.at }
     } else applyToLesson(draft, event)
     draft.startedAt ??= event.at
     if (draft.status === 'new') draft.status = 'started'

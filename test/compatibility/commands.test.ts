@@ -1,0 +1,38 @@
+import { isDeepStrictEqual } from 'node:util'
+import { describe, expect, it } from 'vitest'
+import { titleOf } from './built-course.ts'
+import { jsonFields } from './json-fields.ts'
+import { readSample, released } from './samples.ts'
+import { userOf } from './user.ts'
+
+const later = new Map(readSample(released('eeb9ce3'), 'commands'))
+
+/** A sample that both releases share runs once, unless it reads a file that the release wrote. */
+const earlier = readSample(released('f186573'), 'commands').filter(
+  ([line, sample]) => line.includes('.json') || !isDeepStrictEqual(sample, later.get(line)),
+)
+
+for (const [release, commands] of Object.entries({ f186573: earlier, eeb9ce3: [...later] }))
+  describe(`a script for ${release}`, () => {
+    it.each(commands)('netsplit %s', (line, sample) => {
+      const { progress, input, exit, prints = [], fields } = sample
+      const { status, stdout, stderr } = userOf(release, progress && [progress]).run(line, input)
+      expect(status, stderr).toBe(exit)
+      expect(exit === 2 ? stderr : stdout + stderr).not.toBe('')
+      for (const text of prints) expect(stdout).toContain(text)
+      if (fields === undefined) return
+      const today = jsonFields(stdout)
+      expect(fields.filter(field => !today.has(field))).toEqual([])
+    })
+  })
+
+describe('a command that opens the screen', () => {
+  it.each(readSample(released('eeb9ce3'), 'screens'))('netsplit %s', async (line, { progress, page, shows, exit }) => {
+    const terminal = userOf('eeb9ce3', progress && [progress]).open(line)
+    await terminal.until(() => terminal.alternate && terminal.screen().trim() !== '')
+    if (page) await terminal.until(titleOf(...page))
+    if (shows) await terminal.until(shows)
+    terminal.send('\x03')
+    expect((await terminal.exited).exitCode).toBe(exit)
+  })
+})

@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest'
+import { findPage } from '../../src/course/lesson.ts'
+import { findLab } from '../../src/labs.ts'
+import { builtCourse } from './built-course.ts'
+import { readSample, released } from './samples.ts'
+
+const idsOf = items => items?.map(({ id }) => id)
+const atLeast = items => expect.arrayContaining(items)
+
+describe.each(readSample(released('eeb9ce3'), 'lessons'))('the lesson %s', (id, before) => {
+  it('keeps the id and the number of each page', () => {
+    const lesson = builtCourse.lesson(id)
+    expect(before.pages.map(page => findPage(lesson, page)?.id)).toEqual(before.pages)
+    expect(before.pages.map((_, at) => findPage(lesson, at + 1)?.id)).toEqual(before.pages)
+  })
+
+  it('keeps the ids of its goals, predictions and options', () => {
+    const { goals, predictions } = findLab(builtCourse, id)
+    expect(idsOf(goals)).toEqual(atLeast(before.goals))
+    for (const [name, options] of Object.entries(before.predictions))
+      expect(idsOf(predictions.find(one => one.id === name)?.options), name).toEqual(atLeast(options))
+  })
+
+  // An answer is stored as indexes into the options, so a new option has to go at the end.
+  it('keeps its questions, with the right options in the same places', () => {
+    for (const [name, { kind, right, steps }] of Object.entries(before.questions)) {
+      const item = builtCourse.lesson(id).quiz.find(one => one.id === name)
+      expect(item?.kind, name).toBe(kind)
+      expect(item.steps?.length, name).toBe(steps)
+      const marks = item.options?.map(option => (option.right ? 1 : 0)).join('')
+      expect(marks?.slice(0, right.length), name).toBe(right)
+    }
+  })
+})
+
+it.each(readSample(released('eeb9ce3'), 'labs'))('the lab %s keeps its keys and switches', (id, before) => {
+  const { keys, knobs } = findLab(builtCourse, id)
+  expect(keys.map(({ letter }) => letter)).toEqual(atLeast(before.keys))
+  for (const [name, { key, initial, values }] of Object.entries(before.switches)) {
+    const knob = knobs.find(one => one.name === name)
+    expect(knob, name).toMatchObject({ initial, ...(key !== null && { key }) })
+    expect(knob.values.map(value => value.name)).toEqual(atLeast(values))
+  }
+})

@@ -1,0 +1,120 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { OLD_PAGES } from '../../src/course/first-release/old-pages.ts'
+import { foldProgress, lessonProgress } from '../../src/course/progress.ts'
+import { scheduleOf } from '../../src/course/review/schedule.ts'
+import { builtCourse, titleOf } from './built-course.ts'
+import { released } from './samples.ts'
+import { userOf } from './user.ts'
+
+const linesOf = (text: string) => text.split('\n').flatMap(line => (line.trim() ? JSON.parse(line) : []))
+const oldFile = readFileSync(released('f186573', 'progress.json'), 'utf8')
+const journal = readFileSync(released('eeb9ce3', 'progress.jsonl'), 'utf8')
+
+const first = {
+  events: JSON.parse(oldFile).events,
+  finished: ['cap/consistency', 'cap/cp-or-ap', 'start/one-click', 'start/why-distribute'],
+  position: 'fallacies/reliable',
+  left: ['fallacies/reliable', 'questions'],
+  inReview: 13,
+}
+const second = {
+  events: linesOf(journal),
+  finished: ['fallacies/latency', 'fallacies/topology', 'pacelc/four-quadrants', 'start/one-click'],
+  position: 'fallacies/topology',
+  left: ['start/why-distribute', 'a-shop-on-television'],
+  inReview: 9,
+}
+// eeb9ce3 converts a progress.json by copying each event to a line of the journal.
+const converted = first.events.map(event => `${JSON.stringify(event)}\n`).join('')
+
+describe.each([
+  ['f186573', 'progress.json', oldFile, first],
+  ['f186573, converted by eeb9ce3,', 'progress.jsonl', converted, first],
+  ['eeb9ce3', 'progress.jsonl', journal, second],
+])('the progress of %s', (_, file, text, { events, finished, position, left, inReview }) => {
+  const learner = () => {
+    const user = userOf('eeb9ce3')
+    writeFileSync(join(user.config, file), text)
+    return user
+  }
+
+  it('counts in list, progress show and class report', () => {
+    const { run } = learner()
+    const listed = JSON.parse(run('list --json').stdout).filter(({ status }) => status === 'finished')
+    expect(listed.map(({ id }) => id).sort()).toEqual(finished)
+    expect(run('progress show').stdout).toContain(position)
+    const { lessons } = JSON.parse(run(`class report ../stored/${file} --format json`).stdout)
+    expect(lessons.flatMap(lesson => (lesson.finished.count === 1 ? lesson.id : [])).sort()).toEqual(finished)
+  })
+
+  it('is understood, and its mistakes come back in the review', () => {
+    const progress = foldProgress(events)
+    expect(progress.notUnderstood).toBe(0)
+    expect(scheduleOf(builtCourse.index, progress).length).toBeGreaterThanOrEqual(inReview)
+  })
+
+  it('reopens at the page, and loses no event when more is saved', async () => {
+    const { open, run } = learner()
+    const terminal = open(`learn ${left[0]}`)
+    await terminal.until(() => terminal.alternate && terminal.screen().trim() !== '')
+    terminal.send('\x03')
+    await terminal.exited
+    const exported = linesOf(run('progress export -').stdout)
+    expect(exported).toEqual(expect.arrayContaining(events))
+    const known = new Set(events.map(({ id }) => id))
+    expect(exported.filter(({ id }) => !known.has(id))).toMatchObject([{ lesson: left[0], page: left[1] }])
+  })
+})
+
+it('the journal of eeb9ce3 reopens in the middle of a lesson', async () => {
+  const { config, open } = userOf('eeb9ce3')
+  writeFileSync(
+    join(config, 'progress.jsonl'),
+    journal.slice(0, journal.indexOf('\n', journal.indexOf('take-it-back'))),
+  )
+  const terminal = open('')
+  await terminal.until(builtCourse.lesson('start/one-click').title)
+  terminal.send('\r')
+  await terminal.until(titleOf('start/one-click', 'take-it-back'))
+})
+
+describe('an event of f186573', () => {
+  const old = happening => ({ id: 'a', at: '2026-12-17T06:00:00.000Z', by: 'b', v: 1, ...happening })
+  const answer = { kind: 'choices', choices: [2] }
+  const answered = (lesson, item) =>
+    old({ kind: 'answered', lesson, item, answer, right: false, certainty: 2, attempt: 1 })
+
+  it('in the old first lesson starts the new one, but answers none of its questions', () => {
+    const progress = foldProgress([first.events[0], answered('start/how-to-use-the-lab', 'whose-no')])
+    expect(progress.position.lesson).toBe('start/one-click')
+    expect(lessonProgress(progress, 'start/one-click')).toMatchObject({ status: 'started', answers: new Map() })
+    expect(progress.calibration[2].asked).toBe(1)
+  })
+
+  it('follows a question into the lesson that was split off', () => {
+    const schedule = scheduleOf(builtCourse.index, foldProgress([answered('fallacies/secure', 'words')]))
+    expect(schedule).toMatchObject([{ lesson: 'fallacies/behind-the-firewall', item: 'words' }])
+  })
+
+  it('names no option of a question whose options have changed', () => {
+    const answerIn = event => lessonProgress(foldProgress([event]), event.lesson).answers.get(event.item)
+    const { by, ...recent } = answered('cap/consistency', 'stale-line')
+    expect(answerIn({ ...recent, by })).toMatchObject({ right: false, answer: { choices: [] } })
+    expect(answerIn(recent).answer).toEqual(answer)
+    expect(answerIn(answered('cap/consistency', 'lagging-follower')).answer).toEqual(answer)
+  })
+
+  it('leads to the page with the same prediction', () => {
+    const event = first.events.find(({ kind, page }) => kind === 'position' && page.startsWith('predict-second-reader'))
+    const { lesson, page } = foldProgress([event]).position
+    const { task } = builtCourse.lesson(lesson).pages.find(({ id }) => id === page)
+    expect(task).toEqual({ kind: 'predict', prediction: 'second-reader' })
+  })
+
+  it('leads only to pages that exist', () => {
+    for (const [lesson, pages] of Object.entries(OLD_PAGES))
+      expect(builtCourse.lesson(lesson).pages.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(pages)))
+  })
+})

@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+
+export const released = (...path: string[]) => resolve('test', 'released', ...path)
+
+const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
+
+/** The entries of `NAME.json`, with each `NAME.correction-N.json` beside it applied in order. See test/released/README.md. */
+export const readSample = (folder: string, name: string) => {
+  const entries = readJson(join(folder, `${name}.json`))
+  const corrections = readdirSync(folder)
+    .filter(file => file.startsWith(`${name}.correction-`))
+    .sort(new Intl.Collator('en', { numeric: true }).compare)
+  for (const file of corrections) {
+    const { reason, corrected } = readJson(join(folder, file))
+    if (!reason?.trim()) throw new Error(`${file} gives no reason`)
+    for (const [key, value] of Object.entries(corrected)) {
+      if (!Object.hasOwn(entries, key)) throw new Error(`${file} corrects "${key}", which is not in ${name}.json`)
+      entries[key] = typeof value === 'object' ? { ...entries[key], ...value } : value
+    }
+  }
+  return Object.entries(entries)
+}

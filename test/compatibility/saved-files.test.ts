@@ -1,0 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { chosenCourse } from '../../src/course/workshop/chosen-course.ts'
+import { readSettings } from '../../src/progress/settings.ts'
+import { builtCourse } from './built-course.ts'
+import { readSample, released } from './samples.ts'
+import { userOf } from './user.ts'
+
+const folder = released('eeb9ce3')
+
+describe('of the files of eeb9ce3', () => {
+  it('the settings still apply', async () => {
+    const saved = JSON.parse(readFileSync(join(folder, 'settings.json'), 'utf8'))
+    expect(await readSettings(userOf('eeb9ce3', ['settings.json']).config)).toMatchObject(saved)
+  })
+
+  it.each(readSample(folder, 'workshop-pages'))('the workshop keeps the pages and lock codes of %s', (id, before) => {
+    const { pages } = chosenCourse(join(folder, 'workshop.yaml'), builtCourse).lesson(id)
+    const today = Object.fromEntries(pages.map(page => [page.id, page.skipped ? 'skipped' : (page.code ?? 'open')]))
+    expect(today).toMatchObject(before)
+  })
+
+  const lessons = readdirSync(join(folder, 'lessons')).flatMap(track =>
+    readdirSync(join(folder, 'lessons', track)).map(name => `${track}/${name}`),
+  )
+  it.each(lessons)('a copy of the lesson %s opens whole', id => {
+    const before = new Map(readSample(folder, 'lessons')).get(id)
+    const { pages, quiz } = chosenCourse(join(folder, 'lessons', id), builtCourse).lesson(id)
+    expect(pages.map(page => page.id)).toEqual(before.pages)
+    expect(quiz.map(item => item.id)).toEqual(Object.keys(before.questions))
+  })
+})

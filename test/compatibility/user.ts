@@ -1,0 +1,27 @@
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { SHARED_CACHE } from '../e2e/program.ts'
+import { PROGRAM } from '../e2e/terminal.ts'
+import { launch, temporary } from '../e2e/tutor.ts'
+import { environmentIn } from '../support/environment.ts'
+import { released } from './samples.ts'
+
+const argumentsOf = (line: string) => (line.match(/"[^"]*"|\S+/g) ?? []).map(word => word.replaceAll('"', ''))
+
+/** Runs today's built program in a copy of a release's samples. The files in `stored` go into its config folder. */
+export const userOf = (release: string, stored: readonly string[] = []) => {
+  const home = temporary()
+  const [cwd, config] = [join(home, 'samples'), join(home, 'stored')]
+  cpSync(released(release), cwd, { recursive: true })
+  mkdirSync(config)
+  for (const file of stored) cpSync(join(cwd, file), join(config, file))
+  const env = environmentIn(home, { ...SHARED_CACHE, NETSPLIT_CONFIG_DIR: config })
+  const options = { cwd, env, encoding: 'utf8', maxBuffer: 2 ** 28 } as const
+  return {
+    config,
+    run: (line: string, input = '') =>
+      spawnSync(process.execPath, [PROGRAM, ...argumentsOf(line)], { ...options, input }),
+    open: (line: string) => launch({ args: argumentsOf(line), home, cwd, env, cols: 120, rows: 40 }),
+  }
+}

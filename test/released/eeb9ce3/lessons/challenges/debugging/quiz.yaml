@@ -1,0 +1,61 @@
+items:
+  - id: five-lines
+    kind: order
+    stem: Five log lines of one request, from three clocks. What is their real order?
+    misconceptions: [sorted-logs-tell-the-order]
+    steps:
+      - { say: "0.20 App: asking West", why: The request starts here. }
+      - { say: "0.65 West: asking DB", why: West needs the request first. }
+      - { say: "0.17 DB: saved", why: DB has to be asked first. Its clock is behind. }
+      - { say: "0.75 West: DB said OK", why: DB answers after it saves. }
+      - {
+          say: "0.40 App: West said OK",
+          why: "The app hears last. Its stamp is lower only because West's clock is ahead.",
+        }
+  - id: first-step
+    kind: single
+    stem: Now and then an order is charged twice. What do you do first?
+    options:
+      - say: Sort all logs by time and read from the top.
+        why: The clocks differ, so an effect can be listed before its cause.
+        misconception: sorted-logs-tell-the-order
+      - say: Follow the id of one such order everywhere.
+        right: true
+        why: The id shows which step ran twice. Then you can reproduce that in a test.
+      - say: Add more logging and wait.
+        why: Logging changes the timing and may hide the bug. You already have a case to study.
+        misconception: timing-bugs-are-luck
+  - id: green
+    kind: single
+    stem: Every step in the trace of a sale says OK. What do you know?
+    options:
+      - say: The count of tickets is right.
+        why: East and West both reported OK, and the count was wrong.
+        misconception: green-trace-means-correct
+      - say: No other request got in its way.
+        why: A trace shows one request, and leaves the others out.
+        misconception: green-trace-means-correct
+      - say: No step noticed an error.
+        right: true
+        why: A step only reports what it checks. You have to check the result separately.
+  - id: line
+    kind: line
+    stem: This simulation runs differently each time, even with the same seed. Which line is to blame?
+    language: python
+    misconceptions: [timing-bugs-are-luck]
+    code: |
+      def simulate(seed, messages):
+        dice = Random(seed)
+        for m in messages:
+          delay = dice.uniform(0, 0.1)
+          m.due = time.time() + delay
+        deliver_by_due_time(messages)
+    options:
+      - { line: 2, why: The same seed gives the same series of numbers. }
+      - { line: 4, why: "The delays come from the seed, so they repeat." }
+      - {
+          line: 5,
+          right: true,
+          why: "It reads the real clock, which the seed does not control. Time has to be simulated, too.",
+        }
+      - { line: 6, why: The same times always give the same order. }

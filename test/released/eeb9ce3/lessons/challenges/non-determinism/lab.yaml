@@ -1,0 +1,242 @@
+# Alice and Bob collect points on one coffee card. Each app reads the points, adds one, and writes the sum.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: app }
+  bob: { role: app }
+  c1..c20: { role: app }
+roles:
+  app: { protocol: database-client, kind: client, config: { timeoutMs: 600000 } }
+  store: { protocol: database, config: { start: [points=100], shipMs: 300 } }
+network:
+  latencyMs: { uniform: { min: 10, max: 90 } }
+seed: 8 # the third round is the first to lose a point
+initial: 100
+invariants: [{ keys: [points], atLeast: 0 }]
+untilMs: 4000
+deadlineMs: 600000
+settlingMs: 400
+workloads:
+  office: { clients: [c1..c20], thinkMs: 0, count: 1, mix: { add: 1 }, keys: [points], startMs: 150 }
+paceMsPerS: 150
+map:
+  - "alice        n1          bob"
+  - "c1           n3           n2"
+cards:
+  store: ["{points}"]
+called: { c1: colleagues }
+words: { no points: "-" }
+story:
+  after pause: "{node}'s app freezes"
+  after resume: "{node}'s app goes on"
+  asks txn: "{client} pays"
+  asks add: ""
+  asks cas: "{client} wants a cake"
+  asks write: The card starts at 100
+  answered: "{client} is done"
+  answered write: ""
+  answered txn: ""
+  answered cas: "{client} gets a cake"
+  refused: "{client} has too few points"
+  # Reads and writes are told when they reach the store, because that order decides.
+  reads: ""
+  writes: ""
+  is read: "{client} {reads|read} {found}"
+  is written: "{client} {writes|write} {left}"
+  merges: "{node} adds {client}'s {change}"
+  starts an election: ""
+  becomes leader: ""
+  agrees: ""
+  completes the majority: ""
+  begins again: "{node} {has|have} to start again"
+  lost-update: An update is lost
+  invariant-broken: "{nodes} {is|are} below zero"
+  acked-write-lost: ""
+keys:
+  a: { do: 'txn(alice [{"f":"add","key":"points","value":1}])', label: Alice buys }
+  b: { do: 'txn(bob [{"f":"add","key":"points","value":1}])', label: Bob buys }
+  w:
+    do: txn(alice [{"f":"add","key":"points","value":1}]) txn(bob [{"f":"add","key":"points","value":1}])@110
+    label: both buy
+  z: { do: pause(alice), label: freeze Alice, tells: Alice's app freezes }
+  o: { do: resume(alice), label: wake her, tells: Alice's app goes on }
+  e:
+    tells: Alice's app freezes for 2 s
+    do: pause(alice 2000)@1 txn(alice [{"f":"add","key":"points","value":1}]) txn(bob [{"f":"add","key":"points","value":1}])@200
+    label: both buy, Alice freezes
+  s:
+    do: txn(alice [{"f":"add","key":"points","value":-70}]) txn(bob [{"f":"add","key":"points","value":-70}])@800
+    label: both spend 70
+  p: { do: cut(n1), label: cut n1 off, tells: n1 is cut off }
+  h: { do: heal, label: heal, tells: The network is back }
+knobs:
+  setup:
+    values:
+      one: { label: one server, without: [n2, n3, c1..c20] }
+      threads: { label: two threads, without: [n2, n3, c1..c20], links: { "alice,bob|n1": { latencyMs: 0.1 } } }
+      office: { label: an office, without: [n2, n3, alice, bob], network: { latencyMs: 1 } }
+      # Databases that exchange their differences, each exactly once, are an operation-based counter.
+      crdt: { label: two copies, without: [n3, c1..c20], set: { bob.servers: [n2] } }
+      log:
+        label: one log
+        without: [c1..c20]
+        network: { latencyMs: 10 }
+        roles:
+          store: { protocol: raft, config: { forward: true } }
+          app: { protocol: client, config: { stick: true, timeoutMs: 1000 } }
+        set: { alice.servers: [n1], bob.servers: [n2] }
+  guard:
+    key: g
+    label: guard
+    restarts: true
+    values:
+      none: {}
+      lock: { set: { app.locks: true } }
+      # For one key, "the first to commit wins" is a compare-and-set on its version.
+      cas: { label: compare-and-set, set: { store.isolation: snapshot } }
+charts:
+  - title: until all twenty are done
+    unit: ms
+    bars:
+      - { say: "one card, compare-and-set", claim: hot-cas }
+      - { say: "one card, lock", claim: hot-lock }
+      - { say: "a card each, compare-and-set", claim: cold-cas }
+      - { say: "a card each, lock", claim: cold-lock }
+
+predictions:
+  - id: orders
+    ask: Two apps each read and then write. These four steps can reach the server in six sequences. How many of them lose a point?
+    # This run is one of the six. The claim "orders" counts them all.
+    run: { do: a@100 b@130, untilMs: 600 }
+    options:
+      - say: None. n1 takes one step at a time.
+        why: It does, but Bob's read can come between Alice's read and her write.
+        truth: n1 has points=102
+        misconceptions: [races-need-a-network]
+      - say: One, if both start at the same instant.
+        why: They need not start together. It is enough that both read before either writes.
+        misconceptions: [same-input-same-result]
+      - say: Four. Any overlap is enough.
+        why: Only two sequences let one app finish before the other one reads.
+        truth: see lost-update
+  - id: hot
+    ask: Twenty people add a point to one card at once. With a lock that takes about 0.3 s. How long does it take with compare-and-set?
+    run: { knobs: { setup: office, guard: cas }, do: slow(n1 2), untilMs: 1200 }
+    options:
+      - say: Less time
+        why: Nobody waits for a lock, but every write that succeeds makes the others start again.
+        truth: measure latency max <= 250
+        misconceptions: [optimistic-is-faster]
+      - say: About as long
+        why: The writes succeed one at a time in both cases, but now the server also handles all failed attempts.
+        truth: measure latency max >= 251 and measure latency max <= 499
+      - say: Much longer
+        why: Most attempts fail, and each one takes up the server's time.
+        truth: measure latency max >= 500
+
+goals:
+  - id: again
+    say: Keep buying until a point goes missing
+    when: see lost-update
+    tips:
+      - Buy another round in the same run. Every message has a different delay.
+      - Two coffees should add two points. Watch the number on n1.
+      - Press w and space. When both are done, do it again.
+    solution: w@100 w@1100 w@2100
+    wrong:
+      - { do: a@100 b@1100, because: "Alice was done before Bob began, so nothing could go wrong." }
+  - id: threads
+    say: Three coffees, one point
+    knobs: { setup: threads }
+    steps:
+      - { say: three purchases are done, when: measure ok >= 3, now: "{ok} so far" }
+      - { say: the card says 101, when: n1 has points=101 }
+    tips:
+      - A frozen thread still believes the number that it has read.
+      - Let Alice ask for the points, and freeze her before she writes.
+      - Press a and z. Then b and space, twice. Then o and space.
+    solution: a@100 z@100 b@200 b@400 o@600
+    wrong: [{ do: a@100 b@200 b@400, because: "Each thread was done before the next one read." }]
+  - id: guard
+    say: Find the right guard
+    steps:
+      - { say: the card says 102, when: n1 has points=102 and did pause and measure operations = 2 }
+      - {
+          say: Bob waits under 1 s,
+          when: bob ok and measure latency of bob max <= 1000,
+          now: "{latency of bob max} ms",
+        }
+    tips:
+      - Try each guard. What can Bob do while Alice is frozen?
+      - A frozen app keeps its lock.
+      - Press g until it says compare-and-set, then e and space.
+    solution: { knobs: { guard: cas }, do: e@100 }
+    wrong:
+      - { do: e@100, because: "Alice woke up and overwrote Bob's point." }
+      - { knobs: { guard: lock }, do: e@100, because: "No point was lost, but Bob had to wait for Alice's lock." }
+  - id: overdraw
+    say: Get both copies below zero
+    knobs: { setup: crdt }
+    when: n1,n2 has points=-40
+    tips:
+      - Each app checks for 70 points, but only on its own copy.
+      - Keep the news of Alice's cake from n2 until Bob has his.
+      - Press p, s and space. When Bob has written, press h.
+    solution: p@100 s@200 h@2000
+    wrong: [{ do: s@200, because: "n2 heard of Alice's cake in time, so Bob had too few points." }]
+
+claims:
+  - { id: orders, run: { do: a b }, orders: true, expect: see lost-update, in: [0.66, 0.67] }
+  - id: guarded
+    run: { do: a b, over: { guard: [lock, cas] } }
+    orders: true
+    expect: see lost-update
+    in: never
+  - { id: third-time, run: { do: w@100 w@1100 }, expect: n1 has points=104 }
+  - {
+      id: hot-cas,
+      run: { knobs: { setup: office, guard: cas }, do: slow(n1 2) },
+      expect: n1 has points=120,
+      measure: latency max,
+      atLeast: 500,
+    }
+  - id: hot-lock
+    run: { knobs: { setup: office, guard: lock }, do: slow(n1 2) }
+    expect: n1 has points=120
+    measure: latency max
+    atLeast: 250
+    atMost: 349
+  - id: cold-cas
+    run:
+      knobs: { setup: office, guard: cas }
+      untilMs: 149 # before the workload begins
+      do: >-
+        slow(n1 2)
+        add(c1 card1 1) add(c2 card2 1) add(c3 card3 1) add(c4 card4 1) add(c5 card5 1)
+        add(c6 card6 1) add(c7 card7 1) add(c8 card8 1) add(c9 card9 1) add(c10 card10 1)
+        add(c11 card11 1) add(c12 card12 1) add(c13 card13 1) add(c14 card14 1) add(c15 card15 1)
+        add(c16 card16 1) add(c17 card17 1) add(c18 card18 1) add(c19 card19 1) add(c20 card20 1)
+    measure: latency max
+    atMost: 100
+    expect: measure ok = 20
+  - id: cold-lock
+    run:
+      knobs: { setup: office, guard: lock }
+      untilMs: 149
+      do: >-
+        slow(n1 2)
+        add(c1 card1 1) add(c2 card2 1) add(c3 card3 1) add(c4 card4 1) add(c5 card5 1)
+        add(c6 card6 1) add(c7 card7 1) add(c8 card8 1) add(c9 card9 1) add(c10 card10 1)
+        add(c11 card11 1) add(c12 card12 1) add(c13 card13 1) add(c14 card14 1) add(c15 card15 1)
+        add(c16 card16 1) add(c17 card17 1) add(c18 card18 1) add(c19 card19 1) add(c20 card20 1)
+    measure: latency max
+    atLeast: 110
+    expect: measure ok = 20
+  - id: one-log
+    run:
+      knobs: { setup: log }
+      do: write(bob points 100)@500 cas(alice,bob points {"from":100,"to":30})@800
+      untilMs: 1300
+    expect: n1..n3 has points=30 and measure ok = 3
+  - id: minority
+    run: { knobs: { setup: log }, do: "p@500 a@1000 b@1000", untilMs: 2100 }
+    expect: bob ok and not alice ok

@@ -1,0 +1,162 @@
+# Alice takes bets on a football match. Three machines keep the odds, at three distances. Nothing fails in this lab.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: person, at: n1 }
+  bob: { role: person, at: n2 }
+  carol: { role: person, at: n3 }
+roles:
+  # Each asks the machine in the own city.
+  person: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1500 } }
+  store:
+    protocol: quorum
+    config: { n: 3, r: 1, w: 1, readRepair: off, antiEntropyMs: 0, replicaTimeoutMs: 1000 }
+network:
+  latencyMs: 20
+  links:
+    # About 40 ms there and back, and about 120.
+    n1|n2: { latencyMs: { uniform: { min: 10, max: 30 } } }
+    n1|n3: { latencyMs: { uniform: { min: 40, max: 80 } } }
+    n2|n3: { latencyMs: { uniform: { min: 35, max: 70 } } }
+untilMs: 3000
+deadlineMs: 1500
+settlingMs: 300
+openAtMs: 500
+script: write(alice odds 5)@100
+map:
+  - "alice          bob            carol"
+  - "n1             n2             n3"
+# As wide as the room of a person, so that each stands above the one who bets there.
+titles: ["Berlin   ", "Lisbon   ", "Chicago  "]
+cards:
+  store: ["pays {odds}"]
+words: { nothing: $5, "5": $5, "2": $2, reads: gets }
+story:
+  asks write: "{client} sets the payout to ${value}"
+  answered write: "{client} has an OK"
+  asks read: "{client} bets $1"
+  answered read: "{client}'s bet pays ${value}"
+  stale-read: That is the old payout
+  new-then-old: The new payout, then the old one
+  diverged: ""
+  converged: ""
+keys:
+  w:
+    do: write(alice odds 2) read(bob odds)@when(alice.write#2 ok)+15 read(carol odds)@when(alice.write#2 ok)+15
+    label: a goal, and two bets
+    tells: Berlin scores
+knobs:
+  write:
+    key: c
+    label: an OK waits for
+    restarts: true
+    values:
+      one: { label: 1 copy }
+      two: { label: 2 copies, set: { store.w: 2 } }
+      three: { label: 3 copies, set: { store.w: 3 } }
+  read:
+    key: a
+    label: a bet asks
+    restarts: true
+    values:
+      one: { label: 1 copy }
+      two: { label: 2 copies, set: { store.r: 2 } }
+      three: { label: 3 copies, set: { store.r: 3 } }
+tradeoff: { knob: write, writer: alice, readers: [bob, carol], afterMs: 15, key: odds }
+
+predictions:
+  - id: wait-for-all
+    ask: A message goes to Lisbon and back in about 40 ms, and to Chicago in about 120 ms. Nothing fails. Alice in Berlin changes a value on three machines, one in each city, and her OK waits until all three have it. How long does she wait?
+    run: { knobs: { write: three }, do: w@600, seed: 4, untilMs: 1200 }
+    options:
+      - say: About 1 ms. Nothing has failed.
+        why: The messages have to travel all the same, and she waits for the last answer.
+        truth: measure latency of alice max <= 5
+        misconceptions: [consistency-costs-nothing-without-a-cut]
+      - say: About 40 ms
+        why: By then Lisbon has answered. Chicago has not.
+        truth: measure latency of alice max >= 6 and measure latency of alice max <= 60
+      - say: About 120 ms
+        why: All machines are asked at the same time, and Chicago answers last.
+        truth: measure latency of alice max >= 100 and measure latency of alice max <= 140
+      - say: About 160 ms
+        why: That would be one after the other. n1 asks both at the same time.
+        truth: measure latency of alice max >= 141
+  - id: ask-all
+    ask: Three machines keep a value. Alice gets an OK as soon as one of them has the new one. But whoever reads asks all three, and takes the newest answer. Bob and Carol read a moment after Alice's OK. Who gets the old value?
+    run: { knobs: { read: three }, do: w@600, untilMs: 1200 }
+    options:
+      - say: Nobody
+        why: One of the three machines is the one that Alice told.
+        truth: bob.read ok =2 and carol.read ok =2
+      - say: Only Carol, who is the farthest away
+        why: She waits longest, but n1 is among the machines that she asks.
+        truth: bob.read ok =2 and carol.read ok =5
+      - say: Both. Only one machine knows.
+        why: One is enough, because they ask all three and take the newest answer.
+        truth: bob.read ok =5 and carol.read ok =5
+
+goals:
+  - id: in-between
+    say: Quick, and mostly up to date
+    steps:
+      - { say: an OK takes 60 ms at most, when: alice.write#2 ok and measure latency of alice max <= 60 }
+      - { say: "in the picture, most answers are up to date", when: knob write=two or knob write=three }
+      - { say: Bob and Carol have bet, when: bob.read ok and carol.read ok }
+    tips:
+      - In the picture, left is quick, and low is up to date.
+      - One copy leaves too many old answers, and three take too long.
+      - Press c until it says "2 copies". Then press w and space.
+    solution: { knobs: { write: two }, do: w@600, untilMs: 1200 }
+    wrong:
+      - { do: w@600, untilMs: 1200, because: "With one copy most bets are old." }
+      - { knobs: { write: three }, do: w@600, untilMs: 1200, because: "Chicago is too far away for 60 ms." }
+  - id: quick-bets
+    say: Quick bets, and none is old
+    steps:
+      - { say: both bets pay $2, when: bob.read ok =2 and carol.read ok =2 }
+      - {
+          say: a bet takes 10 ms at most,
+          when: "measure latency of bob,carol max <= 10",
+          now: "the slowest: {latency of bob,carol max} ms",
+        }
+    tips:
+      - Somebody has to wait. If it is not those who bet, who is left?
+      - Let a bet ask one copy. Then Alice's OK has to wait until all copies know.
+      - Press a and c until a bet asks 1 copy, and an OK waits for 3. Then press w and space.
+    solution: { knobs: { write: three }, do: w@600, untilMs: 1200 }
+    wrong:
+      - {
+          knobs: { read: three },
+          do: w@600,
+          untilMs: 1200,
+          because: "None is old, but every bet waits for Chicago or Berlin.",
+        }
+      - {
+          knobs: { read: two, write: two },
+          do: w@600,
+          untilMs: 1200,
+          because: "Two copies each are up to date as well, but bets still wait.",
+        }
+      - { do: w@600, untilMs: 1200, because: "The bets are quick, and old." }
+
+claims:
+  - id: one-copy
+    say: With one copy Alice has her OK at once, and most bets are old.
+    run: { do: w@600, untilMs: 1200 }
+    seeds: 50
+    expect: measure latency of alice max <= 2 and carol.read ok =5
+  - id: two-copies
+    say: With two copies she waits 40 ms, and Bob is up to date.
+    run: { knobs: { write: two }, do: w@600, untilMs: 1200 }
+    seeds: 50
+    expect: measure latency of alice max <= 62 and bob.read ok =2
+  - id: three-copies
+    say: With three copies nobody is late, and she waits for Chicago.
+    run: { knobs: { write: three }, do: w@600, untilMs: 1200 }
+    seeds: 50
+    expect: measure latency of alice max >= 80 and bob.read ok =2 and carol.read ok =2
+  - id: readers-wait
+    say: If every bet asks all, nobody is late either, and those who bet wait.
+    run: { knobs: { read: three }, do: w@600, untilMs: 1200 }
+    seeds: 50
+    expect: measure latency of alice max <= 2 and not see stale-read and measure latency of bob,carol min >= 70
