@@ -40,9 +40,12 @@ export const startApp = async (
   follow?: Follow,
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
-  const settings = await readSettings(directory)
+  const notices: string[] = []
+  const settings = await readSettings(directory, notice => notices.push(notice))
   const isFresh = start.kind === 'lesson' && start.fresh === true
   const stored = readProgress(directory)
+  if (isFresh) notices.push('With --fresh, nothing that you do is saved.')
+  else if (stored.notice !== null) notices.push(stored.notice)
   const { colour, unicode, screenReader } = terminal.capabilities
   const home = startModel({
     nowMs: Date.now(),
@@ -56,7 +59,7 @@ export const startApp = async (
     labs: labEntries(course),
     progress: foldProgress(isFresh ? [] : stored.events),
     settings,
-    notice: isFresh ? 'With --fresh, nothing that you do is saved.' : stored.notice,
+    notice: notices.join(' ') || null,
   })
   let store: ProgressStore | undefined
   // Saving needs modules of Node that are slow to load. The first picture does not wait for them.
@@ -151,7 +154,10 @@ const storePorts = (
     keepSettings: async settings => {
       // conf blocks the screen while it writes, so the journal first finds out whether the disk answers.
       const store = await openStore()
-      if ((await store.add([])).saved) await keepSettings(directory, settings)
+      if (!(await store.add([])).saved) return
+      const refusal = await keepSettings(directory, settings)
+      // The app shows the message of a failed effect as a notice.
+      if (refusal !== null) throw new Error(refusal)
     },
   }
 }
