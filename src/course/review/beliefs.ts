@@ -25,6 +25,7 @@ const contrast = (item: Question, answer: Answer): Pick<Belief, 'believed' | 'kn
     const [said, right] = [item.steps[order[at] ?? -1], item.steps[at]]
     return said && right ? { believed: `Step ${at + 1}: ${said.say}`, known: `Step ${at + 1}: ${right.say}` } : null
   }
+  if (answer.kind === 'choices' && answer.choices.length === 0) return null
   const { options } = grade(item, answer)
   const said = options.find(({ chosen, right }) => chosen && !right)
   const missed = options.find(({ chosen, right }) => right && !chosen)

@@ -1,3 +1,4 @@
+import { migrateEvent } from '../first-release/migrate-events.ts'
 import { earlier } from '../progress.ts'
 import { isUnderstood, type ProgressEvent, type StoredEvent } from '../progress-event.ts'
 
@@ -5,7 +6,7 @@ import { isUnderstood, type ProgressEvent, type StoredEvent } from '../progress-
 export const BREAK_MINUTES = 10
 
 export const inOrder = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
-  events.filter(isUnderstood).sort(earlier)
+  events.filter(isUnderstood).map(migrateEvent).sort(earlier)
 
 /** The minutes that one person spent on each page of a lesson, the first time through. Pages that they never turned are left out. */
 export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string): ReadonlyMap<string, number> => {
