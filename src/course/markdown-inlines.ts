@@ -6,13 +6,15 @@ import type { Inline } from './prose.ts'
 export interface Where {
   readonly file: string
   readonly line: number
+  /** Released lessons may have any Markdown inside emphasis, quotes and lists. So there it is shown as well as can be, and never refused. */
+  readonly isNested?: boolean
 }
 
 /** Pairs each of a series of tokens with the line on which it begins. */
-export const located = (tokens: readonly Token[], { file, line }: Where): readonly [MarkedToken, Where][] => {
-  let next = line
+export const located = (tokens: readonly Token[], start: Where): readonly [MarkedToken, Where][] => {
+  let next = start.line
   return tokens.map(token => {
-    const where = { file, line: next }
+    const where = { ...start, line: next }
     next += token.raw.split('\n').length - 1
     return [token as MarkedToken, where]
   })
@@ -21,10 +23,10 @@ export const located = (tokens: readonly Token[], { file, line }: Where): readon
 /** Text, `**strong**`, `*emphasis*`, `` `code` `` and `[words](glossary:entry)`. Where they are nested, the innermost style wins. */
 export const inlines = (tokens: readonly Token[], start: Where, style?: Inline['style']): Inline[] =>
   located(tokens, start).flatMap(([token, where]): Inline[] => {
-    if (style !== undefined && isLiteral(token)) return [styled(token.raw, style)]
+    const isNested = style !== undefined || where.isNested
     switch (token.type) {
       case 'text':
-        return token.tokens?.length ? inlines(token.tokens, where, style) : plainWords(token.raw, where, style)
+        return token.tokens?.length ? inlines(token.tokens, where, style) : plainWords(token.raw, style)
       case 'escape':
         return [styled(token.text, style)]
       case 'strong':
@@ -39,8 +41,11 @@ export const inlines = (tokens: readonly Token[], start: Where, style?: Inline['
         // The list item shows it.
         return []
       case 'link':
-        return [glossaryTerm(token, where)]
+        return isNested && !GLOSSARY_LINK.test(token.href)
+          ? [styled(spelledOut(token), style)]
+          : [glossaryTerm(token, where)]
       default:
+        if (isNested) return [styled(token.type === 'image' ? spelledOut(token) : token.raw, style)]
         throw unsupported(token.type === 'del' ? 'strikethrough' : token.type, where)
     }
   })
@@ -53,22 +58,20 @@ const unsupported = (what: string, where: Where): ContentError =>
     `${what} is not part of a lesson's Markdown; use plain words, emphasis, code or a glossary link`,
   )
 
-/** Within emphasis, a bare address and a placeholder such as `<Enter>` are meant as they are written. */
-const isLiteral = (token: MarkedToken): boolean =>
-  token.type === 'link' ? token.raw === token.text : token.type === 'html' && /^<(?!br\b)[\w -]+>$/i.test(token.raw)
+const GLOSSARY_LINK = /^glossary:([a-z0-9-]+)$/
+
+const spelledOut = ({ text, href }: Tokens.Link | Tokens.Image): string => (text === href ? href : `${text} (${href})`)
 
 /** CommonMark leaves `**Note:**text` as it is, which is the usual way to write in a language without spaces. */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 
-const plainWords = (raw: string, where: Where, style: Inline['style']): Inline[] => {
-  if (/^\[\^[^\]]+\]:/m.test(raw)) throw unsupported('a footnote', where)
-  return raw.split(MISSED_EMPHASIS).flatMap((part, index) => {
+const plainWords = (raw: string, style: Inline['style']): Inline[] =>
+  raw.split(MISSED_EMPHASIS).flatMap((part, index) => {
     const isMarked = index % 2 === 1
-    const text = decode(isMarked ? part.replaceAll('*', '') : part, where).replace(/\s*\n\s*/g, ' ')
+    const text = decode(isMarked ? part.replaceAll('*', '') : part).replace(/\s*\n\s*/g, ' ')
     if (isMarked) return styled(text, part.startsWith('**') ? 'strong' : 'emphasis')
     return text === '' ? [] : styled(text, style)
   })
-}
 
 const ENTITIES: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -91,16 +94,15 @@ const ENTITIES: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-const decode = (text: string, where: Where): string =>
+const decode = (text: string): string =>
   text.replace(/&(#\d+|#x[\da-f]+|[a-z]{2,}\d*);/gi, (entity, name: string) => {
     const code = name.startsWith('#') ? Number(`0${name.slice(1)}`) : Number.NaN
     const character = code <= 0x10ffff ? String.fromCodePoint(code) : ENTITIES.get(name)
-    if (character !== undefined && controlCharacterAt(character) < 0) return character
-    throw new ContentError(where, `${entity} cannot be shown; type the character itself, or write \\& for an ampersand`)
+    return character !== undefined && controlCharacterAt(character) < 0 ? character : entity
   })
 
 const glossaryTerm = (link: Tokens.Link, where: Where): Inline => {
-  const term = /^glossary:([a-z0-9-]+)$/.exec(link.href)?.[1]
+  const term = GLOSSARY_LINK.exec(link.href)?.[1]
   if (term === undefined)
     throw new ContentError(
       where,

@@ -37,9 +37,9 @@ export const parseMarkdown = (text: string, file: string, firstLine: number): Bl
 }
 
 /** Nested blocks are flattened: each gets a margin that shows the quotes and list items around it. */
-const blocksOf = (tokens: readonly Token[], start: Where, margin: string): Block[] => {
-  if (margin.length > WIDEST_MARGIN) throw tooDeep(start)
-  return located(tokens, start).flatMap(([token, where]) =>
+const blocksOf = (tokens: readonly Token[], start: Where, wanted: string): Block[] => {
+  const margin = wanted.slice(0, WIDEST_MARGIN)
+  return located(tokens, { ...start, isNested: margin !== '' }).flatMap(([token, where]) =>
     blocksOfToken(token, where, margin).map(block => (margin === '' ? block : { margin, ...block })),
   )
 }
@@ -62,6 +62,7 @@ const blocksOfToken = (token: MarkedToken, where: Where, margin: string): Block[
     case 'code':
       return [{ kind: 'code', language: token.lang ?? '', lines: token.text.split('\n') }]
     default: {
+      if (where.isNested) return [{ kind: 'code', language: '', lines: token.raw.trimEnd().split('\n') }]
       const what = token.type === 'hr' ? 'a horizontal rule' : token.type === 'def' ? 'a link definition' : token.type
       throw new ContentError(
         where,
@@ -79,7 +80,8 @@ const listBlocks = ({ ordered, start, items }: Tokens.List, first: Where, margin
     const { tokens, task, checked } = token as Tokens.ListItem
     const inside = blocksOf(tokens, where, indented)
     const nested = located(tokens, where).find(([{ type }]) => type === 'list')
-    if (nested) throw new ContentError(nested[1], 'a list stands within a list; make it two lists or a sentence')
+    if (nested && margin === '')
+      throw new ContentError(nested[1], 'a list stands within a list; make it two lists or a sentence')
     const [head] = inside
     const opensWithWords = head?.kind === 'paragraph' && head.margin === indented
     const item = [...(task ? [{ text: checked ? '[x] ' : '[ ] ' }] : []), ...(opensWithWords ? head.text : [])]

@@ -48,8 +48,8 @@ export interface Page {
   readonly code?: string
 }
 
-const HEADING = '## '
-const MORE = /^### More\s*$/
+const HEADING = /^##\s/
+const MORE = /^###\s+More\s*$/
 const SETTING = /^([a-z]+): *(.*)$/
 
 type Settings = Map<string, { readonly value: string; readonly line: number }>
@@ -92,7 +92,7 @@ const MOST_PAGES = 50
 /** Splits a lesson's Markdown into pages. `firstLine` is the line of the file on which `text` begins. */
 export const parsePages = (text: string, file: string, firstLine: number): Page[] => {
   const lines = text.split('\n')
-  const starts = lines.flatMap((line, index) => (line.startsWith(HEADING) ? [index] : []))
+  const starts = lines.flatMap((line, index) => (HEADING.test(line) ? [index] : []))
   const [first] = starts
   const before = lines.slice(0, first).findIndex(line => line.trim() !== '')
   if (first === undefined || before >= 0)
@@ -202,7 +202,7 @@ const viewsOf = (settings: Settings, file: string, before: Draft | undefined): r
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, before: Draft | undefined): Draft => {
-  const title = (lines[0] ?? '').slice(HEADING.length).trim()
+  const title = (lines[0] ?? '').replace(HEADING, '').trim()
   if (title === '') throw new ContentError({ file, line }, 'this page has no title; write one behind the ##')
   const settings = settingsOf(lines.slice(1), file, line + 1)
   const from = 1 + settings.size

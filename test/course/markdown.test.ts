@@ -41,19 +41,25 @@ it.each([
 })
 
 it.each([
-  ['a\n**![b](c.png)**', '2: image'],
-  ['*a ~~b~~*', '1: strikethrough'],
-  ['**a<br>b**', '1: html'],
-  ['**a <i>b</i> c**', '1: html'],
-  ['- a\n\n- *[b](https://example.org)*', '3: the link'],
-  ['> a\n>\n> |b|\n> |-|', '3: table'],
-  ['> a\n>\n> ---', '3: a horizontal rule'],
-  ['- a\n\n  <div>b</div>', '3: html'],
-  ['> - a\n>   - b', '2: a list stands within a list'],
-  ['a[^1]\n\n[^1]: b c d', '3: a footnote'],
-  ['&#27;', '1: &#27; cannot be shown'],
-  ['&constructor;', '1: &constructor; cannot be shown'],
-  ['>>>>>>> a', '1: this page has lists or quotes within'],
+  ['**![b](c.png)**', ['strong(b (c.png))']],
+  ['*a ~~b~~*', ['emphasis(a )emphasis(~~b~~)']],
+  ['- *[b](https://example.org)*', ['• emphasis(b (https://example.org))']],
+  ['> |b|\n> |-|', ['│ code(|b|)', '│ code(|-|)']],
+  ['> - a\n>   - b', ['│ • a', '│   • b']],
+  ['[^1]: b c d', ['[^1]: b c d']],
+  ['&#27; &constructor;', ['&#27; &constructor;']],
+  ['>>>>>>> a', ['│ │ │ │ │ │ a']],
+])('%j, which a release accepted, still opens and loses no words', (markdown, shown) => {
+  expect(outline(markdown)).toEqual(shown)
+})
+
+it.each([
+  ['a\n![b](c.png)', '2: image'],
+  ['a ~~b~~', '1: strikethrough'],
+  ['a<br>b', '1: html'],
+  ['a\n\n[b](https://example.org)', '3: the link'],
+  ['a\n\n---', '3: a horizontal rule'],
+  ['- a\n  - b', '2: a list stands within a list'],
 ])('%j is refused at line %s', (markdown, sentence) => {
   expect(refusal(() => parse(markdown))).toContain(`lesson.md:${sentence}`)
 })
