@@ -7,6 +7,9 @@ import type { Course } from './course/load.ts'
 import { suggestion } from './kernel/suggestion.ts'
 import type { Lab } from './lab/definition/lab.ts'
 
+/** The one lab of the first release whose name is gone. Scripts that press its keys need it, not its successor. */
+const RETIRED_LAB = 'start/how-to-use-the-lab'
+
 /** Every lab that has a name: the lessons', then those of the sandbox and of the real systems. */
 export const labRows = (course: Course): readonly LabRow[] => [
   ...allLessons(course.index).map((lesson): LabRow => ({ name: lesson.id, kind: 'lesson', title: lesson.title })),
@@ -21,6 +24,8 @@ export const findLab = (course: Course, name: string): Lab => {
   if (allLessons(course.index).some(lesson => lesson.id === name)) return labOf(course.lesson(name).lab)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
   if (preset) return labOf(preset.lab)
+  const first = name === RETIRED_LAB && course.firstLabs().find(({ lab }) => lab.id === name)
+  if (first) return labOf(first.lab)
   throw new ContentError(
     { file: name },
     `there is no such lab; ${suggestion(

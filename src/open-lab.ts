@@ -1,8 +1,10 @@
 import { basename, dirname } from 'node:path'
+import type { ReadLab } from './course/first-format/first-format.ts'
 import { createLaboratory, labOf } from './course/laboratory.ts'
 import { type Course, isLabFile } from './course/load.ts'
 import type { Lab } from './lab/definition/lab.ts'
 import { findLab } from './labs.ts'
+import { sanitizeLine } from './tui/plain.ts'
 
 /** A lab in a file of its own. Run codes name it by this file. */
 const readLab = async (file: string): Promise<Lab> => {
@@ -16,5 +18,14 @@ const readLab = async (file: string): Promise<Lab> => {
 }
 
 /** The lab of this name, or in this file. Throws ContentError. */
-export const openLab = async (course: Course, name: string): Promise<Lab> =>
+export const labNamed = async (course: Course, name: string): Promise<Lab> =>
   isLabFile(name) ? readLab(name) : findLab(course, name)
+
+/** Like `labNamed`, and says on stderr which parts of a lab in the first format do not run as they are written. */
+export const openLab = async (course: Course, name: string): Promise<Lab> => {
+  const lab = await labNamed(course, name)
+  const { migration }: ReadLab = lab.definition
+  for (const { kind, line, says } of migration?.notes ?? [])
+    if (kind !== 'display') process.stderr.write(`netsplit: ${sanitizeLine(`${name}, line ${line}: ${says}`)}.\n`)
+  return lab
+}

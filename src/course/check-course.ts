@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { findFile } from '../files/list-files.ts'
-import { checkLesson, type LessonCheck, type ScreenRules } from './check-lesson.ts'
+import { checkLesson, type LessonCheck, refusedParts, type ScreenRules } from './check-lesson.ts'
 import { attempt, ContentError } from './content-error.ts'
 import { createLaboratory } from './laboratory.ts'
 import type { Course } from './load.ts'
@@ -40,7 +40,11 @@ export const partsToCheck = (folder: string, rules: Rules): readonly CoursePart[
 
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
-  check: () => ({ lesson: null, troubles: errorsOf(() => parseLabs(folder, createLaboratory())) }),
+  check: () => {
+    const labs = attempt(() => parseLabs(folder, createLaboratory()))
+    if (labs instanceof ContentError) return { lesson: null, troubles: [labs] }
+    return { lesson: null, troubles: labs.flatMap(({ name, lab }) => refusedParts(join(folder, `${name}.yaml`), lab)) }
+  },
 })
 
 const lessonPart = (id: string, place: string, shared: Shared, rules: ScreenRules): CoursePart => ({

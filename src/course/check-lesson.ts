@@ -4,11 +4,11 @@ import type { ClaimResult } from '../lab/tasks/claim.ts'
 import { goalTroubles } from '../lab/tasks/goal.ts'
 import { predictionTroubles } from '../lab/tasks/prediction.ts'
 import { attempt, ContentError } from './content-error.ts'
+import type { ReadLab } from './first-format/first-format.ts'
 import { labOf, type RememberingLaboratory } from './laboratory.ts'
 import type { Lesson } from './lesson.ts'
 import type { Page } from './page.ts'
-import { type LessonFiles, parseLesson } from './parse-lesson.ts'
-import { readYaml } from './yaml-file.ts'
+import { type LessonFiles, parseLesson, readLab } from './parse-lesson.ts'
 
 /** What came of checking a lesson. */
 export interface LessonCheck {
@@ -34,7 +34,7 @@ export const checkLesson = (
   const lesson = attempt(() => parseLesson(files, laboratory))
   if (lesson instanceof ContentError) return { lesson: null, troubles: [lesson] }
   const lab = labOf(lesson.lab)
-  const yaml = readYaml(files.lab.file, files.lab.text)
+  const { yaml } = readLab(files.lab)
   const inLab = [
     ...keyTroubles(lab, reserved),
     ...optionTroubles(lab),
@@ -46,14 +46,22 @@ export const checkLesson = (
   return {
     lesson,
     troubles: [
+      ...refusedParts(files.lab.file, lesson.lab),
       ...pageTroubles(lesson, files),
-      ...crowded(lesson, lab).map(
+      // The first format, which has no `teaches`, was written for another layout and has no means to fit this one.
+      ...(lesson.teaches.length === 0 ? [] : crowded(lesson, lab)).map(
         ({ page: { line }, trouble }) => new ContentError({ file: files.lesson.file, line }, trouble),
       ),
       ...inLab.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
     ],
   }
 }
+
+/** The parts of a lab in the first format that need a removed feature. */
+export const refusedParts = (file: string, { migration }: ReadLab): readonly ContentError[] =>
+  (migration?.notes ?? [])
+    .filter(({ kind }) => kind === 'refused')
+    .map(({ line, says }) => new ContentError({ file, line }, `${says}; remove it, since the rest works without it`))
 
 const claimTroubles = ({ holds, sentence }: ClaimResult, claim: Claim, index: number): readonly LabError[] =>
   holds ? [] : [new LabError(['claims', index], `${sentence} Correct the claim ${claim.id}, or the lab.`)]

@@ -30,6 +30,7 @@ export const compileCourse = (from: string, to: string): void => {
   write(contentFiles.glossary, course.glossary())
   write(contentFiles.atlas, course.atlas())
   write(contentFiles.labs, course.labs)
+  write(contentFiles.firstLabs, course.firstLabs())
   for (const { id } of allLessons(course.index)) write(contentFiles.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))
     write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))

@@ -4,6 +4,7 @@ import type { LabDefinition } from '../lab/definition/lab-schema.ts'
 import type { System } from './atlas/system.ts'
 import { ContentError } from './content-error.ts'
 import { allLessons, type CourseIndex } from './course.ts'
+import type { ShippedLab } from './first-format/first-format.ts'
 import type { GlossaryEntry } from './glossary.ts'
 import type { Lesson } from './lesson.ts'
 
@@ -25,6 +26,8 @@ export interface Course {
   glossary(): readonly GlossaryEntry[]
   /** The real systems. */
   atlas(): readonly System[]
+  /** The labs of the first release. No list shows them; only its run codes lead there. */
+  firstLabs(): readonly ShippedLab[]
   /** Labs of no lesson, for the sandbox: one for each protocol worth playing with. */
   readonly labs: readonly SandboxLab[]
 }
@@ -35,6 +38,7 @@ export const contentFiles = {
   glossary: 'glossary.json',
   labs: 'labs.json',
   atlas: 'atlas.json',
+  firstLabs: 'first-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
@@ -59,6 +63,7 @@ export const openCompiled = (folder: string): Course => {
     },
     glossary: () => read(contentFiles.glossary) as readonly GlossaryEntry[],
     atlas: () => read(contentFiles.atlas) as readonly System[],
+    firstLabs: () => read(contentFiles.firstLabs) as readonly ShippedLab[],
     get labs() {
       return read(contentFiles.labs) as readonly SandboxLab[]
     },

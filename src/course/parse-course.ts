@@ -10,11 +10,12 @@ import { ContentError } from './content-error.ts'
 import { controlCharacterAt } from './control-character.ts'
 import type { CourseIndex, LessonSummary } from './course.ts'
 import { type CourseFile, courseSchema } from './course-file.ts'
+import type { ShippedLab } from './first-format/first-format.ts'
 import { type GlossaryEntry, glossarySchema } from './glossary.ts'
 import type { Lesson } from './lesson.ts'
 import { type Course, noSuchLesson, type SandboxLab } from './load.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from './misconceptions.ts'
-import { type Laboratory, type LessonFiles, parseLab, parseLesson, type TextFile } from './parse-lesson.ts'
+import { type Laboratory, type LessonFiles, parseLab, parseLesson, readLab, type TextFile } from './parse-lesson.ts'
 import { forget, type Remember } from './remember.ts'
 import { readYaml, validate } from './yaml-file.ts'
 
@@ -152,9 +153,18 @@ export const parseCourse = (
     },
     glossary: () => shared.glossary,
     atlas: () => atlas,
+    firstLabs: () => bundled?.firstLabs() ?? readFirstLabs(join(folder, 'first-labs'), laboratory),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(own => own.name === name))],
   }
 }
+
+const readFirstLabs = (folder: string, laboratory: Laboratory): readonly ShippedLab[] =>
+  filesIn(folder, ['.yaml']).map(name => {
+    const { file, text } = readText(folder, name)
+    const { hash, ...lab } = readYaml(file, text).value as Pick<ShippedLab, 'hash'> & ShippedLab['lab']
+    laboratory.check(lab)
+    return { hash, lab }
+  })
 
 const readAtlas = (folder: string, laboratory: Laboratory, remember: Remember): readonly System[] => {
   const systems = join(folder, 'systems')
@@ -176,7 +186,7 @@ export const parseLabs = (
     const { name } = parse(file)
     const text = readText(folder, file)
     return remember(`Reading the lab ${name}`, [text.text], () => {
-      const { about } = validate(readYaml(text.file, text.text), labSchema.required({ about: true }))
+      const { about } = validate(readLab(text).yaml, labSchema.required({ about: true }))
       return { name, about, lab: parseLab(text, { id: name, title: name }, laboratory) }
     })
   })

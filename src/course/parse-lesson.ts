@@ -6,7 +6,8 @@ import type { LabNames } from '../lab/language/lab-names.ts'
 import { ScriptError } from '../lab/language/scanner.ts'
 import { parseSetup } from '../lab/language/script-text.ts'
 import { ContentError } from './content-error.ts'
-import { frontMatterSchema } from './front-matter.ts'
+import { currentLab, firstLessonFormat, type ReadLab } from './first-format/first-format.ts'
+import { type FrontMatter, frontMatterSchema } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { type Page, parsePages } from './page.ts'
 import { type QuizItem, quizSchema } from './quiz-item.ts'
@@ -35,24 +36,51 @@ export interface Laboratory {
   quote(lab: LabDefinition, claim: string, field: string): number
 }
 
+/** A lab file in today's format. */
+export type LabSource = Pick<ReadLab, 'migration'> & { readonly yaml: YamlFile }
+
+/** The parts of reading a lesson that depend on the format in which it is written. */
+export interface LessonFormat {
+  readonly front: FrontMatter
+  readonly lab: LabSource
+  readonly quiz: YamlFile
+  /** Null for a number that can no longer be measured. */
+  quote(lab: LabDefinition, claim: string, field: string): number | null
+  pages(text: string, file: string, firstLine: number): readonly Page[]
+  finish(lesson: Lesson): Lesson
+}
+
+const currentFormat = (head: YamlFile, { lab, quiz }: LessonFiles, { quote }: Laboratory): LessonFormat => ({
+  front: validate(head, frontMatterSchema),
+  lab: readLab(lab),
+  quiz: readYaml(quiz.file, quiz.text),
+  quote,
+  pages: parsePages,
+  finish: lesson => lesson,
+})
+
+/** Reads a lab file of any format, without checking it. */
+export const readLab = ({ file, text }: TextFile): LabSource => currentLab(readYaml(file, text))
+
 /** Reads a lesson. Throws ContentError with file, line and remedy at the first thing that is wrong. */
 export const parseLesson = (files: LessonFiles, laboratory: Laboratory): Lesson => {
   const { matter, body, bodyLine } = splitFrontMatter(files.lesson)
   const head = readYaml(files.lesson.file, matter, 2)
-  const front = validate(head, frontMatterSchema)
+  const format = firstLessonFormat(head, files, laboratory) ?? currentFormat(head, files, laboratory)
+  const { front } = format
   if (front.id !== files.id)
     throw new ContentError(
       head.locate(['id']),
       `the id is "${front.id}" but the folder says "${files.id}"; make them the same`,
     )
-  const lab = parseLab(files.lab, front, laboratory)
-  const quiz = parseQuiz(files.quiz, lab)
-  const prose = quoteNumbers(body, files.lesson.file, bodyLine, (claim, field) => laboratory.quote(lab, claim, field))
-  const pages = parsePages(prose, files.lesson.file, bodyLine)
+  const lab = checkedLab(format.lab, front, laboratory)
+  const quiz = parseQuiz(format.quiz, lab)
+  const prose = quoteNumbers(body, files.lesson.file, bodyLine, (claim, field) => format.quote(lab, claim, field))
+  const pages = format.pages(prose, files.lesson.file, bodyLine)
   for (const page of pages) checkPage(page, lab, files.lesson.file)
   checkOrder(pages, files.lesson.file)
   laboratory.check(lab, names => checkRuns(pages, names, files.lesson))
-  return { ...front, track: files.id.split('/')[0] ?? '', pages, lab, quiz }
+  return format.finish({ ...front, track: files.id.split('/')[0] ?? '', pages, lab, quiz })
 }
 
 const splitFrontMatter = ({ file, text }: TextFile): { matter: string; body: string; bodyLine: number } => {
@@ -73,14 +101,14 @@ const splitFrontMatter = ({ file, text }: TextFile): { matter: string; body: str
 }
 
 /** Reads and checks a lab's file; the lab is named after what it belongs to. */
-export const parseLab = (
-  text: TextFile,
-  { id, title }: { readonly id: string; readonly title: string },
-  laboratory: Laboratory,
-): LabDefinition => {
-  const yaml = readYaml(text.file, text.text)
+export const parseLab = (text: TextFile, name: LabName, laboratory: Laboratory): ReadLab =>
+  checkedLab(readLab(text), name, laboratory)
+
+type LabName = Pick<LabDefinition, 'id' | 'title'>
+
+const checkedLab = ({ yaml, migration }: LabSource, { id, title }: LabName, laboratory: Laboratory): ReadLab => {
   const { title: own = title, about: _, ...definition } = validate(yaml, labSchema)
-  const lab = { ...definition, id, title: own }
+  const lab = { ...definition, id, title: own, ...(migration && { migration }) }
   checkLab(lab, yaml, laboratory)
   return lab.charts === undefined ? lab : { ...lab, charts: chartsWithNumbers(lab, lab.charts, yaml, laboratory) }
 }
@@ -103,7 +131,7 @@ const chartsWithNumbers = (
   })
 
 /** A claim's number for this place. Throws ContentError where there is none. */
-const quoted = (place: ConstructorParameters<typeof ContentError>[0], quote: () => number): number => {
+const quoted = <T>(place: ConstructorParameters<typeof ContentError>[0], quote: () => T): T => {
   try {
     return quote()
   } catch (error) {
@@ -120,8 +148,7 @@ const checkLab = (lab: LabDefinition, yaml: YamlFile, laboratory: Laboratory): v
   }
 }
 
-const parseQuiz = (file: TextFile, lab: LabDefinition): readonly QuizItem[] => {
-  const yaml = readYaml(file.file, file.text)
+const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizItem[] => {
   const { items } = validate(yaml, quizSchema)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
   for (const [index, item] of items.entries()) {
@@ -143,7 +170,8 @@ const unknownName = (what: string, name: string, known: readonly string[]): stri
 const reference = /\{\{([a-z0-9-]+)\.([a-z]+(?::[^}]+)?)\}\}/g
 
 /** A number as prose prints it: three significant digits and no more, none after the point from 100 on, thousands parted from 10,000 on. */
-const printed = (value: number): string => {
+const printed = (value: number | null): string => {
+  if (value === null) return '(not measured)'
   if (!Number.isInteger(value) && Math.abs(value) < 100) return String(Number(value.toPrecision(3)))
   const whole = value.toFixed(0)
   return Math.abs(value) < 10_000 ? whole : whole.replace(/\B(?=(\d{3})+$)/g, ',')
@@ -154,7 +182,7 @@ const quoteNumbers = (
   text: string,
   file: string,
   firstLine: number,
-  quote: (claim: string, field: string) => number,
+  quote: (claim: string, field: string) => number | null,
 ): string =>
   text
     .split('\n')
@@ -207,7 +235,7 @@ const checkRuns = (pages: readonly Page[], names: LabNames, { file, text }: Text
       parse()
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error
-      const at = lines.findIndex((one, index) => index >= line && one.startsWith(`${setting}:`))
+      const at = lines.findIndex((one, index) => index >= line && new RegExp(`^(${setting}|> lab):`).test(one))
       throw new ContentError({ file, line: at + 1 }, error.message)
     }
   }
