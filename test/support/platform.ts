@@ -7,10 +7,8 @@ const isPosix = () => process.platform !== 'win32'
 const FEATURES = {
   // ConPTY redraws the screen itself, so the escape sequences that the tests wait for do not arrive as they were written.
   'a POSIX terminal': isPosix,
-  'POSIX signals': isPosix,
   'POSIX file modes': isPosix,
   'named pipes in the file system': isPosix,
-  'unprivileged symbolic links': isPosix,
   // On Windows, a bash on the PATH may be that of WSL, which has other paths and another Node.
   bash: () => isPosix() && spawnSync('bash', ['-c', ':']).status === 0,
   '/dev/full': () => isPosix() && existsSync('/dev/full'),
