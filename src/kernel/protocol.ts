@@ -99,6 +99,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   boot(self: NodeId, peers: readonly NodeId[], disk: Disk | undefined, config: Config): State<Disk, Memory>
   on(state: State<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void
   view(state: State<Disk, Memory>): NodeView
+  /** A shortcut to `view(state).authority`, which is asked for after every event. Worth having where the view is costly. */
+  authority?(state: State<Disk, Memory>): NodeView['authority']
   describe(message: Message): MessageInfo
   /**
    * True where nothing that the node does depends on what its clock shows: it may still set timers. A search of all runs need not tell apart then

@@ -13,7 +13,10 @@ export const philox4x32 = (
   out: Uint32Array,
 ): void => {
   // All of it in signed 32-bit integers, which the compiler keeps in registers.
-  let [x0, x1, x2, x3] = [c0 | 0, c1 | 0, c2 | 0, c3 | 0]
+  let x0 = c0 | 0
+  let x1 = c1 | 0
+  let x2 = c2 | 0
+  let x3 = c3 | 0
   let key0 = k0 | 0
   let key1 = k1 | 0
   for (let round = 0; round < 10; round++) {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { AnyProtocol } from '../kernel/protocol.ts'
 import { subjectOf } from './draw.ts'
-import type { Word64 } from './fnv.ts'
+import { fnv1a64, type Word64 } from './fnv.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from './spec.ts'
 import { genericStrategies } from './strategies.ts'
 import type { Strategy } from './strategy.ts'
@@ -10,6 +10,8 @@ export interface NodePlan {
   readonly spec: NodeSpec
   readonly protocol: AnyProtocol
   readonly subject: Word64
+  /** The subject of a timer's draws. */
+  timerSubject(timer: string): Word64
   /** True when the disk is durable at the end of every event. */
   readonly instantDisk: boolean
 }
@@ -37,6 +39,15 @@ export const planOf = (spec: SimSpec): Plan => {
   return plan
 }
 
+/** Remembers the last name, because a node mostly sets the same timer again and again. */
+const timerSubjects = (prefix: Word64): NodePlan['timerSubject'] => {
+  let last = { timer: '', subject: prefix }
+  return timer => {
+    if (timer !== last.timer) last = { timer, subject: fnv1a64(timer, prefix) }
+    return last.subject
+  }
+}
+
 const prepare = (spec: SimSpec): Plan => {
   const links = new Map<string, Map<string, LinkPlan>>()
   return {
@@ -47,6 +58,7 @@ const prepare = (spec: SimSpec): Plan => {
           spec: node,
           protocol: node.protocol,
           subject: subjectOf(node.id),
+          timerSubject: timerSubjects(subjectOf(`${node.id}/`)),
           instantDisk: node.syncMs === 0,
         },
       ]),

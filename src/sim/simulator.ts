@@ -128,7 +128,6 @@ export const isCut = (world: World, from: NodeId, to: NodeId): boolean => world.
 export const isFaulty = (spec: SimSpec, world: World): boolean =>
   world.held.length > 0 || spec.nodes.some(node => isNodeFaulty(world, node)) || isAnyLinkFaulty(spec, world.links)
 
-/** Asked after every event, so it makes no lists. */
 const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
   for (const from in links) {
     const row = links[from]

@@ -2,7 +2,6 @@ import type { NodeId } from '../kernel/ids.ts'
 import type { TimerRange } from '../kernel/protocol.ts'
 import { monotonicUs, realTimeOf } from './clock.ts'
 import { draw, streams } from './draw.ts'
-import { fnv1a64 } from './fnv.ts'
 import { push, removeAll, removeAt } from './queue.ts'
 import { nodeOf, planOfNode, type Step } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
@@ -64,7 +63,7 @@ const entryOf = (step: Step, id: NodeId, name: string): number =>
  * has the same draw twice, and the counts do not grow.
  */
 const drawOf = (step: Step, id: NodeId, node: NodeState, name: string): number => {
-  const subject = fnv1a64(`/${name}`, planOfNode(step, id).subject)
+  const subject = planOfNode(step, id).timerSubject(name)
   const kind = subject.lo % timerClasses
   const ordinal = (node.timerDraws[kind] ?? 0) + 1
   node.timerDraws[kind] = ordinal

@@ -52,5 +52,6 @@ export const convergence = (scene: Scene): Convergence => {
 export const touchedKeys = (event: TraceEvent, scene: Scene): readonly string[] => {
   const { type } = event.cause
   if (type === 'start' || type === 'act') return heldKeys(scene)
-  return [...new Set(appliedIn(event).map(note => note.key))]
+  const keys = appliedIn(event).map(note => note.key)
+  return keys.length < 2 ? keys : [...new Set(keys)]
 }

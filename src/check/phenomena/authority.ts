@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
+import type { Scene } from '../scene.ts'
 import { sharedFold } from './shared-fold.ts'
 
 type Authority = NonNullable<NodeView['authority']>
@@ -40,18 +41,24 @@ const rivalsAmong = (holders: Authorities['holders'], known: readonly Rivals[], 
   return rivals
 }
 
-const touchedBy = ({ cause, effects }: TraceEvent): ReadonlySet<NodeId> => {
-  const touched = new Set(cause.type === 'act' ? cause.nodes : [cause.node])
-  for (const effect of effects) if (effect.type === 'status') touched.add(effect.node)
+const touchedBy = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
+  const touched = cause.type === 'act' ? [...cause.nodes] : [cause.node]
+  for (const effect of effects) if (effect.type === 'status') touched.push(effect.node)
   return touched
 }
+
+/** A scene may know a node's authority without building its whole view. */
+const authorityOf = (
+  node: NodeId,
+  scene: Scene & { authority?(node: NodeId): Authority | undefined },
+): Authority | undefined => (scene.authority ? scene.authority(node) : scene.view(node).authority)
 
 /** Keeps track through one event. A node that is down is in charge of nothing; a paused one still believes that it is. */
 export const followAuthority = sharedFold<Authorities>((state, event, scene) => {
   let { holders } = state
   for (const node of touchedBy(event)) {
     if (!scene.servers.includes(node)) continue
-    const now = scene.status(node) === 'down' ? undefined : scene.view(node).authority
+    const now = scene.status(node) === 'down' ? undefined : authorityOf(node, scene)
     const before = holders.get(node)
     if (before?.over === now?.over && before?.term === now?.term) continue
     const changed = new Map(holders)

@@ -1,9 +1,10 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { Detector, PhenomenonName } from '../phenomenon.ts'
+import type { PhenomenonName } from '../phenomenon.ts'
 import type { Scene } from '../scene.ts'
 import { inSeconds, plain } from '../wording.ts'
 import { agree, copiesOf, type Held, touchedKeys } from './agreement.ts'
+import type { RestingDetector } from './routine.ts'
 import { appliedIn } from './run-notes.ts'
 import { sharedFold } from './shared-fold.ts'
 import { listed, noSightings, type Sightings, withSighting } from './sightings.ts'
@@ -153,6 +154,8 @@ const observe = sharedFold<Agreement>((state, event, scene) => {
   return next
 })
 
+const restsUntilUs = ({ differing }: Agreement): number => (differing.size === 0 ? Infinity : 0)
+
 const initial: Agreement = {
   differing: new Map(),
   links: new Map(),
@@ -161,21 +164,23 @@ const initial: Agreement = {
 }
 
 /** Live copies of one key differ, and not only because news is still on its way. */
-export const diverged: Detector<Agreement> = {
+export const diverged: RestingDetector<Agreement> = {
   name: 'diverged',
   definition:
     'Live servers hold different values of one key, and not just because an update is on its way: they took writes that know nothing of one another, or without faults and with nothing under way one stayed behind for as long as settling takes.',
   initial,
   observe,
+  restsUntilUs,
   report: state => listed(state.diverged),
 }
 
 /** After a divergence all live copies are equal again, and nothing is under way that could change them. */
-export const converged: Detector<Agreement> = {
+export const converged: RestingDetector<Agreement> = {
   name: 'converged',
   definition:
     'After a divergence all live servers hold equal values again, no fault is in force and no message is under way that could change them.',
   initial,
   observe,
+  restsUntilUs,
   report: state => listed(state.converged),
 }

@@ -2,9 +2,10 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { casMissed } from '../model.ts'
-import type { Detector, Phenomenon } from '../phenomenon.ts'
+import type { Phenomenon } from '../phenomenon.ts'
 import type { Scene } from '../scene.ts'
 import { inSeconds, named, plain } from '../wording.ts'
+import type { RestingDetector } from './routine.ts'
 import { calledIn, completedIn } from './run-notes.ts'
 import { listed, noSightings, type Sightings, withSighting } from './sightings.ts'
 
@@ -111,7 +112,7 @@ const without = (open: Refusals['open'], id: RequestId): Refusals['open'] => {
 }
 
 /** A server that was up throughout left a request unserved: what availability in the sense of the CAP theorem forbids. */
-export const refusedAtLiveNode: Detector<Refusals> = {
+export const refusedAtLiveNode: RestingDetector<Refusals> = {
   name: 'refused-at-live-node',
   definition:
     'A request reached a server that was up the whole time, and got a no, or no answer by the time the client gave up or the run ended.',
@@ -148,5 +149,6 @@ export const refusedAtLiveNode: Detector<Refusals> = {
       open === state.open && troubledUs === state.troubledUs && closed === state.closed && sightings === state.sightings
     return same ? state : { open, troubledUs, closed, sightings }
   },
+  restsUntilUs: ({ open }) => (open.size === 0 ? Infinity : 0),
   report: state => listed(state.sightings),
 }

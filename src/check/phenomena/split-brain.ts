@@ -124,6 +124,8 @@ export const splitBrain: Detector<SplitBrain> = {
   observe(state, event, scene) {
     const authorities = followAuthority(state.authorities, event, scene)
     const { rivals: current } = authorities
+    const isUncontested = current.length + state.past.length + state.replied.size === 0
+    if (isUncontested && authorities === state.authorities) return state
     let replied = withReplies(state.replied, event, current)
     const over = state.authorities.rivals.filter(one => !current.includes(one))
     const past = over.length === 0 ? state.past : [...state.past, ...over].slice(-keptPast)

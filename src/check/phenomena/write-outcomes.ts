@@ -1,8 +1,9 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { Detector, Phenomenon, PhenomenonName } from '../phenomenon.ts'
+import type { Phenomenon, PhenomenonName } from '../phenomenon.ts'
 import type { Scene } from '../scene.ts'
+import type { RestingDetector } from './routine.ts'
 import { appliedIn, completedIn } from './run-notes.ts'
 import { listed, noSightings, type Sightings, withSighting } from './sightings.ts'
 import { canJudge, followSurvival, nothingHidden, reflected, type Survival, settledFrom, unharmed } from './survival.ts'
@@ -121,6 +122,7 @@ const judgeAll = (rule: OutcomeRule, state: WriteOutcomes, scene: Scene, atIndex
 const newlyFollowed = (rule: OutcomeRule, state: WriteOutcomes, event: TraceEvent, scene: Scene): readonly Judged[] => {
   const closed = completedIn(event, scene)
   const ops = scene.ended && !state.ended ? [...closed, ...scene.history.filter(op => op.returnedUs === null)] : closed
+  if (ops.length === 0) return []
   return ops
     .flatMap(op => rule.follow(op, scene))
     .filter(one => !state.followed.some(known => known.write === one.write && known.op === one.op))
@@ -128,7 +130,7 @@ const newlyFollowed = (rule: OutcomeRule, state: WriteOutcomes, event: TraceEven
 }
 
 /** A detector of writes that were lost, or kept, against what the client was told. */
-export const writeOutcomeDetector = (rule: OutcomeRule): Detector<WriteOutcomes> => ({
+export const writeOutcomeDetector = (rule: OutcomeRule): RestingDetector<WriteOutcomes> => ({
   name: rule.name,
   definition: rule.definition,
   initial: {
@@ -154,6 +156,7 @@ export const writeOutcomeDetector = (rule: OutcomeRule): Detector<WriteOutcomes>
     const due = next.followed.length > 0 && (scene.nowUs >= next.dueUs || ends || stirred || settles)
     return due ? judgeAll(rule, next, scene, event.index) : next
   },
+  restsUntilUs: ({ open, dueUs }) => (open.length === 0 ? dueUs : 0),
   report: state =>
     state.open.length === 0
       ? listed(state.final)

@@ -45,7 +45,11 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 const usageOf = (price: Price, counters: Counters, nodes: { view(node: NodeId): NodeView }): number => {
   switch (price.per) {
     case 'GB':
-      return sum(price.links.map(link => counters.linkBytes[link] ?? 0)) / 1e9
+      return (
+        sum(
+          price.links.map(link => link.split('>')).map(([from = '', to = '']) => counters.linkBytes[from]?.[to] ?? 0),
+        ) / 1e9
+      )
     case 'hour':
       return sum(price.nodes.map(node => cpuMs(node, nodes))) / 3_600_000
     case 'million':

@@ -21,8 +21,8 @@ export interface Counters {
   readonly attempts: Counts
   /** Messages sent, by purpose. */
   readonly purposes: Counts
-  /** Bytes sent, by link `n1>n2`. */
-  readonly linkBytes: Counts
+  /** Bytes sent, by sender and receiver. */
+  readonly linkBytes: { [from: string]: Counts }
 }
 
 export const newCounters = (): Counters => ({
@@ -46,7 +46,8 @@ const countMessage = (counters: Counters, { from, to, info: { bytes, purpose, op
   add(counters.messages, from)
   add(counters.bytes, from, bytes)
   add(counters.purposes, purpose)
-  add(counters.linkBytes, `${from}>${to}`, bytes)
+  counters.linkBytes[from] ??= {}
+  add(counters.linkBytes[from], to, bytes)
   if (purpose === 'election') add(counters.elections, from)
   if (purpose === 'request' && op?.startsWith(`${from}#`) && op in counters.attempting) add(counters.attempting, op)
 }

@@ -1,3 +1,4 @@
+import { isRoutine, type RestingDetector } from '../../check/phenomena/routine.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { tellRun } from '../story/tell-run.ts'
@@ -29,19 +30,32 @@ export const findGoals = (run: RunState, view: RunView): void => {
   }
 }
 
+const runDetectors = (run: RunState, event: TraceEvent, view: RunView, mayRest: boolean): void => {
+  const { setup, detectorStates, restsUntilUs } = run
+  for (let at = 0; at < restsUntilUs.length; at++) {
+    if (mayRest && event.atUs < (restsUntilUs[at] as number)) continue
+    const detector = setup.detectors[at] as RestingDetector
+    detectorStates[at] = detector.observe(detectorStates[at], event, view)
+    // A crash at time 0 counts as a fault only from the next moment on, so every detector has to see that one.
+    if (event.atUs > 0) restsUntilUs[at] = detector.restsUntilUs?.(detectorStates[at]) ?? 0
+  }
+}
+
 /** Finds out all that is to be known about a run after an event: phenomena, verdicts, goals, commands that are due. */
 export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
-  const { lab, spec, detectors } = run.setup
+  const { lab, spec } = run.setup
   run.event = event
-  run.workloads = afterAnswers(run.workloads, event, spec.seed)
+  const routine = isRoutine(event)
+  if (!routine) run.workloads = afterAnswers(run.workloads, event, spec.seed)
+  if (event.cause.type === 'act' || event.cause.type === 'start') run.faulty = undefined
   countEvent(run.counters, event)
-  if (changesHistory(event)) {
+  if (!routine && changesHistory(event)) {
     run.verdicts = new Map()
     run.measured = new WeakMap()
   }
   for (const node of nodesTouchedBy(event, run)) run.views.set(node, undefined)
   const view = new RunView(run)
-  run.detectorStates = detectors.map((detector, at) => detector.observe(run.detectorStates[at], event, view))
+  runDetectors(run, event, view, routine && !run.ended)
   run.liveCheck = followHistory(run.liveCheck, event, view.history, lab)
   if (run.setup.telling) run.story = tellRun(run, event, view.history)
   findGoals(run, view)

@@ -1,5 +1,6 @@
 import { detectors } from '../../check/phenomena/detectors.ts'
-import type { Detector, PhenomenonName } from '../../check/phenomenon.ts'
+import type { RestingDetector } from '../../check/phenomena/routine.ts'
+import type { PhenomenonName } from '../../check/phenomenon.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -49,7 +50,7 @@ export interface RunSetup {
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  readonly detectors: readonly Detector[]
+  readonly detectors: readonly RestingDetector[]
   readonly judging: boolean
   readonly telling: boolean
 }
@@ -117,7 +118,11 @@ export interface RunState {
   /** What nodes show, as far as somebody has asked since their last event. */
   readonly views: Map<NodeId, NodeView | undefined>
   /** One for each detector of the setup. */
-  detectorStates: readonly unknown[]
+  readonly detectorStates: unknown[]
+  /** For each detector, the time before which it need not see routine events. */
+  readonly restsUntilUs: number[]
+  /** Whether a fault is in force, if somebody has asked since the last act or start of a node. No other event changes that. */
+  faulty: boolean | undefined
   liveCheck: LiveCheck
   /** What checkers said of the history as it is now, and the steps that they were given. */
   verdicts: Map<Consistency, { readonly budget: number; readonly verdict: Verdict }>
@@ -170,6 +175,8 @@ export const startRun = (lab: Lab, choice: RunChoice, questions: Questions = {})
     inventedValues: 0,
     views: new Map(),
     detectorStates: setup.detectors.map(detector => detector.initial),
+    restsUntilUs: setup.detectors.map(() => 0),
+    faulty: undefined,
     verdicts: new Map(),
     measured: new WeakMap(),
     liveCheck: setup.judging ? newLiveCheck : null,
@@ -188,4 +195,6 @@ export const copyRun = (run: RunState): RunState => ({
   world: copyWorld(run.world),
   counters: copyJson(run.counters),
   views: new Map(run.views),
+  detectorStates: [...run.detectorStates],
+  restsUntilUs: [...run.restsUntilUs],
 })

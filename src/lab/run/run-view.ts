@@ -32,7 +32,6 @@ export class RunView implements ConditionScene {
   readonly trace: readonly TraceEvent[]
   private known: {
     flights?: readonly Flight[]
-    faulty?: boolean
     inFlight?: number
     phenomena?: readonly Phenomenon[]
     story?: readonly StoryLine[]
@@ -119,6 +118,11 @@ export class RunView implements ConditionScene {
     this.run.views.set(node, view)
     return view
   }
+  authority(node: NodeId): NodeView['authority'] {
+    const state = this.world.nodes[node]?.state
+    const protocol = planOf(this.spec).nodes.get(node)?.protocol
+    return state && protocol?.authority ? protocol.authority(state) : this.view(node).authority
+  }
   downtimeMs(client: NodeId): number {
     return downtimeMs(labSpec(this.lab, this.settings, this.seed), client)
   }
@@ -133,8 +137,10 @@ export class RunView implements ConditionScene {
     return isCut(this.run.world, from, to)
   }
   get faulty(): boolean {
-    this.known.faulty ??= isFaulty(this.spec, this.run.world)
-    return this.known.faulty
+    // A node that is down does not count at time 0, so that answer is not kept.
+    if (this.nowUs === 0) return isFaulty(this.spec, this.world)
+    this.run.faulty ??= isFaulty(this.spec, this.world)
+    return this.run.faulty
   }
   /** The messages under way, in the order of their arrival, and then those that are held. */
   get flights(): readonly Flight[] {

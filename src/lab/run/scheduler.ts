@@ -93,7 +93,7 @@ const sendRequest = (run: RunState, at: number): TraceEvent | null => {
  * where it makes none (a command starts, or is skipped), and undefined when nothing more is due.
  */
 export const advance = (run: RunState, limitUs: number): TraceEvent | null | undefined => {
-  const [commandStep] = run.commandSteps
+  const commandStep = run.commandSteps[0]
   if (commandStep !== undefined) {
     const event = takeCommandStep(run, commandStep)
     return event && recordEvent(run, event)

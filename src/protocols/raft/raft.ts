@@ -160,6 +160,9 @@ const uncommitted = ({ disk, memory }: RaftState): readonly Fact[] => {
   return [...found].map(([key, value]) => ({ label: `${key}?`, value }))
 }
 
+const authority = ({ disk, memory }: RaftState): NodeView['authority'] =>
+  memory.role === 'leader' ? { over: '*', term: disk.currentTerm } : undefined
+
 /** `log 12/14`: 14 entries, of which 12 are committed. */
 const view = ({ disk, memory }: RaftState): NodeView => {
   const values = copiesOf(memory.machine.values, ({ term, index }) => `t${term} i${index}`)
@@ -180,7 +183,8 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   for (const [peer, { nextIndex, matchIndex }] of Object.entries(memory.progress))
     facts.push({ label: peer, value: `match ${matchIndex} next ${nextIndex}` })
   const common = { role: memory.role, term: currentTerm, values, facts: [...facts, ...uncommitted({ disk, memory })] }
-  return memory.role === 'leader' ? { authority: { over: '*', term: currentTerm }, ...common } : common
+  const held = authority({ disk, memory })
+  return held === undefined ? common : { authority: held, ...common }
 }
 
 /** A Raft server. */
@@ -193,6 +197,7 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
     syncIfDirty(state.memory, out, lastLogIndex(state.disk))
   },
   view,
+  authority,
   describe: describeRaft,
   tells: {
     'starts an election': '{node} {asks|ask} for votes',

@@ -5,10 +5,9 @@ import type { MachineState, StoredValue } from './kv-machine.ts'
 export const copiesOf = (
   values: MachineState['values'],
   version: (stored: StoredValue) => string,
-): { readonly [key: string]: Copy } =>
-  Object.fromEntries(
-    Object.entries(values).map(([key, stored]) => [
-      key,
-      { value: stored.value, op: stored.op, version: version(stored) },
-    ]),
-  )
+): { readonly [key: string]: Copy } => {
+  const copies: { [key: string]: Copy } = {}
+  for (const [key, stored] of Object.entries(values))
+    copies[key] = { value: stored.value, op: stored.op, version: version(stored) }
+  return copies
+}

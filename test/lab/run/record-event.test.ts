@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { startRun } from '../../../src/lab/run/run-state.ts'
+import { RunView } from '../../../src/lab/run/run-view.ts'
+import { advance } from '../../../src/lab/run/scheduler.ts'
+import { isFaulty } from '../../../src/sim/simulator.ts'
+import { raftLab } from '../mini-labs.ts'
+
+test.each([
+  'crash(n5)@0 w@500 restart(n5)@700 r@900',
+  'w@400 m@450 cut(leader)@600 w@610 b@1100 r@1300 h@1500',
+  'w@500 pause(leader 400)@515 b@600 k@1000',
+])('the shortcuts for routine events change nothing in %s', script => {
+  const run = startRun(raftLab, { commands: parseScript(script, raftLab.names) }, { judging: false })
+  const { detectors, spec, servers } = run.setup
+  let states = detectors.map(({ initial }) => initial)
+  for (let event = null; event !== undefined; event = advance(run, 3_000_000)) {
+    if (event === null) continue
+    const view = new RunView(run)
+    states = detectors.map((detector, at) => detector.observe(states[at], event, view))
+    expect(run.detectorStates).toEqual(states)
+    expect(view.faulty).toBe(isFaulty(spec, run.world))
+    expect(servers.map(node => view.authority(node))).toEqual(servers.map(node => view.view(node).authority))
+  }
+})
