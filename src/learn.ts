@@ -34,10 +34,10 @@ export const whatToLearn = async (
 
 /** The start with its page named by its position, which is how the screens count. */
 const checked = (start: LessonStart, course: Course): LessonStart => {
-  if (start.page === undefined) return start
+  if (start.pageName === undefined) return start
   const lesson = course.lesson(start.lesson)
-  const page = findPage(lesson, start.page)
+  const page = findPage(lesson, start.pageName)
   if (page !== undefined && !page.skipped) return { ...start, page: lesson.pages.indexOf(page) + 1 }
   const choices = pageChoices(lesson.pages.filter(({ skipped }) => !skipped))
-  throw new UsageError(`${start.lesson} has no page ${start.page}; --page takes one of ${choices}`)
+  throw new UsageError(`${start.lesson} has no page ${start.pageName}; --page takes one of ${choices}`)
 }

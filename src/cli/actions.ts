@@ -28,6 +28,7 @@ export type TutorStart =
       readonly kind: 'lesson'
       readonly lesson: string
       readonly from?: string
+      readonly pageName?: string
       readonly page?: number
       readonly fresh?: boolean
       readonly role?: Role

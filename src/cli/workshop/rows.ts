@@ -40,7 +40,7 @@ export const learnRow: CommandRow = {
   },
   options: {
     from: value('Begin with this lesson, by its number or name'),
-    page: value('Open at this page'),
+    page: value('Open at this page, by its number or id'),
     fresh: flag('Start without progress, and save nothing'),
     workshop: flag('Vote twice on each prediction before its run starts'),
     projector: flag('For the leader of a workshop: one view at a time, and the next key; saves nothing'),
@@ -52,7 +52,7 @@ export const learnRow: CommandRow = {
       kind: 'lesson',
       lesson: given(values, 'lesson') ?? '',
       ...(values.from !== undefined && { from: given(values, 'from') ?? '' }),
-      ...(values.page !== undefined && { page: wholeNumber(values, 'page', 50, 1) }),
+      ...(values.page !== undefined && { pageName: given(values, 'page') ?? '' }),
       ...(values.fresh === true && { fresh: true }),
       ...(values.workshop === true && { role: 'participant' }),
       ...(values.projector === true && { role: 'leader', fresh: true }),
