@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { sweepTrials } from '../src/all-cores.ts'
 import { publishedStore } from '../src/lab/staleness/published-latencies.ts'
 import { makeTrials } from '../src/lab/staleness/wars.ts'
+import { sweepTrials } from '../src/tutor/all-cores.ts'
 
 const TRIALS_A_SECOND = 1_000_000
 /** What a further core has to add, as a share of the first one. */

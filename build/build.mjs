@@ -26,8 +26,7 @@ const stamp = outfile => {
 /** esbuild wraps every module that an `import()` reaches in a function, which V8 then reads twice. This one reaches most of the program. */
 const onDemandApart = {
   name: 'on-demand-apart',
-  setup: build =>
-    build.onResolve({ filter: /^\.\/on-demand\.ts$/ }, () => ({ path: './on-demand.cjs', external: true })),
+  setup: build => build.onResolve({ filter: /\/on-demand\.ts$/ }, () => ({ path: './on-demand.cjs', external: true })),
 }
 
 /**

@@ -10,7 +10,7 @@ import { fingerprint, isMadeFrom, markMadeFrom } from './made-from.mjs'
  */
 export const compileContent = async folder => {
   const compiler = resolve(join('dist', 'compile.cjs'))
-  await bundle(join('src', 'course', 'compile.ts'), compiler, { plugins: [] })
+  await bundle(join('src', 'course', 'loading', 'compile.ts'), compiler, { plugins: [] })
   const fresh = `${folder}-new`
   try {
     const sources = fingerprint(compiler, 'lessons')

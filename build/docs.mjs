@@ -3,4 +3,4 @@ import { fileURLToPath } from 'node:url'
 import { runTypeScript } from './run-typescript.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
-await runTypeScript('src/documents.ts', [])
+await runTypeScript('build/docs/documents.ts', [])

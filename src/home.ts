@@ -1,7 +1,7 @@
-import { contentFolder } from './content-folder.ts'
-import { openCompiled } from './course/load.ts'
+import { contentFolder } from './course/loading/content-folder.ts'
+import { openCompiled } from './course/loading/load.ts'
 import { capabilitiesOfProcess } from './tui/terminal/capabilities.ts'
-import { openTutor } from './tutor.ts'
+import { openTutor } from './tutor/tutor.ts'
 
 /** Opens the tutor for `netsplit` without arguments. False without a terminal to draw on, about which the command line has a word to say. */
 export const openHome = (): boolean => {

@@ -1,16 +1,16 @@
 import { isMainThread } from 'node:worker_threads'
-import { actionsOf } from './actions.ts'
 import type { GlobalOptions } from './cli/actions.ts'
 import { processIo } from './cli/process-io.ts'
 import { runCli } from './cli/run-cli.ts'
 import { statusLine } from './cli/status-line.ts'
+import { version } from './cli/version.ts'
+import { actionsOf } from './cli/wiring.ts'
 import { capabilitiesOfProcess } from './tui/terminal/capabilities.ts'
-import { version } from './version.ts'
 
 /** The command line, put together out of the layers. */
 const main = async (): Promise<void> => {
   if (!isMainThread) {
-    const { beWorker } = await import('./all-cores.ts')
+    const { beWorker } = await import('./tutor/all-cores.ts')
     return beWorker()
   }
   const io = processIo(capabilitiesOfProcess())

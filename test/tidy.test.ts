@@ -13,7 +13,8 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab'],
   progress: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course'],
   tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress'],
-  cli: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
+  tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
+  cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
 }
 const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab']
 

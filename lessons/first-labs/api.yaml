@@ -4,15 +4,16 @@ id: api
 hash: gdu45z5laiqa # cspell:disable-line
 title: An API and its pages
 nodes:
-  alice: { role: page, config: { servers: [ shop ], items: 100 } }
-  bob: { role: page, config: { servers: [ shop ], items: 100 } }
+  alice: { role: page, config: { servers: [shop], items: 100 } }
+  bob: { role: page, config: { servers: [shop], items: 100 } }
   edge: { role: edge-role }
   shop: { role: shop-role }
 roles:
   page: { protocol: api-client, kind: client }
   edge-role: { protocol: edge, config: { origin: shop, ttlMs: 2000 } }
-  shop-role: { protocol: api, config: { cores: 2, callUs: 200, itemUs: 20, fields: [ name json 60, photo sealed 4000 ] } }
-network: { links: { alice|edge: { latencyMs: 2 }, bob|edge: { latencyMs: 2 } }, latencyMs: 20, fifo: true, bandwidth: 1250000 }
+  shop-role: { protocol: api, config: { cores: 2, callUs: 200, itemUs: 20, fields: [name json 60, photo sealed 4000] } }
+network:
+  { links: { alice|edge: { latencyMs: 2 }, bob|edge: { latencyMs: 2 } }, latencyMs: 20, fifo: true, bandwidth: 1250000 }
 untilMs: 20000
 deadlineMs: 15000
 paceMsPerS: 300
@@ -24,7 +25,12 @@ knobs:
       twenty: { label: "20", set: { page.itemsPerCall: 20 } }
       all: { label: all, set: { page.itemsPerCall: 0 } }
     label: items a call
-  flight: { key: a, values: { one: { label: one }, ten: { label: "10", set: { page.callsInFlight: 10 } } }, label: calls under way }
+  flight:
+    {
+      key: a,
+      values: { one: { label: one }, ten: { label: "10", set: { page.callsInFlight: 10 } } },
+      label: calls under way,
+    }
   chain:
     key: o
     values:
@@ -34,7 +40,7 @@ knobs:
     label: the items
   fields:
     key: c
-    values: { all: { label: all }, name: { label: the name alone, set: { page.fields: [ name ] } } }
+    values: { all: { label: all }, name: { label: the name alone, set: { page.fields: [name] } } }
     label: fields
   gzip:
     key: m
@@ -50,7 +56,8 @@ knobs:
     label: copies
   by:
     key: e
-    values: { shop: { label: the shop }, edge: { label: the edge, set: { alice.servers: [ edge ], bob.servers: [ edge ] } } }
+    values:
+      { shop: { label: the shop }, edge: { label: the edge, set: { alice.servers: [edge], bob.servers: [edge] } } }
     label: asked is
   line:
     key: n

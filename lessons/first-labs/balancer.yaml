@@ -5,8 +5,8 @@ hash: aw0od02aznga # cspell:disable-line
 title: A load balancer
 nodes: { c1..c3: { role: client }, alice: { role: client }, front: { role: balancer }, n1..n3: { role: server } }
 roles:
-  client: { protocol: client, config: { servers: [ front ], timeoutMs: 800, retries: 0 } }
-  balancer: { protocol: balancer, config: { backends: [ n1, n2, n3 ], timeoutMs: 300 } }
+  client: { protocol: client, config: { servers: [front], timeoutMs: 800, retries: 0 } }
+  balancer: { protocol: balancer, config: { backends: [n1, n2, n3], timeoutMs: 300 } }
   server: { protocol: server, config: { workers: 1, processingMs: 20, processingMaxMs: 30, queueLimit: 40 } }
 network: { latencyMs: { uniform: { min: 2, max: 6 } } }
 untilMs: 20000
@@ -18,7 +18,8 @@ initial: 0
 knobs:
   policy:
     key: m
-    values: { turns: { label: each in turn }, fewest: { label: the least busy, set: { balancer.policy: least-outstanding } } }
+    values:
+      { turns: { label: each in turn }, fewest: { label: the least busy, set: { balancer.policy: least-outstanding } } }
     label: picks
   needs:
     key: f
@@ -36,7 +37,12 @@ knobs:
     key: e
     values: { off: { label: never }, on: { label: after 5 failures, set: { balancer.ejectAfter: 5 } } }
     label: ejection
-  again: { key: i, values: { off: { label: never }, on: { label: once, set: { balancer.retries: 1 } } }, label: asks another }
+  again:
+    {
+      key: i,
+      values: { off: { label: never }, on: { label: once, set: { balancer.retries: 1 } } },
+      label: asks another,
+    }
 keys:
   w: { do: add(alice x 1), label: Alice adds one }
   r: { do: read(alice x), label: Alice reads }
@@ -47,4 +53,4 @@ keys:
   X: { do: slow(n3 0), label: n3 is quick again }
   p: { do: cut(front|n2), label: cut off n2 }
   h: { do: heal, label: heal }
-workloads: { readers: { clients: [ c1..c3 ], ratePerS: 10, mix: { read: 1 }, keys: [ x ], startMs: 200 } }
+workloads: { readers: { clients: [c1..c3], ratePerS: 10, mix: { read: 1 }, keys: [x], startMs: 200 } }

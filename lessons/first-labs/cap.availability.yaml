@@ -12,10 +12,10 @@ nodes:
   desk: { role: desk-role }
   gate: { role: gate-role }
   p1..p5: { role: part }
-  probe: { role: shopper, config: { servers: [ gate ] } }
+  probe: { role: shopper, config: { servers: [gate] } }
 roles:
   client: { protocol: client, config: { stick: true, timeoutMs: 1500, retries: 0 } }
-  shopper: { protocol: client, kind: client, config: { servers: [ front ], timeoutMs: 1500, retries: 0 } }
+  shopper: { protocol: client, kind: client, config: { servers: [front], timeoutMs: 1500, retries: 0 } }
   store:
     protocol: quorum
     config:
@@ -27,12 +27,12 @@ roles:
       minorityAnswer: error
       readRepair: before-return
       requestTimeoutMs: 60000
-  balancer: { protocol: balancer, config: { backends: [ n1, n2, n3 ], retries: 2, ejectAfter: 1, ejectMs: 10000 } }
+  balancer: { protocol: balancer, config: { backends: [n1, n2, n3], retries: 2, ejectAfter: 1, ejectMs: 10000 } }
   desk-role: { protocol: name-registry, config: {} }
-  gate-role: { protocol: balancer, config: { fanOut: all, backends: [ p1, p2, p3 ], timeoutMs: 100 } }
+  gate-role: { protocol: balancer, config: { fanOut: all, backends: [p1, p2, p3], timeoutMs: 100 } }
   part: { protocol: server }
 network: { latencyMs: { uniform: { min: 8, max: 12 } } }
-groups: { store: [ n1, n2, n3 ] }
+groups: { store: [n1, n2, n3] }
 untilMs: 8000
 settlingMs: 500
 deadlineMs: 60000
@@ -43,8 +43,8 @@ knobs:
   stage:
     key: f
     values:
-      store: { without: [ front, crowd, desk, gate, p1..p5, probe ], label: store }
-      crowd: { without: [ desk, gate, p1..p5, probe ], label: crowd as well }
+      store: { without: [front, crowd, desk, gate, p1..p5, probe], label: store }
+      crowd: { without: [desk, gate, p1..p5, probe], label: crowd as well }
     label: who takes part
   policy:
     key: m
@@ -61,10 +61,24 @@ knobs:
     key: j
     values:
       one:
-        links: { gate>p1: { loss: 0.1 }, gate>p2: { loss: 0.1 }, gate>p3: { loss: 0.1 }, gate>p4: { loss: 0.1 }, gate>p5: { loss: 0.1 } }
+        links:
+          {
+            gate>p1: { loss: 0.1 },
+            gate>p2: { loss: 0.1 },
+            gate>p3: { loss: 0.1 },
+            gate>p4: { loss: 0.1 },
+            gate>p5: { loss: 0.1 },
+          }
         label: 90 %
       two:
-        links: { gate>p1: { loss: 0.01 }, gate>p2: { loss: 0.01 }, gate>p3: { loss: 0.01 }, gate>p4: { loss: 0.01 }, gate>p5: { loss: 0.01 } }
+        links:
+          {
+            gate>p1: { loss: 0.01 },
+            gate>p2: { loss: 0.01 },
+            gate>p3: { loss: 0.01 },
+            gate>p4: { loss: 0.01 },
+            gate>p5: { loss: 0.01 },
+          }
         label: 99 %
       three:
         links:
@@ -95,10 +109,10 @@ knobs:
     key: g
     initial: three
     values:
-      one: { without: [ p2..p5 ], label: 1 part, set: { gate-role.backends: [ p1 ] } }
-      two: { without: [ p3..p5 ], label: 2 parts, set: { gate-role.backends: [ p1, p2 ] } }
-      three: { without: [ p4, p5 ], label: 3 parts }
-      five: { label: 5 parts, set: { gate-role.backends: [ p1, p2, p3, p4, p5 ] } }
+      one: { without: [p2..p5], label: 1 part, set: { gate-role.backends: [p1] } }
+      two: { without: [p3..p5], label: 2 parts, set: { gate-role.backends: [p1, p2] } }
+      three: { without: [p4, p5], label: 3 parts }
+      five: { label: 5 parts, set: { gate-role.backends: [p1, p2, p3, p4, p5] } }
     label: parts
   needs:
     key: c
@@ -125,11 +139,20 @@ keys:
   k: { do: crash(store), label: kill all three }
   K: { do: restart(store), label: restart them }
 workloads:
-  shopping: { clients: [ crowd ], ratePerS: 200, every: even, mix: { write: 1, read: 3 }, keys: [ page ], startMs: 1000, count: 500 }
-  probing: { clients: [ probe ], ratePerS: 125, every: even, mix: { read: 1 }, keys: [ page ], startMs: 100, count: 500 }
+  shopping:
+    {
+      clients: [crowd],
+      ratePerS: 200,
+      every: even,
+      mix: { write: 1, read: 3 },
+      keys: [page],
+      startMs: 1000,
+      count: 500,
+    }
+  probing: { clients: [probe], ratePerS: 125, every: even, mix: { read: 1 }, keys: [page], startMs: 100, count: 500 }
 verdicts: []
 migration:
   refusals:
     needs: { stage=desk: the protocol availability }
-    knobs: [ { name: stage, key: f, initial: store, values: [ store, crowd, desk ] } ]
+    knobs: [{ name: stage, key: f, initial: store, values: [store, crowd, desk] }]
   notes: []

@@ -5,16 +5,20 @@ hash: 6yriiylt068u # cspell:disable-line
 title: What consistency is
 nodes:
   alice: { role: client, at: n1 }
-  n1: { role: store, config: { electionTimeoutMs: [ 35, 35 ] } }
+  n1: { role: store, config: { electionTimeoutMs: [35, 35] } }
   n2: { role: store }
   n3: { role: store }
   bob: { role: client, at: n2 }
   carol: { role: client, at: n3 }
 roles:
   client: { protocol: client, config: { stick: true, timeoutMs: 1500 } }
-  store: { protocol: raft, config: { electionTimeoutMs: [ 900, 1200 ], heartbeatMs: 200, forward: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [900, 1200], heartbeatMs: 200, forward: true } }
 network:
-  links: { n1|n3: { latencyMs: { uniform: { min: 155, max: 165 } } }, n2|n3: { latencyMs: { uniform: { min: 115, max: 125 } } } }
+  links:
+    {
+      n1|n3: { latencyMs: { uniform: { min: 155, max: 165 } } },
+      n2|n3: { latencyMs: { uniform: { min: 115, max: 125 } } },
+    }
   latencyMs: { uniform: { min: 9, max: 11 } }
   fifo: true
 untilMs: 2500
@@ -32,13 +36,15 @@ knobs:
         roles:
           store:
             protocol: quorum
-            config: { n: 3, w: 3, r: 1, readRepair: off, antiEntropyMs: 0, requestTimeoutMs: 2000, replicaTimeoutMs: 1000 }
+            config:
+              { n: 3, w: 3, r: 1, readRepair: off, antiEntropyMs: 0, requestTimeoutMs: 2000, replicaTimeoutMs: 1000 }
       two-two:
         label: write 2, read 2
         roles:
           store:
             protocol: quorum
-            config: { n: 3, w: 2, r: 2, readRepair: off, antiEntropyMs: 0, requestTimeoutMs: 2000, replicaTimeoutMs: 1000 }
+            config:
+              { n: 3, w: 2, r: 2, readRepair: off, antiEntropyMs: 0, requestTimeoutMs: 2000, replicaTimeoutMs: 1000 }
     label: store
   repair:
     key: e

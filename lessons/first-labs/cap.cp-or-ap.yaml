@@ -4,13 +4,13 @@ id: cap/cp-or-ap
 hash: 5zkiiy12w8au # cspell:disable-line
 title: CP or AP?
 nodes:
-  n1: { role: store, config: { electionTimeoutMs: [ 150, 150 ] } }
+  n1: { role: store, config: { electionTimeoutMs: [150, 150] } }
   n2..n5: { role: store }
   alice: { role: client, at: n1 }
   bob: { role: client, at: n4 }
 roles:
   client: { protocol: client, config: { stick: true, timeoutMs: 2000, idempotencyKeys: true } }
-  store: { protocol: raft, config: { electionTimeoutMs: [ 200, 400 ], heartbeatMs: 60, forward: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [200, 400], heartbeatMs: 60, forward: true } }
 network: { latencyMs: { uniform: { min: 15, max: 30 } }, fifo: true }
 untilMs: 7000
 settlingMs: 1500
@@ -24,7 +24,14 @@ knobs:
       CP: { label: majority agrees }
       AP:
         label: everyone accepts
-        roles: { store: { protocol: quorum, config: { n: 5, r: 1, w: 1, conflict: lww, antiEntropyMs: 500, requestTimeoutMs: 2000 } } }
+        roles:
+          {
+            store:
+              {
+                protocol: quorum,
+                config: { n: 5, r: 1, w: 1, conflict: lww, antiEntropyMs: 500, requestTimeoutMs: 2000 },
+              },
+          }
     label: policy
   conflict:
     key: c

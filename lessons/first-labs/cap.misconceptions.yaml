@@ -5,7 +5,7 @@ hash: 1fwletnba3vh # cspell:disable-line
 title: What CAP does not say
 nodes:
   alice: { role: client, at: n1 }
-  n1: { role: store, config: { electionTimeoutMs: [ 150, 150 ] } }
+  n1: { role: store, config: { electionTimeoutMs: [150, 150] } }
   n2: { role: store }
   n3: { role: store }
   bob: { role: client, at: n2 }
@@ -27,7 +27,7 @@ knobs:
       causes: { label: an effect waits for its causes, set: { store.waitForCauses: true } }
       log:
         label: one log by majority
-        roles: { store: { protocol: raft, config: { electionTimeoutMs: [ 300, 450 ], heartbeatMs: 100, forward: true } } }
+        roles: { store: { protocol: raft, config: { electionTimeoutMs: [300, 450], heartbeatMs: 100, forward: true } } }
     label: store
 keys:
   w: { do: write(alice post), label: Alice posts }
@@ -39,5 +39,5 @@ keys:
   i: { do: cut(n1|n3), label: cut n1 from n3 }
   p: { do: cut(n1|n2|n3), label: cut all three }
   h: { do: heal, label: heal }
-verdicts: [ linearizable, sequential, causal ]
+verdicts: [linearizable, sequential, causal]
 model: register

@@ -36,10 +36,21 @@ knobs:
     key: m
     values:
       tell: { label: tells once }
-      agree: { label: asks two, set: { store.r: 2, store.w: 2, store.readRepair: before-return, store.antiEntropyMs: 400 } }
+      agree:
+        { label: asks two, set: { store.r: 2, store.w: 2, store.readRepair: before-return, store.antiEntropyMs: 400 } }
     label: the store
-  notes: { key: e, values: { off: { label: no notes }, on: { label: notes, set: { store.antiEntropyMs: 400 } } }, label: notes }
-  hints: { key: i, values: { off: { label: no hints }, on: { label: hints, set: { store.hintedHandoff: true } } }, label: hints }
+  notes:
+    {
+      key: e,
+      values: { off: { label: no notes }, on: { label: notes, set: { store.antiEntropyMs: 400 } } },
+      label: notes,
+    }
+  hints:
+    {
+      key: i,
+      values: { off: { label: no hints }, on: { label: hints, set: { store.hintedHandoff: true } } },
+      label: hints,
+    }
   repair:
     key: j
     values: { off: { label: no repair }, on: { label: reads repair, set: { store.readRepair: async } } }
@@ -51,7 +62,7 @@ knobs:
   line:
     key: o
     values:
-      none: { without: [ till ], label: no loss }
+      none: { without: [till], label: no loss }
       bad: { network: { loss: 0.01 }, label: 1 in 100 lost }
       good: { network: { loss: 0.001 }, label: 1 in 1000 lost }
     label: lines
@@ -69,4 +80,5 @@ keys:
   z: { do: pause(n1 2500), label: n1 hangs for 2.5 s }
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
-workloads: { sales: { clients: [ till ], ratePerS: 100, every: even, mix: { write: 1 }, keys: [ stock ], startMs: 200, count: 400 } }
+workloads:
+  { sales: { clients: [till], ratePerS: 100, every: even, mix: { write: 1 }, keys: [stock], startMs: 200, count: 400 } }

@@ -5,13 +5,13 @@ hash: xyu1df12wr3h # cspell:disable-line
 title: The CA myth
 nodes:
   alice: { role: client, at: n1 }
-  n1: { role: store, config: { electionTimeoutMs: [ 150, 150 ] } }
+  n1: { role: store, config: { electionTimeoutMs: [150, 150] } }
   n2: { role: store }
   n3: { role: store }
   bob: { role: client, at: n3 }
 roles:
   client: { protocol: client, config: { stick: true, timeoutMs: 700, retries: 3, idempotencyKeys: true } }
-  store: { protocol: raft, config: { electionTimeoutMs: [ 900, 1200 ], heartbeatMs: 100, forward: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [900, 1200], heartbeatMs: 100, forward: true } }
 network: { latencyMs: { uniform: { min: 15, max: 30 } }, fifo: true }
 untilMs: 9000
 settlingMs: 1200
@@ -26,7 +26,11 @@ knobs:
       quorum:
         label: two of three
         roles:
-          store: { protocol: quorum, config: { n: 3, r: 2, w: 2, readRepair: before-return, antiEntropyMs: 500, requestTimeoutMs: 1400 } }
+          store:
+            {
+              protocol: quorum,
+              config: { n: 3, r: 2, w: 2, readRepair: before-return, antiEntropyMs: 500, requestTimeoutMs: 1400 },
+            }
       everyone:
         label: everyone says yes
         roles: { store: { protocol: quorum, config: { n: 3, r: 1, w: 1, antiEntropyMs: 500, requestTimeoutMs: 1400 } } }
@@ -38,7 +42,14 @@ knobs:
         roles: { store: { protocol: quorum, config: { n: 1, r: 1, w: 1, antiEntropyMs: 0, requestTimeoutMs: 1400 } } }
       primary:
         label: primary, copies later
-        roles: { store: { protocol: primary-backup, config: { failover: automatic, electMs: 1000, selfDemoteMs: 800, forward: true } } }
+        roles:
+          {
+            store:
+              {
+                protocol: primary-backup,
+                config: { failover: automatic, electMs: 1000, selfDemoteMs: 800, forward: true },
+              },
+          }
     label: store
   reads:
     key: n

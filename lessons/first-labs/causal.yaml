@@ -20,7 +20,11 @@ paceMsPerS: 150
 knobs:
   causes:
     key: m
-    values: { wait: { label: waits for its causes }, ignore: { label: is shown as it comes, set: { store.waitForCauses: false } } }
+    values:
+      {
+        wait: { label: waits for its causes },
+        ignore: { label: is shown as it comes, set: { store.waitForCauses: false } },
+      }
     label: an effect
 keys:
   w: { do: write(alice post), label: Alice posts }
@@ -37,5 +41,5 @@ keys:
   K: { do: restart(n1), label: restart n1 }
   x: { do: link(n1|n2|n3 loss=0.3), label: lose every third }
   X: { do: link(n1|n2|n3 default), label: good wires again }
-verdicts: [ linearizable, sequential, causal, read-your-writes, monotonic-reads ]
+verdicts: [linearizable, sequential, causal, read-your-writes, monotonic-reads]
 model: register

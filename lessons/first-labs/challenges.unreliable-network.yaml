@@ -16,7 +16,7 @@ roles:
   sender: { protocol: connection, kind: client, config: { to: n2, retransmitMs: 150, giveUpMs: 800 } }
   receiver: { protocol: connection }
 network: { latencyMs: { normal: { mean: 60, sd: 6 } }, minMs: 30 }
-groups: { sellers: [ alice, carol ], offices: [ n1, n2 ] }
+groups: { sellers: [alice, carol], offices: [n1, n2] }
 untilMs: 4000
 settlingMs: 500
 deadlineMs: 2500
@@ -60,9 +60,9 @@ knobs:
   stage:
     key: f
     values:
-      office: { without: [ c1..c12, carol, n2 ], label: "Alice, Bob and the office" }
-      connection: { without: [ alice, bob, n1, c1..c12 ], label: Carol and n2 over a connection like TCP }
-      crowd: { without: [ carol, n2 ], label: twelve clients more }
+      office: { without: [c1..c12, carol, n2], label: "Alice, Bob and the office" }
+      connection: { without: [alice, bob, n1, c1..c12], label: Carol and n2 over a connection like TCP }
+      crowd: { without: [carol, n2], label: twelve clients more }
     label: who takes part
 keys:
   w: { do: add(alice sold 1), label: Alice sells one }
@@ -81,5 +81,5 @@ script: add(bob sold 10)
 migration:
   refusals:
     needs: { acks=off: the option acknowledge of server }
-    knobs: [ { name: acks, key: g, initial: on, values: [ on, off ] } ]
+    knobs: [{ name: acks, key: g, initial: on, values: [on, off] }]
   notes: []

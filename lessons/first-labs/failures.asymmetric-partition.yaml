@@ -10,7 +10,7 @@ nodes:
   c1: { role: client, at: n2 }
 roles:
   client: { protocol: client, config: { stick: true, timeoutMs: 2000, idempotencyKeys: true } }
-  store: { protocol: raft, config: { electionTimeoutMs: [ 350, 600 ], heartbeatMs: 80, forward: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [350, 600], heartbeatMs: 80, forward: true } }
 network: { latencyMs: { uniform: { min: 15, max: 30 } }, fifo: true }
 untilMs: 8000
 settlingMs: 1500
@@ -32,14 +32,18 @@ knobs:
       off: { label: stays broken }
       on:
         label: is gone around (overlay)
-        roles: { store: { protocol: relayed-raft, config: { electionTimeoutMs: [ 350, 600 ], heartbeatMs: 80, forward: true } } }
+        roles:
+          {
+            store:
+              { protocol: relayed-raft, config: { electionTimeoutMs: [350, 600], heartbeatMs: 80, forward: true } },
+          }
     label: a broken way
   load:
     key: n
-    values: { off: { without: [ c1 ], label: nobody }, on: { label: writes at n2 all the time } }
+    values: { off: { without: [c1], label: nobody }, on: { label: writes at n2 all the time } }
     label: a third client
   first:
-    values: { n1: { label: n1, set: { n1.electionTimeoutMs: [ 150, 150 ] } }, anyone: { label: n1 first } }
+    values: { n1: { label: n1, set: { n1.electionTimeoutMs: [150, 150] } }, anyone: { label: n1 first } }
     label: first to stand
 keys:
   w: { do: write(alice x), label: Alice writes }
@@ -54,5 +58,6 @@ keys:
   k: { do: crash(n2), label: kill n2 }
   K: { do: restart(n2), label: restart n2 }
 script: set(first=anyone)@200
-workloads: { steady: { clients: [ c1 ], ratePerS: 8, every: even, mix: { write: 1 }, keys: [ x ], startMs: 600, endMs: 7000 } }
+workloads:
+  { steady: { clients: [c1], ratePerS: 8, every: even, mix: { write: 1 }, keys: [x], startMs: 600, endMs: 7000 } }
 model: register

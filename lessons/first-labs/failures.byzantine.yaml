@@ -29,28 +29,33 @@ knobs:
   stage:
     key: f
     values:
-      generals: { without: [ alice, bob, m1..m4, shop, mallory ], label: generals }
+      generals: { without: [alice, bob, m1..m4, shop, mallory], label: generals }
       crash:
-        without: [ m1..m4, shop, mallory ]
+        without: [m1..m4, shop, mallory]
         label: a store that trusts its replicas
-        roles: { general: { protocol: quorum, config: { antiEntropyMs: 700, readRepair: before-return, replicaTimeoutMs: 400 } } }
+        roles:
+          {
+            general:
+              { protocol: quorum, config: { antiEntropyMs: 700, readRepair: before-return, replicaTimeoutMs: 400 } },
+          }
       bft:
-        without: [ m1..m4, shop, mallory ]
+        without: [m1..m4, shop, mallory]
         label: a store that votes (PBFT)
         roles:
           general: { protocol: pbft, config: { timeoutMs: 500, statusMs: 1000, checkpointEvery: 8 } }
           client: { protocol: pbft-client, config: { timeoutMs: 400 } }
-      chain: { without: [ n1..n4, alice, bob ], label: a chain of blocks }
+      chain: { without: [n1..n4, alice, bob], label: a chain of blocks }
     label: who takes part
   count:
     key: n
     values:
-      three: { without: [ n4 ], label: three, set: { general.n: 3, general.r: 2, general.w: 2 } }
+      three: { without: [n4], label: three, set: { general.n: 3, general.r: 2, general.w: 2 } }
       four: { label: four, set: { general.n: 4, general.r: 3, general.w: 3 } }
     label: how many
   tie:
     key: c
-    values: { retreat: { label: retreat }, commander: { label: believe the commander, set: { general.tie: commander } } }
+    values:
+      { retreat: { label: retreat }, commander: { label: believe the commander, set: { general.tie: commander } } }
     label: half and half
   words:
     key: g
@@ -58,11 +63,16 @@ knobs:
     label: orders
   wires:
     key: i
-    values: { timely: { label: all messages in time }, slow: { links: { n3>n2: { latencyMs: 600 } }, label: n3 to n2 takes 600 ms } }
+    values:
+      {
+        timely: { label: all messages in time },
+        slow: { links: { n3>n2: { latencyMs: 600 } }, label: n3 to n2 takes 600 ms },
+      }
     label: wires
   votes:
     key: e
-    values: { full: { label: more than two thirds }, less: { label: one vote less, set: { general.breakRule: quorum-2f } } }
+    values:
+      { full: { label: more than two thirds }, less: { label: one vote less, set: { general.breakRule: quorum-2f } } }
     label: votes that decide
   power:
     key: j
@@ -76,7 +86,12 @@ knobs:
   deep:
     key: a
     initial: "6"
-    values: { "1": { label: "1", set: { miner.confirmations: 1 } }, "6": { label: "6" }, "12": { label: "12", set: { miner.confirmations: 12 } } }
+    values:
+      {
+        "1": { label: "1", set: { miner.confirmations: 1 } },
+        "6": { label: "6" },
+        "12": { label: "12", set: { miner.confirmations: 12 } },
+      }
     label: blocks the shop waits for
 keys:
   x:
@@ -96,5 +111,5 @@ keys:
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
   m: { do: write(mallory coin "shop"), label: Mallory pays the shop }
-groups: { mine: [ m1, m2, m3, m4, shop, mallory ] }
+groups: { mine: [m1, m2, m3, m4, shop, mallory] }
 model: register

@@ -34,8 +34,15 @@ knobs:
       quorum: { label: any majority of copies }
       log:
         label: a leader with a majority log
-        set: { n1.electionTimeoutMs: [ 150, 150 ] }
-        roles: { store: { protocol: raft, config: { electionTimeoutMs: [ 350, 600 ], heartbeatMs: 80, forward: true, awaitSync: true } } }
+        set: { n1.electionTimeoutMs: [150, 150] }
+        roles:
+          {
+            store:
+              {
+                protocol: raft,
+                config: { electionTimeoutMs: [350, 600], heartbeatMs: 80, forward: true, awaitSync: true },
+              },
+          }
       failover:
         label: primary and backup
         roles:
@@ -46,17 +53,25 @@ knobs:
   size:
     key: n
     values:
-      three: { without: [ n4, n5 ], label: three, set: { store.n: 3, store.r: 2, store.w: 2 } }
-      two: { without: [ n3, n4, n5 ], label: two, set: { store.n: 2, store.r: 2, store.w: 2 } }
+      three: { without: [n4, n5], label: three, set: { store.n: 3, store.r: 2, store.w: 2 } }
+      two: { without: [n3, n4, n5], label: two, set: { store.n: 2, store.r: 2, store.w: 2 } }
       five: { label: five, set: { store.n: 5, store.r: 3, store.w: 3 } }
     label: machines
   rejoin:
     key: g
-    values: { at-once: { label: serves at once }, copies: { label: copies from all others first, set: { store.rejoin: copy-first } } }
+    values:
+      {
+        at-once: { label: serves at once },
+        copies: { label: copies from all others first, set: { store.rejoin: copy-first } },
+      }
     label: a machine that comes back empty
   repair:
     key: f
-    values: { off: { label: nobody compares notes }, on: { label: copies are compared each 0.4 s, set: { store.antiEntropyMs: 400 } } }
+    values:
+      {
+        off: { label: nobody compares notes },
+        on: { label: copies are compared each 0.4 s, set: { store.antiEntropyMs: 400 } },
+      }
     label: between times
   ask:
     key: a

@@ -14,9 +14,9 @@ roles:
   sender: { protocol: log-shipping, kind: client, config: { to: n2 } }
   archive: { protocol: log-shipping, config: { reportTo: n3 } }
   monitor: { protocol: log-shipping, config: {} }
-  client: { protocol: client, config: { servers: [ n2 ], timeoutMs: 400 } }
+  client: { protocol: client, config: { servers: [n2], timeoutMs: 400 } }
 network: { latencyMs: { normal: { mean: 30, sd: 3 } }, minMs: 15 }
-groups: { senders: [ app, feed ], readers: [ bob, desk ] }
+groups: { senders: [app, feed], readers: [bob, desk] }
 untilMs: 5200
 settlingMs: 600
 deadlineMs: 2500
@@ -27,7 +27,8 @@ initial: 0
 knobs:
   stage:
     key: f
-    values: { hand: { without: [ feed, desk ], label: the app }, stream: { without: [ app, bob ], label: a feed and a desk } }
+    values:
+      { hand: { without: [feed, desk], label: the app }, stream: { without: [app, bob], label: a feed and a desk } }
     label: who writes
   checksums:
     key: c
@@ -42,7 +43,8 @@ knobs:
     label: sequence numbers
   counts:
     key: i
-    values: { off: { label: nobody counts }, on: { label: the sender says how many it sent, set: { sender.reportTo: n3 } } }
+    values:
+      { off: { label: nobody counts }, on: { label: the sender says how many it sent, set: { sender.reportTo: n3 } } }
     label: count at both ends
   acks:
     key: g
@@ -58,7 +60,11 @@ knobs:
     label: asking again
   memory:
     key: e
-    values: { off: { label: keeps whatever comes }, on: { label: keeps each number once, set: { archive.deduplicate: true } } }
+    values:
+      {
+        off: { label: keeps whatever comes },
+        on: { label: keeps each number once, set: { archive.deduplicate: true } },
+      }
     label: n2 remembers numbers
 keys:
   w: { do: add(app log 1), label: write a record }
@@ -80,5 +86,5 @@ keys:
   p: { do: cut(senders|n2), label: cut sender and n2 }
   h: { do: heal, label: heal }
 workloads:
-  records: { clients: [ feed ], ratePerS: 12, every: even, mix: { add: 1 }, keys: [ log ], count: 40 }
-  queries: { clients: [ desk ], ratePerS: 10, every: even, mix: { read: 1 }, keys: [ log ], count: 30 }
+  records: { clients: [feed], ratePerS: 12, every: even, mix: { add: 1 }, keys: [log], count: 40 }
+  queries: { clients: [desk], ratePerS: 10, every: even, mix: { read: 1 }, keys: [log], count: 30 }

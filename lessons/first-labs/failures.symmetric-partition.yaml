@@ -20,18 +20,25 @@ knobs:
       failover: { label: whoever hears no primary }
       majority:
         label: whoever has a majority
-        set: { n1.electionTimeoutMs: [ 150, 150 ] }
-        roles: { store: { protocol: raft, config: { electionTimeoutMs: [ 200, 400 ], heartbeatMs: 80, forward: true } } }
+        set: { n1.electionTimeoutMs: [150, 150] }
+        roles: { store: { protocol: raft, config: { electionTimeoutMs: [200, 400], heartbeatMs: 80, forward: true } } }
       everyone:
         label: nobody leads, all accept
-        roles: { store: { protocol: quorum, config: { r: 1, w: 1, conflict: siblings, antiEntropyMs: 400, requestTimeoutMs: 2000 } } }
+        roles:
+          {
+            store:
+              {
+                protocol: quorum,
+                config: { r: 1, w: 1, conflict: siblings, antiEntropyMs: 400, requestTimeoutMs: 2000 },
+              },
+          }
     label: who may lead
   size:
     key: n
     values:
       five: { label: five, set: { store.n: 5 } }
-      four: { without: [ n5 ], label: four, set: { store.n: 4 } }
-      three: { without: [ n4, n5 ], label: three, set: { store.n: 3 } }
+      four: { without: [n5], label: four, set: { store.n: 4 } }
+      three: { without: [n4, n5], label: three, set: { store.n: 3 } }
     label: machines
   wait:
     key: a

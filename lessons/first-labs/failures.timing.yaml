@@ -19,14 +19,20 @@ roles:
   holder: { protocol: lease-holder, config: { workMs: 500, retryMs: 2000 } }
   locks-role: { protocol: lock-service, config: { termMs: 1000 } }
   store-role: { protocol: fenced-store }
-  buyer: { protocol: client, kind: client, config: { servers: [ gate ], timeoutMs: 300 } }
-  gate-role: { protocol: service, config: { downstream: [ shop ], timeoutMs: 100, retries: 1, workers: 40, queueLimit: 100 } }
+  buyer: { protocol: client, kind: client, config: { servers: [gate], timeoutMs: 300 } }
+  gate-role:
+    { protocol: service, config: { downstream: [shop], timeoutMs: 100, retries: 1, workers: 40, queueLimit: 100 } }
   shop-role: { protocol: server, config: { workers: 8, processingMs: 10, processingMaxMs: 30 } }
 network:
-  links: { gate|shop: { latencyMs: 5, minMs: 1 }, gate|crowd: { latencyMs: 5, minMs: 1 }, gate|rush: { latencyMs: 5, minMs: 1 } }
+  links:
+    {
+      gate|shop: { latencyMs: 5, minMs: 1 },
+      gate|crowd: { latencyMs: 5, minMs: 1 },
+      gate|rush: { latencyMs: 5, minMs: 1 },
+    }
   latencyMs: { normal: { mean: 30, sd: 3 } }
   minMs: 15
-groups: { worker: [ n1, shop ] }
+groups: { worker: [n1, shop] }
 untilMs: 5000
 settlingMs: 500
 deadlineMs: 5000
@@ -37,9 +43,9 @@ knobs:
   stage:
     key: f
     values:
-      lock: { without: [ crowd, rush, gate, shop ], label: a lock and two workers }
-      shop: { without: [ alice, n1, locks, store, n2, bob, rush ], label: a shop and a crowd }
-      rush: { without: [ alice, n1, locks, store, n2, bob ], label: a shop and twice the crowd }
+      lock: { without: [crowd, rush, gate, shop], label: a lock and two workers }
+      shop: { without: [alice, n1, locks, store, n2, bob, rush], label: a shop and a crowd }
+      rush: { without: [alice, n1, locks, store, n2, bob], label: a shop and twice the crowd }
     label: who takes part
   fence:
     key: e
@@ -50,7 +56,11 @@ knobs:
     label: what the store checks
   check:
     key: n
-    values: { once: { label: when the lease comes }, again: { label: once more before writing, set: { holder.check: before-write } } }
+    values:
+      {
+        once: { label: when the lease comes },
+        again: { label: once more before writing, set: { holder.check: before-write } },
+      }
     label: a look at the clock
   again:
     key: m
@@ -77,7 +87,8 @@ knobs:
     label: the shop's disk
   timeout:
     key: j
-    values: { fixed: { label: 100 ms }, adaptive: { label: as long as answers take, set: { gate-role.timeout: adaptive } } }
+    values:
+      { fixed: { label: 100 ms }, adaptive: { label: as long as answers take, set: { gate-role.timeout: adaptive } } }
     label: the gate waits
   shedding:
     key: s
@@ -93,13 +104,18 @@ knobs:
     label: circuit breaker
   fallback:
     key: a
-    values: { off: { label: none }, on: { label: the gate shows the last value it saw, set: { gate-role.fallback: true } } }
+    values:
+      { off: { label: none }, on: { label: the gate shows the last value it saw, set: { gate-role.fallback: true } } }
     label: answers from memory
 keys:
   w: { do: add(alice sold 1), label: Alice adds one }
   b: { do: add(bob sold 1), label: Bob adds one }
   r: { do: read(alice sold), label: Alice counts }
-  z: { do: pause(n1 1200)@when(delivered acknowledge like "value" to n1)+150, label: n1 stops for 1.2 s at its next work }
+  z:
+    {
+      do: pause(n1 1200)@when(delivered acknowledge like "value" to n1)+150,
+      label: n1 stops for 1.2 s at its next work,
+    }
   Z: { do: pause(shop 500), label: the shop stops for 0.5 s }
   x:
     do: hold(replicate like "put" from n1)@when(sent replicate like "put" from n1) release(replicate like "put" from n1)@when(sent replicate like "put" from n1)+900
@@ -111,5 +127,5 @@ keys:
   k: { do: crash(worker), label: kill n1 or the shop }
   K: { do: restart(worker), label: restart it }
 workloads:
-  visits: { clients: [ crowd ], ratePerS: 40, mix: { add: 1, read: 1 }, keys: [ sold ], count: 120 }
-  extra: { clients: [ rush ], ratePerS: 40, mix: { add: 1, read: 1 }, keys: [ sold ], startMs: 1000, count: 80 }
+  visits: { clients: [crowd], ratePerS: 40, mix: { add: 1, read: 1 }, keys: [sold], count: 120 }
+  extra: { clients: [rush], ratePerS: 40, mix: { add: 1, read: 1 }, keys: [sold], startMs: 1000, count: 80 }

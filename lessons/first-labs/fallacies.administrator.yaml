@@ -4,8 +4,8 @@ id: fallacies/administrator
 hash: w3i9srydz7h2 # cspell:disable-line
 title: There is one administrator
 nodes:
-  users: { role: client, config: { servers: [ cdn ] } }
-  oslo: { role: client, config: { servers: [ cdn ] } }
+  users: { role: client, config: { servers: [cdn] } }
+  oslo: { role: client, config: { servers: [cdn] } }
   duty: { role: duty-role }
   cdn: { role: owner, config: { next: shop, windowFromH: 2, windowToH: 5, replyH: 3 } }
   shop: { role: owner, config: { next: stock, zoneH: 1, windowFromH: 22, windowToH: 24 } }
@@ -20,7 +20,7 @@ network:
   latencyMs: { normal: { mean: 12, sd: 2 } }
   minMs: 4
   fifo: true
-groups: { owners: [ cdn, shop, stock, pay ] }
+groups: { owners: [cdn, shop, stock, pay] }
 untilMs: 96000
 deadlineMs: 900
 paceMsPerS: 6000
@@ -38,12 +38,14 @@ knobs:
     label: the plan
   vendor:
     key: c
-    values: { ready: { label: changes when asked }, strict: { label: only in its window, set: { pay.onlyInWindow: true } } }
+    values:
+      { ready: { label: changes when asked }, strict: { label: only in its window, set: { pay.onlyInWindow: true } } }
     label: pay
   team: { key: g, values: { forward: { label: stays with its change } }, label: stock }
   edge:
     key: n
-    values: { old: { label: as it was }, noon: { label: changes at noon, set: { cdn.newDefaultH: 12, duty.owner: cdn } } }
+    values:
+      { old: { label: as it was }, noon: { label: changes at noon, set: { cdn.newDefaultH: 12, duty.owner: cdn } } }
     label: the CDN's default
   setting: { key: i, values: { default: { label: the default } }, label: our setting there }
   rollout: { key: j, values: { once: { label: to all at once } }, label: a new default comes }
@@ -61,12 +63,16 @@ knobs:
     label: the contract
   route:
     key: e
-    values: { cdn: { label: through the CDN }, direct: { label: past it, set: { users.servers: [ shop ], oslo.servers: [ shop ] } } }
+    values:
+      {
+        cdn: { label: through the CDN },
+        direct: { label: past it, set: { users.servers: [shop], oslo.servers: [shop] } },
+      }
     label: the way in
 keys: { w: { do: add(users paid 1), label: a purchase } }
 workloads:
-  day: { clients: [ users ], ratePerS: 1, every: even, mix: { add: 1 }, keys: [ paid ], startMs: 300 }
-  first: { clients: [ oslo ], ratePerS: 0.25, every: even, mix: { add: 1 }, keys: [ paid ], startMs: 800 }
+  day: { clients: [users], ratePerS: 1, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
+  first: { clients: [oslo], ratePerS: 0.25, every: even, mix: { add: 1 }, keys: [paid], startMs: 800 }
 migration:
   refusals:
     needs:
@@ -75,8 +81,8 @@ migration:
       setting=written: the option pinned of domain
       rollout=steps: the option firstH of domain
     knobs:
-      - { name: vendor, key: c, initial: ready, values: [ ready, strict, frozen ] }
-      - { name: team, key: g, initial: forward, values: [ forward, back ] }
-      - { name: setting, key: i, initial: default, values: [ default, written ] }
-      - { name: rollout, key: j, initial: once, values: [ once, steps ] }
+      - { name: vendor, key: c, initial: ready, values: [ready, strict, frozen] }
+      - { name: team, key: g, initial: forward, values: [forward, back] }
+      - { name: setting, key: i, initial: default, values: [default, written] }
+      - { name: rollout, key: j, initial: once, values: [once, steps] }
   notes: []

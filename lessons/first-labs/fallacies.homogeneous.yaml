@@ -4,10 +4,10 @@ id: fallacies/homogeneous
 hash: av0pyeg5lpxo # cspell:disable-line
 title: The network is homogeneous
 nodes:
-  phone: { role: client, config: { via: [ home, tun, gate ] } }
-  desk: { role: client, config: { via: [ gate ] } }
-  app: { role: client, config: { via: [ gate ] } }
-  till: { role: client, config: { via: [ gate ], charset: latin-1 } }
+  phone: { role: client, config: { via: [home, tun, gate] } }
+  desk: { role: client, config: { via: [gate] } }
+  app: { role: client, config: { via: [gate] } }
+  till: { role: client, config: { via: [gate], charset: latin-1 } }
   home: { role: router, config: { narrowTo: tun } }
   tun: { role: router, config: { narrowTo: home } }
   gate: { role: balancer }
@@ -26,23 +26,27 @@ knobs:
   stage:
     key: f
     values:
-      size: { without: [ app, till, s2 ], label: small and large, set: { gate.servers: [ s1 ] } }
+      size: { without: [app, till, s2], label: small and large, set: { gate.servers: [s1] } }
       quiet:
-        without: [ home, tun, desk, app, till, s2 ]
+        without: [home, tun, desk, app, till, s2]
         label: quiet minutes
-        set: { phone.via: [ gate ], gate.servers: [ s1 ] }
+        set: { phone.via: [gate], gate.servers: [s1] }
       deploy:
-        without: [ home, tun, phone, desk, till ]
+        without: [home, tun, phone, desk, till]
         label: two versions
-        set: { gate.servers: [ s1, s2 ], app.keepAliveMs: 0 }
+        set: { gate.servers: [s1, s2], app.keepAliveMs: 0 }
       letters:
-        without: [ home, tun, desk, app, s2 ]
+        without: [home, tun, desk, app, s2]
         label: two encodings
-        set: { phone.via: [ gate ], gate.servers: [ s1 ], s1.charset: latin-1, s1.reads: [ latin-1 ] }
+        set: { phone.via: [gate], gate.servers: [s1], s1.charset: latin-1, s1.reads: [latin-1] }
     label: what it is about
   icmp:
     key: i
-    values: { filtered: { label: the gate drops them }, passed: { label: the gate lets them pass, set: { gate.filtersTooBig: false } } }
+    values:
+      {
+        filtered: { label: the gate drops them },
+        passed: { label: the gate lets them pass, set: { gate.filtersTooBig: false } },
+      }
     label: the words "too big"
   clamp: { key: c, values: { off: { label: none } }, label: MSS clamping }
   probing: { key: o, values: { off: { label: none } }, label: black-hole probing }
@@ -57,7 +61,11 @@ knobs:
   beats: { key: a, values: { off: { label: none } }, label: keep-alives }
   gate:
     key: j
-    values: { silent: { label: is dropped in silence }, tells: { label: is answered with a reset, set: { gate.tells: true } } }
+    values:
+      {
+        silent: { label: is dropped in silence },
+        tells: { label: is answered with a reset, set: { gate.tells: true } },
+      }
     label: a forgotten connection
   rollout:
     key: n
@@ -70,18 +78,24 @@ knobs:
     label: version 2 is on
   reader:
     key: e
-    values: { strict: { label: is refused }, tolerant: { label: is passed over, set: { server.unknownFields: ignored } } }
+    values:
+      { strict: { label: is refused }, tolerant: { label: is passed over, set: { server.unknownFields: ignored } } }
     label: an unknown field
   said:
     key: z
     values:
       assumed: { label: goes without saying }
       declared: { label: is said, set: { client.declares: true, server.declares: true } }
-      negotiated: { label: is said and agreed on, set: { client.declares: true, client.negotiates: true, server.declares: true } }
+      negotiated:
+        { label: is said and agreed on, set: { client.declares: true, client.negotiates: true, server.declares: true } }
     label: the encoding
   partner:
     key: x
-    values: { bare: { label: reads Latin-1 }, adapter: { label: has an adapter for UTF-8, set: { s1.reads: [ latin-1, utf-8 ] } } }
+    values:
+      {
+        bare: { label: reads Latin-1 },
+        adapter: { label: has an adapter for UTF-8, set: { s1.reads: [latin-1, utf-8] } },
+      }
     label: the old server
 keys:
   r: { do: get(phone report), label: phone fetches the report }
@@ -92,7 +106,8 @@ keys:
   R: { do: get(phone name), label: phone reads the name }
   S: { do: get(till name), label: till reads the name }
   b: { do: put(till name "Jürgen"), label: till writes Jürgen }
-workloads: { orders: { clients: [ app ], ratePerS: 4, every: even, mix: { put: 1 }, keys: [ order ], startMs: 200, endMs: 10200 } }
+workloads:
+  { orders: { clients: [app], ratePerS: 4, every: even, mix: { put: 1 }, keys: [order], startMs: 200, endMs: 10200 } }
 migration:
   refusals:
     needs:
@@ -101,8 +116,8 @@ migration:
       beats=on: the option probeMs of web-client
       reader=detected: the option detects of web-client
     knobs:
-      - { name: clamp, key: c, initial: off, values: [ off, on ] }
-      - { name: probing, key: o, initial: off, values: [ off, on ] }
-      - { name: beats, key: a, initial: off, values: [ off, on ] }
-      - { name: reader, key: e, initial: strict, values: [ strict, tolerant, detected ] }
+      - { name: clamp, key: c, initial: off, values: [off, on] }
+      - { name: probing, key: o, initial: off, values: [off, on] }
+      - { name: beats, key: a, initial: off, values: [off, on] }
+      - { name: reader, key: e, initial: strict, values: [strict, tolerant, detected] }
   notes: []

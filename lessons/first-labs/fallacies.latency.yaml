@@ -4,16 +4,16 @@ id: fallacies/latency
 hash: 5a145zhmftbr # cspell:disable-line
 title: Latency is zero
 nodes:
-  app: { role: page, config: { servers: [ store ], items: 1000, cacheMs: 0 } }
-  bob: { role: page, config: { servers: [ store ], items: 1 } }
-  photo: { role: page, config: { servers: [ files ], items: 1 } }
+  app: { role: page, config: { servers: [store], items: 1000, cacheMs: 0 } }
+  bob: { role: page, config: { servers: [store], items: 1 } }
+  photo: { role: page, config: { servers: [files], items: 1 } }
   store: { role: store-role }
   files: { role: files-role }
   edge: { role: edge-role }
 roles:
   page: { protocol: api-client, kind: client, config: { headBytes: 100 } }
-  store-role: { protocol: api, config: { headBytes: 160, fields: [ value json 40 ] } }
-  files-role: { protocol: api, config: { headBytes: 160, fields: [ picture sealed 1000000 ] } }
+  store-role: { protocol: api, config: { headBytes: 160, fields: [value json 40] } }
+  files-role: { protocol: api, config: { headBytes: 160, fields: [picture sealed 1000000] } }
   edge-role: { protocol: edge, config: { origin: files, ttlMs: 600000, headBytes: 160 } }
 network:
   links:
@@ -33,9 +33,14 @@ knobs:
   stage:
     key: f
     values:
-      page: { without: [ photo, files, edge ], label: "a page of 1,000 values" }
-      chain: { without: [ photo, files, edge ], label: 10 values that name one another, set: { app.items: 10, app.chained: true } }
-      photo: { without: [ app, bob, store ], label: a picture of 1 MB }
+      page: { without: [photo, files, edge], label: "a page of 1,000 values" }
+      chain:
+        {
+          without: [photo, files, edge],
+          label: 10 values that name one another,
+          set: { app.items: 10, app.chained: true },
+        }
+      photo: { without: [app, bob, store], label: a picture of 1 MB }
     label: what is fetched
   distance:
     key: m
@@ -72,7 +77,7 @@ knobs:
     label: who goes through them
   cdn:
     key: e
-    values: { origin: { label: California }, edge: { label: an edge in the same city, set: { photo.servers: [ edge ] } } }
+    values: { origin: { label: California }, edge: { label: an edge in the same city, set: { photo.servers: [edge] } } }
     label: the picture comes from
   line:
     key: n
@@ -86,5 +91,5 @@ model: register
 migration:
   refusals:
     needs: { repeats=once: the option coalesce of api-client }
-    knobs: [ { name: repeats, key: j, initial: again, values: [ again, once ] } ]
+    knobs: [{ name: repeats, key: j, initial: again, values: [again, once] }]
   notes: []

@@ -9,9 +9,9 @@ nodes:
   bank: { role: bank-role }
   guest: { role: insider }
   cart: { role: insider }
-  stock: { role: room, config: { holds: [ stock=7 chairs ] } }
-  payroll: { role: room, config: { holds: [ payroll=all salaries ] } }
-  vault: { role: room, config: { holds: [ vault=signing keys ] } }
+  stock: { role: room, config: { holds: [stock=7 chairs] } }
+  payroll: { role: room, config: { holds: [payroll=all salaries] } }
+  vault: { role: room, config: { holds: [vault=signing keys] } }
 roles:
   payer: { protocol: secure-client, kind: client, config: { server: pay, name: bank, timeoutMs: 4000 } }
   attacker: { protocol: interceptor, kind: client, config: { passTo: bank, victim: alice, account: kiosk } }
@@ -19,7 +19,7 @@ roles:
   insider:
     protocol: secure-client
     kind: client
-    config: { server: stock, routes: [ payroll=payroll, vault=vault ], timeoutMs: 4000 }
+    config: { server: stock, routes: [payroll=payroll, vault=vault], timeoutMs: 4000 }
   room: { protocol: secure-server, kind: server }
 network: { latencyMs: { normal: { mean: 100, sd: 5 } }, minMs: 50, fifo: true }
 addresses: { pay: mallory }
@@ -32,14 +32,18 @@ knobs:
   stage:
     key: m
     values:
-      wire: { without: [ guest, cart, stock, payroll, vault ], label: "on the wire, as mallory" }
-      house: { without: [ alice, mallory, bank ], label: "in the house, in cart" }
+      wire: { without: [guest, cart, stock, payroll, vault], label: "on the wire, as mallory" }
+      house: { without: [alice, mallory, bank], label: "in the house, in cart" }
     label: where you are
   channel:
     key: c
     values:
       none: { label: none }
-      box: { label: a box for each message, set: { payer.encryption: box, attacker.encryption: box, bank-role.encryption: box } }
+      box:
+        {
+          label: a box for each message,
+          set: { payer.encryption: box, attacker.encryption: box, bank-role.encryption: box },
+        }
       any:
         label: TLS, any certificate will do
         set:
@@ -59,7 +63,11 @@ knobs:
     key: i
     values:
       off: { label: no }
-      on: { label: alice signs and the bank checks, set: { payer.signs: true, attacker.signs: true, bank-role.signatures: true } }
+      on:
+        {
+          label: alice signs and the bank checks,
+          set: { payer.signs: true, attacker.signs: true, bank-role.signatures: true },
+        }
     label: signed requests
   fresh:
     key: f
@@ -75,7 +83,11 @@ knobs:
     key: o
     values:
       none: { label: none }
-      around: { links: { guest|stock: { loss: 1 }, guest|payroll: { loss: 1 }, guest|vault: { loss: 1 } }, label: around the house }
+      around:
+        {
+          links: { guest|stock: { loss: 1 }, guest|payroll: { loss: 1 }, guest|vault: { loss: 1 } },
+          label: around the house,
+        }
       rooms:
         links:
           guest|stock: { loss: 1 }
@@ -96,7 +108,7 @@ knobs:
           insider.signs: true
           room.encryption: connection
           room.signatures: true
-          room.members: [ cart, stock, payroll, vault ]
+          room.members: [cart, stock, payroll, vault]
       least:
         label: those with business here
         set:
@@ -104,10 +116,10 @@ knobs:
           insider.signs: true
           room.encryption: connection
           room.signatures: true
-          room.members: [ cart, stock, payroll, vault ]
-          stock.policy: [ cart:read ]
-          payroll.policy: [ hr:read ]
-          vault.policy: [ bank:read ]
+          room.members: [cart, stock, payroll, vault]
+          stock.policy: [cart:read]
+          payroll.policy: [hr:read]
+          vault.policy: [bank:read]
     label: services let in
 keys:
   w: { do: add(alice kiosk 100), label: alice pays 100 }
@@ -122,6 +134,6 @@ migration:
   refusals:
     needs: { input=checked: the option validate of secure-server, alarm=on: the option alarmAfter of secure-server }
     knobs:
-      - { name: input, key: g, initial: any, values: [ any, checked ] }
-      - { name: alarm, key: a, initial: off, values: [ off, on ] }
+      - { name: input, key: g, initial: any, values: [any, checked] }
+      - { name: alarm, key: a, initial: off, values: [off, on] }
   notes: []

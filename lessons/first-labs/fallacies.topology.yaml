@@ -18,9 +18,9 @@ roles:
     kind: client
     config:
       name: cart
-      addresses: [ ip-1, ip-2 ]
+      addresses: [ip-1, ip-2]
       directory: dns
-      trust: [ cart=n1, cart=n2, cart=n3, cart=lb ]
+      trust: [cart=n1, cart=n2, cart=n3, cart=lb]
       timeoutMs: 1000
   balancer:
     protocol: locator
@@ -29,12 +29,12 @@ roles:
       name: cart
       discovery: subscription
       directory: names
-      trust: [ cart=n1, cart=n2, cart=n3 ]
+      trust: [cart=n1, cart=n2, cart=n3]
       timeoutMs: 400
       retries: 1
       avoidMs: 10000
   resolver: { protocol: name-registry, config: {} }
-  registry: { protocol: name-registry, config: { records: [ cart=ip-1, cart=ip-2 ], ttlMs: 300000, expireMs: 15000 } }
+  registry: { protocol: name-registry, config: { records: [cart=ip-1, cart=ip-2], ttlMs: 300000, expireMs: 15000 } }
   cart: { protocol: instance, config: { name: cart } }
   mail: { protocol: instance, config: { name: mail } }
 network: { latencyMs: { normal: { mean: 5, sd: 1 } }, minMs: 1 }
@@ -48,9 +48,10 @@ knobs:
   finds:
     key: m
     values:
-      fixed: { without: [ lb ], label: addresses in the config }
-      watch: { without: [ lb ], label: is told by the registry, set: { app.discovery: subscription, app.directory: names } }
-      balancer: { label: one balancer, set: { app.addresses: [ lb ] } }
+      fixed: { without: [lb], label: addresses in the config }
+      watch:
+        { without: [lb], label: is told by the registry, set: { app.discovery: subscription, app.directory: names } }
+      balancer: { label: one balancer, set: { app.addresses: [lb] } }
     label: whom to call
   ttl:
     key: f
@@ -76,14 +77,23 @@ knobs:
     label: after a failure
   check:
     key: i
-    values: { off: { label: is not looked at }, on: { label: must show the name, set: { app.verify: true, balancer.verify: true } } }
+    values:
+      {
+        off: { label: is not looked at },
+        on: { label: must show the name, set: { app.verify: true, balancer.verify: true } },
+      }
     label: who answers
-  stale: { key: s, values: { off: { label: it says so }, on: { label: it gives the old answer } }, label: when DNS cannot ask }
+  stale:
+    {
+      key: s,
+      values: { off: { label: it says so }, on: { label: it gives the old answer } },
+      label: when DNS cannot ask,
+    }
   zone:
     values:
       before: { label: cart = ip-1 ip-2 }
-      mended: { label: cart = ip-1 ip-3, set: { registry.records: [ cart=ip-1, cart=ip-3 ] } }
-      moved: { label: cart = ip-3, set: { registry.records: [ cart=ip-3 ] } }
+      mended: { label: cart = ip-1 ip-3, set: { registry.records: [cart=ip-1, cart=ip-3] } }
+      moved: { label: cart = ip-3, set: { registry.records: [cart=ip-3] } }
       empty: { label: cart = nothing, set: { registry.records: [] } }
     label: the record
 keys:
@@ -96,7 +106,8 @@ keys:
   a: { do: address(ip-2 m1), label: ip-2 to mail }
   p: { do: cut(names|dns), label: cut the registry off }
   h: { do: heal, label: heal }
-workloads: { orders: { clients: [ a1..a3 ], ratePerS: 0.2, mix: { add: 1 }, keys: [ orders ], startMs: 5000, endMs: 355000 } }
+workloads:
+  { orders: { clients: [a1..a3], ratePerS: 0.2, mix: { add: 1 }, keys: [orders], startMs: 5000, endMs: 355000 } }
 migration:
   refusals:
     needs:
@@ -105,7 +116,7 @@ migration:
       pool=kept: the option pool of locator
       pool=renewed: the option pool of locator
     knobs:
-      - { name: finds, key: m, initial: fixed, values: [ fixed, dns, watch, balancer ] }
-      - { name: cache, key: c, initial: ttl, values: [ ttl, forever ] }
-      - { name: pool, key: j, initial: none, values: [ none, kept, renewed ] }
+      - { name: finds, key: m, initial: fixed, values: [fixed, dns, watch, balancer] }
+      - { name: cache, key: c, initial: ttl, values: [ttl, forever] }
+      - { name: pool, key: j, initial: none, values: [none, kept, renewed] }
   notes: []

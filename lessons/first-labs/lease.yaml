@@ -42,7 +42,11 @@ knobs:
     label: the lease says
   check:
     key: n
-    values: { once: { label: when the lease comes }, again: { label: once more before writing, set: { holder.check: before-write } } }
+    values:
+      {
+        once: { label: when the lease comes },
+        again: { label: once more before writing, set: { holder.check: before-write } },
+      }
     label: a look at the clock
   renew:
     key: c

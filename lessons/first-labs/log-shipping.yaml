@@ -8,7 +8,7 @@ roles:
   sender: { protocol: log-shipping, kind: client, config: { to: n2 } }
   archive: { protocol: log-shipping, config: { reportTo: n3 } }
   monitor: { protocol: log-shipping, config: {} }
-  client: { protocol: client, config: { servers: [ n2 ], timeoutMs: 400 } }
+  client: { protocol: client, config: { servers: [n2], timeoutMs: 400 } }
 network: { latencyMs: { normal: { mean: 30, sd: 3 } }, minMs: 15 }
 untilMs: 20000
 settlingMs: 600
@@ -30,7 +30,8 @@ knobs:
     label: sequence numbers
   counts:
     key: i
-    values: { off: { label: nobody counts }, on: { label: the sender says how many it sent, set: { sender.reportTo: n3 } } }
+    values:
+      { off: { label: nobody counts }, on: { label: the sender says how many it sent, set: { sender.reportTo: n3 } } }
     label: count at both ends
   acks:
     key: g
@@ -40,11 +41,16 @@ knobs:
     label: acknowledgements
   again:
     key: m
-    values: { off: { label: each record is sent once }, on: { label: again after 200 ms, set: { sender.retransmitMs: 200 } } }
+    values:
+      { off: { label: each record is sent once }, on: { label: again after 200 ms, set: { sender.retransmitMs: 200 } } }
     label: asking again
   memory:
     key: e
-    values: { off: { label: keeps whatever comes }, on: { label: keeps each number once, set: { archive.deduplicate: true } } }
+    values:
+      {
+        off: { label: keeps whatever comes },
+        on: { label: keeps each number once, set: { archive.deduplicate: true } },
+      }
     label: n2 remembers numbers
 keys:
   w: { do: add(alice log 1), label: write a record }

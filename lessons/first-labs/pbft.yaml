@@ -38,5 +38,5 @@ keys:
   x: { do: lie(primary twins), label: the primary leads two lives }
   c: { do: lie(n2 corrupt-values), label: n2 lies }
   d: { do: lie(primary silent), label: the primary falls silent }
-verdicts: [ linearizable ]
+verdicts: [linearizable]
 model: register

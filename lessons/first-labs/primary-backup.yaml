@@ -32,7 +32,12 @@ knobs:
     label: a silent primary is replaced
   operator:
     key: o
-    values: { n1: { label: n1 }, n2: { label: n2, set: { store.primary: n2 } }, n3: { label: n3, set: { store.primary: n3 } } }
+    values:
+      {
+        n1: { label: n1 },
+        n2: { label: n2, set: { store.primary: n2 } },
+        n3: { label: n3, set: { store.primary: n3 } },
+      }
     label: you name primary
   fence:
     key: e
@@ -47,7 +52,7 @@ knobs:
     label: reads
   load:
     key: g
-    values: { off: { without: [ c1, c2 ], label: nobody }, on: { label: one writes and one reads } }
+    values: { off: { without: [c1, c2], label: nobody }, on: { label: one writes and one reads } }
     label: others
 keys:
   w: { do: write(alice x), label: Alice writes }
@@ -63,6 +68,6 @@ keys:
   x: { do: "link(n1>n2,n3 latencyMs=600)", label: n1's copies come late }
   X: { do: link(n1|n2|n3 default), label: and in time again }
 workloads:
-  writer: { clients: [ c1 ], thinkMs: { exponential: { mean: 200 } }, mix: { write: 1 }, keys: [ x ], startMs: 300 }
-  reader: { clients: [ c2 ], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [ x ], startMs: 300 }
+  writer: { clients: [c1], thinkMs: { exponential: { mean: 200 } }, mix: { write: 1 }, keys: [x], startMs: 300 }
+  reader: { clients: [c2], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [x], startMs: 300 }
 model: register

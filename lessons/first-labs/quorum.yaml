@@ -30,7 +30,11 @@ knobs:
     label: N R W
   sloppy:
     key: o
-    values: { strict: { label: replicas alone count }, sloppy: { label: others stand in (sloppy), set: { store.sloppy: true } } }
+    values:
+      {
+        strict: { label: replicas alone count },
+        sloppy: { label: others stand in (sloppy), set: { store.sloppy: true } },
+      }
     label: stand-ins
   conflict:
     key: c
@@ -53,7 +57,7 @@ knobs:
     label: too few in reach
   load:
     key: g
-    values: { off: { without: [ c1, c2 ], label: nobody }, on: { label: one writes and one reads } }
+    values: { off: { without: [c1, c2], label: nobody }, on: { label: one writes and one reads } }
     label: others
 keys:
   w: { do: write(alice x), label: Alice writes }
@@ -70,7 +74,7 @@ keys:
   z: { do: clock(n1 stepMs=2000), label: n1's clock 2 s ahead }
   d: { do: "link(n4|n1,n2,n3,n5 latencyMs=400)", label: n4 far away }
 workloads:
-  writer: { clients: [ c1 ], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [ x ], startMs: 200 }
-  reader: { clients: [ c2 ], thinkMs: { exponential: { mean: 80 } }, mix: { read: 1 }, keys: [ x ], startMs: 200 }
-verdicts: [ linearizable, read-your-writes, monotonic-reads ]
+  writer: { clients: [c1], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [x], startMs: 200 }
+  reader: { clients: [c2], thinkMs: { exponential: { mean: 80 } }, mix: { read: 1 }, keys: [x], startMs: 200 }
+verdicts: [linearizable, read-your-writes, monotonic-reads]
 model: register

@@ -11,7 +11,7 @@ nodes:
   c2: { role: client, at: n5 }
 roles:
   client: { protocol: client, config: { timeoutMs: 600, retries: 3, idempotencyKeys: true } }
-  store: { protocol: raft, config: { electionTimeoutMs: [ 200, 400 ], heartbeatMs: 60, forward: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [200, 400], heartbeatMs: 60, forward: true } }
 network: { latencyMs: { uniform: { min: 10, max: 25 } } }
 untilMs: 30000
 settlingMs: 1500
@@ -26,10 +26,12 @@ knobs:
       local: { label: any server from its copy, set: { store.reads: local } }
     label: reads
   preVote: { key: f, values: { off: { label: off }, on: { label: on, set: { store.preVote: true } } }, label: PreVote }
-  checkQuorum: { key: c, values: { off: { label: off }, on: { label: on, set: { store.checkQuorum: true } } }, label: CheckQuorum }
+  checkQuorum:
+    { key: c, values: { off: { label: off }, on: { label: on, set: { store.checkQuorum: true } } }, label: CheckQuorum }
   snapshots:
     key: n
-    values: { rare: { label: rare }, often: { label: after 5 entries, set: { store.compactAfter: 5, store.compactKeep: 2 } } }
+    values:
+      { rare: { label: rare }, often: { label: after 5 entries, set: { store.compactAfter: 5, store.compactKeep: 2 } } }
     label: snapshots
   broken:
     key: e
@@ -44,7 +46,7 @@ knobs:
     label: broken rule
   load:
     key: g
-    values: { off: { without: [ c1, c2 ], label: nobody }, on: { label: one writes and one reads } }
+    values: { off: { without: [c1, c2], label: nobody }, on: { label: one writes and one reads } }
     label: others
 keys:
   w: { do: write(alice x), label: Alice writes }
@@ -61,7 +63,7 @@ keys:
   x: { do: link(n1|n2|n3|n4|n5 loss=0.3), label: lose every third }
   X: { do: link(n1|n2|n3|n4|n5 default), label: good wires again }
 workloads:
-  writer: { clients: [ c1 ], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [ x ], startMs: 600 }
-  reader: { clients: [ c2 ], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [ x ], startMs: 600 }
-verdicts: [ linearizable ]
+  writer: { clients: [c1], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [x], startMs: 600 }
+  reader: { clients: [c2], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [x], startMs: 600 }
+verdicts: [linearizable]
 model: register

@@ -21,7 +21,8 @@ knobs:
       never: { label: never }
       at-once: { label: twice more at once, set: { client.retries: 2 } }
       backoff: { label: with backoff, set: { client.retries: 2, client.backoff: exponential } }
-      jitter: { label: backoff and jitter, set: { client.retries: 2, client.backoff: exponential, client.jitter: full } }
+      jitter:
+        { label: backoff and jitter, set: { client.retries: 2, client.backoff: exponential, client.jitter: full } }
     label: asking again
   names:
     key: i
@@ -48,7 +49,7 @@ knobs:
     label: wires
   crowd:
     key: f
-    values: { none: { without: [ c1..c8 ], label: nobody }, eight: { label: eight busy clients } }
+    values: { none: { without: [c1..c8], label: nobody }, eight: { label: eight busy clients } }
     label: others
 keys:
   w: { do: add(alice x 1), label: Alice adds one }
@@ -63,4 +64,8 @@ keys:
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
   z: { do: pause(n1 1000), label: pause n1 for 1 s }
-workloads: { crowd: { clients: [ c1..c8 ], thinkMs: { exponential: { mean: 150 } }, mix: { add: 2, read: 1 }, keys: [ x ], startMs: 300 } }
+workloads:
+  {
+    crowd:
+      { clients: [c1..c8], thinkMs: { exponential: { mean: 150 } }, mix: { add: 2, read: 1 }, keys: [x], startMs: 300 },
+  }

@@ -10,9 +10,11 @@ nodes:
   app: { role: service }
   db: { role: store }
 roles:
-  client: { protocol: client, config: { servers: [ web ], timeoutMs: 900 } }
-  gateway: { protocol: service, config: { downstream: [ app ], workers: 8, processingMs: 5, queueLimit: 20, timeoutMs: 250 } }
-  service: { protocol: service, config: { downstream: [ db ], workers: 6, processingMs: 10, queueLimit: 20, timeoutMs: 120 } }
+  client: { protocol: client, config: { servers: [web], timeoutMs: 900 } }
+  gateway:
+    { protocol: service, config: { downstream: [app], workers: 8, processingMs: 5, queueLimit: 20, timeoutMs: 250 } }
+  service:
+    { protocol: service, config: { downstream: [db], workers: 6, processingMs: 10, queueLimit: 20, timeoutMs: 120 } }
   store: { protocol: server, config: { workers: 2, processingMs: 20, queueLimit: 40 } }
 network: { latencyMs: { uniform: { min: 5, max: 12 } } }
 untilMs: 30000
@@ -55,13 +57,23 @@ knobs:
       off: { label: none }
       on:
         label: opens after 5 failures
-        set: { gateway.breakerFailures: 5, gateway.breakerOpenMs: 1000, service.breakerFailures: 5, service.breakerOpenMs: 1000 }
+        set:
+          {
+            gateway.breakerFailures: 5,
+            gateway.breakerOpenMs: 1000,
+            service.breakerFailures: 5,
+            service.breakerOpenMs: 1000,
+          }
     label: circuit breaker
   shed:
     key: e
     values:
       wait: { label: it lets them wait }
-      shed: { label: refuses and drops what is old, set: { store.loadShedding: true, store.queueLimit: 8, store.expireMs: 120 } }
+      shed:
+        {
+          label: refuses and drops what is old,
+          set: { store.loadShedding: true, store.queueLimit: 8, store.expireMs: 120 },
+        }
     label: when the store is full
   names:
     key: i
@@ -80,5 +92,5 @@ keys:
   p: { do: cut(app|db), label: cut service and store }
   h: { do: heal, label: heal }
 workloads:
-  writers: { clients: [ c1..c3 ], ratePerS: 8, mix: { add: 1 }, keys: [ x ], startMs: 200 }
-  readers: { clients: [ c4..c6 ], ratePerS: 8, mix: { read: 1 }, keys: [ x ], startMs: 200 }
+  writers: { clients: [c1..c3], ratePerS: 8, mix: { add: 1 }, keys: [x], startMs: 200 }
+  readers: { clients: [c4..c6], ratePerS: 8, mix: { read: 1 }, keys: [x], startMs: 200 }

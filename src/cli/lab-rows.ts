@@ -1,4 +1,4 @@
-import { isLabFile } from '../course/load.ts'
+import { isLabFile } from '../course/loading/load.ts'
 import { runFormats, type TutorStart } from './actions.ts'
 import { checkConsistencies, checkModels } from './check-invocation.ts'
 import {

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import { incidentOf, isDate } from '../course/incidents/incident.ts'
 import { sheetOf } from '../course/incidents/sheet.ts'
-import { isLabFile } from '../course/load.ts'
+import { isLabFile } from '../course/loading/load.ts'
 import { assertNever } from '../kernel/assert-never.ts'
 import { sanitizeLine } from '../tui/plain.ts'
 import type { Actions, GlobalOptions, RunFormat, TutorStart } from './actions.ts'

@@ -1,5 +1,5 @@
-import { foldProgress } from '../course/progress.ts'
-import type { StoredEvent } from '../course/progress-event.ts'
+import { foldProgress } from '../course/learner/progress.ts'
+import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { errorCode, UnreadableFile } from '../files/read-file.ts'
 import { assertNever } from '../kernel/assert-never.ts'
 import { configDirectory } from '../progress/config-directory.ts'

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import type { StoredEvent } from '../course/progress-event.ts'
+import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { eventsOf, parseProgress } from '../progress/journal.ts'
 import { resetCopyPrefix } from '../progress/read-progress.ts'
 import type { Io } from './io.ts'

@@ -1,4 +1,4 @@
-import type { Progress } from '../course/progress.ts'
+import type { Progress } from '../course/learner/progress.ts'
 import { sanitizeLine } from '../tui/plain.ts'
 import type { TrackRow } from './actions.ts'
 import { count, tableText } from './table-text.ts'

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { isLabFile } from '../course/load.ts'
+import { isLabFile } from '../course/loading/load.ts'
 import { suggestion } from '../kernel/suggestion.ts'
 import { sanitizeLine } from '../tui/plain.ts'
 import type { Actions, RunRequest } from './actions.ts'

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import type { StoredEvent } from '../course/progress-event.ts'
+import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { errorCode, requireFile, UnreadableFile } from '../files/read-file.ts'
 import {

@@ -1,4 +1,4 @@
-import type { StoredEvent } from '../course/progress-event.ts'
+import type { StoredEvent } from '../course/learner/progress-event.ts'
 
 /** Larger files are not read. A whole course makes well under one megabyte. */
 export const journalLimit = 64 * 2 ** 20

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { StoredEvent } from '../course/progress-event.ts'
+import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { readFile, UnreadableFile } from '../files/read-file.ts'
 import { eventsOf, type Journal, journalLimit, parseJournal, parseProgress } from './journal.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { atlasText } from '../../src/cli/atlas-command.ts'
+import { runOfCode } from '../../src/course/labs/run-of-code.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { runOfCode } from '../../src/run-of-code.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const printed = (system: string | null, json = false): string =>

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { checkLessons } from '../../src/check-lessons.ts'
-import { newLesson } from '../../src/new-lesson.ts'
+import { checkLessons } from '../../src/cli/check-lessons.ts'
+import { newLesson } from '../../src/cli/new-lesson.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit, type Outcome } from './session.ts'
 

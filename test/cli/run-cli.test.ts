@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { readHistory } from '../../src/check/history/read-history.ts'
 import { UsageError } from '../../src/cli/usage-error.ts'
-import { ContentError } from '../../src/course/content-error.ts'
+import { ContentError } from '../../src/course/loading/content-error.ts'
 import { netsplit, report } from './session.ts'
 
 describe('without a command', () => {

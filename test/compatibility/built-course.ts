@@ -1,5 +1,5 @@
-import { findPage } from '../../src/course/lesson.ts'
-import { openCompiled } from '../../src/course/load.ts'
+import { findPage } from '../../src/course/lesson/lesson.ts'
+import { openCompiled } from '../../src/course/loading/load.ts'
 // Throws if dist/ is out of date.
 import '../e2e/program.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { findPage } from '../../src/course/lesson.ts'
-import { findLab } from '../../src/labs.ts'
+import { findLab } from '../../src/course/labs/labs.ts'
+import { findPage } from '../../src/course/lesson/lesson.ts'
 import { builtCourse } from './built-course.ts'
 import { readSample, released } from './samples.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { runOfCode } from '../../src/course/labs/run-of-code.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { runOfCode } from '../../src/run-of-code.ts'
 import { builtCourse } from './built-course.ts'
 import { historyDigest } from './history-digest.ts'
 import { readSample, released } from './samples.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { allLessons } from '../../src/course/course.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
 import { CAUSES } from '../../src/course/incidents/causes.ts'
 import { repairsOf } from '../../src/course/incidents/debrief.ts'
 import { EVIDENCE } from '../../src/course/incidents/evidence.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { checkLessons } from '../../src/check-lessons.ts'
-import { allLessons } from '../../src/course/course.ts'
-import type { Lesson } from '../../src/course/lesson.ts'
-import { namesIn } from '../../src/course/misconceptions.ts'
+import { checkLessons } from '../../src/cli/check-lessons.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
+import type { Lesson } from '../../src/course/lesson/lesson.ts'
+import { namesIn } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 // Every lesson that course.yaml names is held to the same rules.

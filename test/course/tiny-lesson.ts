@@ -1,7 +1,7 @@
-import { createLaboratory } from '../../src/course/laboratory.ts'
-import type { Lesson } from '../../src/course/lesson.ts'
-import { checkReferences } from '../../src/course/parse-course.ts'
-import { parseLesson } from '../../src/course/parse-lesson.ts'
+import type { Lesson } from '../../src/course/lesson/lesson.ts'
+import { parseLesson } from '../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory } from '../../src/course/loading/laboratory.ts'
+import { checkReferences } from '../../src/course/loading/parse-course.ts'
 
 /** The texts of a lesson's files. */
 export interface TinyLesson {

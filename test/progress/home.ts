@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import type { Happening } from '../../src/course/progress-event.ts'
+import type { Happening } from '../../src/course/learner/progress-event.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Remember } from '../../src/course/remember.ts'
+import type { Remember } from '../../src/course/loading/remember.ts'
 import { readCourse } from './read-course.ts'
 
 /** Reading the course takes seconds, so the test files share the result. Their temporary folder is new for each run of vitest. */

@@ -1,11 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Plugin as BuildPlugin } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import { bundle } from '../../build/bundle.mjs'
-import { confPlugins } from '../../build/conf-plugins.mjs'
-import { inkPlugins } from '../../build/ink-plugins.mjs'
 
 // By itself vitest loads each file of src/ apart, and turns every use of an import into a function call. That makes the simulator several
 // times slower, and stock Ink does the same to the screen. So the tests get src/ in one bundle, built as the program is built.
@@ -13,23 +10,15 @@ import { inkPlugins } from '../../build/ink-plugins.mjs'
 /** It draws screens, so it needs the same Ink and React as they do. */
 const SCREEN_TEXT = 'test/tui/app/screen-text.ts'
 
-/** A file that asks where it is gets its own place, and not that of the bundle. */
-const ownPlace: BuildPlugin = {
-  name: 'own-place',
-  setup: build =>
-    build.onLoad({ filter: /src[\\/][\w-]+\.ts$/ }, ({ path }) => ({
-      loader: 'ts',
-      contents: readFileSync(path, 'utf8').replaceAll('import.meta.url', JSON.stringify(pathToFileURL(path))),
-    })),
-}
-
 /** Bundles the files, each to be run when it is first asked for, and returns the path of the bundle. */
 const bundleLazily = async (files: readonly string[]): Promise<string> => {
   const folder = mkdtempSync(resolve('node_modules', '.netsplit-tests-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   const [entry, outfile] = [join(folder, 'entry.cjs'), join(folder, 'sources.cjs')]
   writeFileSync(entry, `module.exports = [${files.map(file => `() => require(${JSON.stringify(file)})`)}]`)
-  await bundle(entry, outfile, { plugins: [ownPlace, ...inkPlugins, ...confPlugins], sourcemap: true })
+  // The program finds its files from the place of its bundle.
+  const banner = { js: `const bundleUrl=${JSON.stringify(pathToFileURL('dist/netsplit.cjs'))};` }
+  await bundle(entry, outfile, { banner, sourcemap: true })
   return outfile
 }
 

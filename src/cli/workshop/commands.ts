@@ -1,5 +1,5 @@
-import { allLessons } from '../../course/course.ts'
-import type { Course } from '../../course/load.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
+import type { Course } from '../../course/loading/load.ts'
 import { chosenCourse } from '../../course/workshop/chosen-course.ts'
 import { MINUTES, planWorkshop } from '../../course/workshop/plan.ts'
 import { sanitize } from '../../tui/plain.ts'

@@ -1,6 +1,6 @@
 import { parse } from 'node:path'
-import { foldProgress, type Progress } from '../../course/progress.ts'
-import type { ProgressEvent } from '../../course/progress-event.ts'
+import { foldProgress, type Progress } from '../../course/learner/progress.ts'
+import type { ProgressEvent } from '../../course/learner/progress-event.ts'
 import { inOrder } from '../../course/workshop/times.ts'
 import { sanitizeLine } from '../../tui/plain.ts'
 import type { Io } from '../io.ts'

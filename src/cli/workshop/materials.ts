@@ -1,7 +1,7 @@
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { allLessons } from '../../course/course.ts'
-import type { Course } from '../../course/load.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
+import type { Course } from '../../course/loading/load.ts'
 import { folderOf } from '../../course/workshop/chosen-course.ts'
 import { findFile } from '../../files/list-files.ts'
 

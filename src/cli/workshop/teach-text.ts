@@ -1,5 +1,5 @@
-import { labOf } from '../../course/laboratory.ts'
-import type { Misconceptions } from '../../course/misconceptions.ts'
+import { labOf } from '../../course/loading/laboratory.ts'
+import type { Misconceptions } from '../../course/quiz/misconceptions.ts'
 import { MINUTES, type Plan, type PlannedLesson } from '../../course/workshop/plan.ts'
 import { sum } from '../../course/workshop/times.ts'
 import { count, tableText } from '../table-text.ts'

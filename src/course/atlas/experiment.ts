@@ -2,7 +2,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import { Session } from '../../lab/session/session.ts'
-import { labOf } from '../laboratory.ts'
+import { labOf } from '../loading/laboratory.ts'
 import type { Preset } from './system.ts'
 
 // Every real system goes through the same two experiments. The price is $200 when they begin.

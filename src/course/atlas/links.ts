@@ -1,5 +1,5 @@
-import type { Lesson } from '../lesson.ts'
-import type { Block, Inline } from '../prose.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import type { Block, Inline } from '../lesson/prose.ts'
 import type { System } from './system.ts'
 
 /** The lesson with a link to the atlas wherever its pages name a real system. */

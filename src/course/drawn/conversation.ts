@@ -1,7 +1,7 @@
 import { named } from '../../check/wording.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type LaneEvent, laneEvents } from '../../lab/story/lane-events.ts'
-import { labOf } from '../laboratory.ts'
+import { labOf } from '../loading/laboratory.ts'
 import type { Chance } from './chance.ts'
 import { madeRun } from './made-run.ts'
 

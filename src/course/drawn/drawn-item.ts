@@ -1,6 +1,6 @@
 import type { History } from '../../kernel/operation.ts'
 import type { LaneEvent } from '../../lab/story/lane-events.ts'
-import type { QuizItem } from '../quiz-item.ts'
+import type { QuizItem } from '../quiz/quiz-item.ts'
 import type { DrawnKind } from './kinds.ts'
 
 /** What a question shows above its options: what clients asked and heard, events on lanes, or lines of text. */

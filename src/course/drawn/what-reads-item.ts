@@ -1,7 +1,7 @@
 import { inSeconds } from '../../check/wording.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../laboratory.ts'
+import { labOf } from '../loading/laboratory.ts'
 import { Chance } from './chance.ts'
 import type { DrawnItem, Generator } from './drawn-item.ts'
 import { madeRun } from './made-run.ts'

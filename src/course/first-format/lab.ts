@@ -1,4 +1,4 @@
-import { validate, type YamlFile } from '../yaml-file.ts'
+import { validate, type YamlFile } from '../loading/yaml-file.ts'
 import { migrateCluster, namesIn, nodesOf, roleName } from './cluster.ts'
 import { type FirstLab, firstLabSchema } from './lab-schema.ts'
 import { commandsIn, conditionText, scriptText } from './language.ts'

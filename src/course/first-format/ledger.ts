@@ -1,5 +1,5 @@
-import { ContentError } from '../content-error.ts'
-import type { YamlFile } from '../yaml-file.ts'
+import { ContentError } from '../loading/content-error.ts'
+import type { YamlFile } from '../loading/yaml-file.ts'
 
 export type Path = readonly PropertyKey[]
 

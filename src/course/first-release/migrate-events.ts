@@ -1,4 +1,4 @@
-import type { ProgressEvent } from '../progress-event.ts'
+import type { ProgressEvent } from '../learner/progress-event.ts'
 import { OLD_PAGES } from './old-pages.ts'
 import { CHANGED_QUESTIONS } from './old-questions.ts'
 

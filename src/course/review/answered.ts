@@ -1,6 +1,6 @@
-import type { LessonSummary } from '../course.ts'
-import { type Certainty, GUESS } from '../grade.ts'
-import { lessonProgress, type Progress } from '../progress.ts'
+import type { LessonSummary } from '../catalogue/course.ts'
+import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { type Certainty, GUESS } from '../quiz/grade.ts'
 
 export interface Attempt {
   readonly at: string

@@ -1,10 +1,10 @@
 import { indexOfStored } from '../../kernel/stable-ids.ts'
-import type { LessonSummary } from '../course.ts'
-import { type Answer, grade } from '../grade.ts'
-import { labOf } from '../laboratory.ts'
-import type { Course } from '../load.ts'
-import { lessonProgress, type Progress } from '../progress.ts'
-import type { QuizItem } from '../quiz-item.ts'
+import type { LessonSummary } from '../catalogue/course.ts'
+import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { labOf } from '../loading/laboratory.ts'
+import type { Course } from '../loading/load.ts'
+import { type Answer, grade } from '../quiz/grade.ts'
+import type { QuizItem } from '../quiz/quiz-item.ts'
 
 /** A first answer that was wrong, and what is true. */
 export interface Belief {

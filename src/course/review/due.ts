@@ -1,4 +1,4 @@
-import type { ItemSource } from '../quiz-topic.ts'
+import type { ItemSource } from '../quiz/quiz-topic.ts'
 
 /** A question of the review, and the day from which it is due. */
 export interface Scheduled {

@@ -1,7 +1,7 @@
 import { type FSRSState, fsrs, Rating } from 'ts-fsrs'
-import { allLessons, type CourseIndex } from '../course.ts'
-import { SURE } from '../grade.ts'
-import type { Progress } from '../progress.ts'
+import { allLessons, type CourseIndex } from '../catalogue/course.ts'
+import type { Progress } from '../learner/progress.ts'
+import { SURE } from '../quiz/grade.ts'
 import { type Answered, type Attempt, answeredIn, needsReview } from './answered.ts'
 import { dayOf, type Scheduled } from './due.ts'
 

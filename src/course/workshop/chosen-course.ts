@@ -1,16 +1,23 @@
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { ContentError } from '../content-error.ts'
-import { allLessons } from '../course.ts'
-import { createLaboratory } from '../laboratory.ts'
-import { findPage, type Lesson, pageChoices } from '../lesson.ts'
-import type { Course } from '../load.ts'
-import type { Page } from '../page.ts'
-import { checkReferences, parseCourse, readLessonFiles, readShared, readText, summaryOf } from '../parse-course.ts'
-import { parseLesson } from '../parse-lesson.ts'
-import { shuffledOrder } from '../shuffle.ts'
-import { readYaml, validate } from '../yaml-file.ts'
+import { allLessons } from '../catalogue/course.ts'
+import { findPage, type Lesson, pageChoices } from '../lesson/lesson.ts'
+import type { Page } from '../lesson/page.ts'
+import { parseLesson } from '../lesson/parse-lesson.ts'
+import { ContentError } from '../loading/content-error.ts'
+import { createLaboratory } from '../loading/laboratory.ts'
+import type { Course } from '../loading/load.ts'
+import {
+  checkReferences,
+  parseCourse,
+  readLessonFiles,
+  readShared,
+  readText,
+  summaryOf,
+} from '../loading/parse-course.ts'
+import { readYaml, validate } from '../loading/yaml-file.ts'
+import { shuffledOrder } from '../quiz/shuffle.ts'
 
 const pageNames = z.array(z.union([z.int().min(1), z.string().min(1)]))
 

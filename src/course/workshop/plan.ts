@@ -1,6 +1,6 @@
-import type { Lesson } from '../lesson.ts'
-import type { Page } from '../page.ts'
-import type { ProgressEvent } from '../progress-event.ts'
+import type { ProgressEvent } from '../learner/progress-event.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import type { Page } from '../lesson/page.ts'
 import { median, minutesOnPages, sum } from './times.ts'
 
 /** Minutes for what happens around the lessons. A break is due after `beforeBreak`. */

@@ -1,6 +1,6 @@
 import { migrateEvent } from '../first-release/migrate-events.ts'
-import { earlier } from '../progress.ts'
-import { isUnderstood, type ProgressEvent, type StoredEvent } from '../progress-event.ts'
+import { earlier } from '../learner/progress.ts'
+import { isUnderstood, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
 
 /** Whoever does nothing for longer than this has taken a break. */
 export const BREAK_MINUTES = 10

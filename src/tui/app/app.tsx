@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { allLessons } from '../../course/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { SystemScreen } from '../atlas/system-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../course/lesson.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
 import { openIncident } from '../incident/incident-state.ts'
 import { expectedRun } from '../lesson/expected-run.ts'
 import type { LessonTurn } from '../lesson/lesson-keys.ts'

@@ -1,5 +1,5 @@
 import { dateOf } from '../../course/incidents/incident.ts'
-import { findTopic, type quizTopics } from '../../course/quiz-topic.ts'
+import { findTopic, type quizTopics } from '../../course/quiz/quiz-topic.ts'
 import { compareWith, openSystem } from '../atlas/atlas-keys.ts'
 import { nextLesson } from '../home/menus.ts'
 import { openIncident } from '../incident/incident-state.ts'

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Progress } from '../../course/progress.ts'
-import type { Happening } from '../../course/progress-event.ts'
+import type { Progress } from '../../course/learner/progress.ts'
+import type { Happening } from '../../course/learner/progress-event.ts'
 import type { LabRuns, ManyRuns } from '../../lab/sweep/lab-runs.ts'
 import type { Settings } from '../../progress/settings.ts'
 import { actionOf } from '../keymap.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ABOUT_EVERY_MODEL, ABOUT_OVERLAP, aboutLabels, HEADINGS, type System } from '../../course/atlas/system.ts'
-import type { Block, Inline } from '../../course/prose.ts'
+import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { type Layout, layoutOf } from '../app/layout.ts'
 import type { Model, Shown } from '../app/model.ts'
 import { Screen } from '../app/screen.tsx'

@@ -1,5 +1,5 @@
 import { detectors } from '../../check/phenomena/detectors.ts'
-import type { GlossaryEntry } from '../../course/glossary.ts'
+import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 
 /** A word and what it says, as the glossary lists it. */
 export type GlossaryRow = Pick<GlossaryEntry, 'id' | 'term' | 'says'>

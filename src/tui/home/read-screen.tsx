@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Block } from '../../course/prose.ts'
+import type { Block } from '../../course/lesson/prose.ts'
 import { layoutOf } from '../app/layout.ts'
 import { type Model, shownScreen } from '../app/model.ts'
 import { Screen } from '../app/screen.tsx'

@@ -1,5 +1,5 @@
 import type { System } from '../../course/atlas/system.ts'
-import { allLessons, type CourseIndex } from '../../course/course.ts'
+import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { keymap, shownKey } from '../keymap.ts'
 

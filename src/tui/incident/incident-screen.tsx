@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { allLessons } from '../../course/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import { failedButCharged, objectionTo, repairsOf } from '../../course/incidents/debrief.ts'
 import { alertOf, EVIDENCE } from '../../course/incidents/evidence.ts'
 import { isDate } from '../../course/incidents/incident.ts'

@@ -3,7 +3,7 @@ import { EVIDENCE } from '../../course/incidents/evidence.ts'
 import { commandOf, incidentOf } from '../../course/incidents/incident.ts'
 import { hasRecovered, type Outage, startOutage } from '../../course/incidents/outage.ts'
 import type { RemedyName } from '../../course/incidents/shop.ts'
-import { lessonProgress, type Progress } from '../../course/progress.ts'
+import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { type Model, opened } from '../app/model.ts'
 
 /** The learner looks at evidence, names a cause, picks a remedy, and for some remedies a db. First aid needs no cause. The debrief has two more pages. */

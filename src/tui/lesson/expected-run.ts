@@ -1,5 +1,5 @@
-import type { Lesson } from '../../course/lesson.ts'
-import { foldProgress } from '../../course/progress.ts'
+import { foldProgress } from '../../course/learner/progress.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Goal, Lab } from '../../lab/definition/lab.ts'
 import { Session } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'

@@ -1,6 +1,6 @@
 import type { Figure } from '../../course/drawn/drawn-item.ts'
-import type { Lesson } from '../../course/lesson.ts'
-import type { QuizItem } from '../../course/quiz-item.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import type { QuizItem } from '../../course/quiz/quiz-item.ts'
 import type { Lab, Prediction } from '../../lab/definition/lab.ts'
 import { predictionTruth } from '../../lab/tasks/prediction.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'

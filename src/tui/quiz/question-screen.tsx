@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { type OptionFeedback, optionTexts, SURE } from '../../course/grade.ts'
+import { type OptionFeedback, optionTexts, SURE } from '../../course/quiz/grade.ts'
 import type { KeyHint } from '../app/keys.tsx'
 import type { Layout } from '../app/layout.ts'
 import { blankLine, type Line, type Span } from '../line.ts'

@@ -1,4 +1,4 @@
-import type { Answer, Certainty } from '../../course/grade.ts'
+import type { Answer, Certainty } from '../../course/quiz/grade.ts'
 
 /** How a question is answered: choose one, mark several, name the steps in order, or type a number. */
 export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'

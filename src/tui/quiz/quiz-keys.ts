@@ -1,5 +1,5 @@
-import { lessonProgress, type Progress } from '../../course/progress.ts'
-import type { Happening } from '../../course/progress-event.ts'
+import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import type { Happening } from '../../course/learner/progress-event.ts'
 import type { Updated } from '../app/message.ts'
 import { closed, type Model, type Screen, withShown } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { allLessons, type CourseIndex } from '../../course/course.ts'
+import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import { outlookAt } from '../../course/review/due.ts'
 import { type Layout, layoutOf } from '../app/layout.ts'
 import type { Model } from '../app/model.ts'

@@ -1,6 +1,6 @@
-import { type Answer, type Certainty, type Grade, grade, optionTexts } from '../../course/grade.ts'
-import type { Happening } from '../../course/progress-event.ts'
-import { shuffledOrder } from '../../course/shuffle.ts'
+import type { Happening } from '../../course/learner/progress-event.ts'
+import { type Answer, type Certainty, type Grade, grade, optionTexts } from '../../course/quiz/grade.ts'
+import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import type { FiledItem } from './filed-items.ts'
 import { ask, type Question } from './question.ts'
 

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { SURE } from '../../course/grade.ts'
+import { SURE } from '../../course/quiz/grade.ts'
 import type { Layout } from '../app/layout.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'

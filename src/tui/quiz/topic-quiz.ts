@@ -1,5 +1,5 @@
-import type { CourseIndex } from '../../course/course.ts'
-import type { Progress } from '../../course/progress.ts'
+import type { CourseIndex } from '../../course/catalogue/course.ts'
+import type { Progress } from '../../course/learner/progress.ts'
 import {
   drawnLesson,
   drawnSource,
@@ -7,7 +7,7 @@ import {
   type ItemSource,
   type QuizTopic,
   topicItems,
-} from '../../course/quiz-topic.ts'
+} from '../../course/quiz/quiz-topic.ts'
 import type { FiledItem } from './filed-items.ts'
 import { currentItem, type QuizState, type Result, startQuiz } from './quiz-state.ts'
 

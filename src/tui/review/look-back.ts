@@ -1,5 +1,5 @@
-import type { Track } from '../../course/course.ts'
-import { lessonProgress } from '../../course/progress.ts'
+import type { Track } from '../../course/catalogue/course.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
 import { answeredIn } from '../../course/review/answered.ts'
 import type { Updated } from '../app/message.ts'
 import { closed, type Model, type Shown, withShown } from '../app/model.ts'

@@ -1,5 +1,5 @@
-import { allLessons } from '../../course/course.ts'
-import type { QuizTopic } from '../../course/quiz-topic.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
+import type { QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { answeredIn, needsReview } from '../../course/review/answered.ts'
 import { dueAt, outlookAt, ROUND, roundAt } from '../../course/review/due.ts'
 import type { Effect, Of, Updated } from '../app/message.ts'

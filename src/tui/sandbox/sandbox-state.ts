@@ -1,4 +1,4 @@
-import type { GalleryEntry } from '../../course/course.ts'
+import type { GalleryEntry } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunChoice } from '../../lab/run/run-state.ts'
 import { type Choice, possibleCommands, type Selection } from '../../lab/session/possible-commands.ts'

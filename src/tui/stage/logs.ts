@@ -1,4 +1,4 @@
-import type { ViewName } from '../../course/page.ts'
+import type { ViewName } from '../../course/lesson/page.ts'
 import type { Cause } from '../../kernel/trace.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import type { Session } from '../../lab/session/session.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { ViewName } from '../../course/page.ts'
+import type { ViewName } from '../../course/lesson/page.ts'
 import type { Layout } from '../app/layout.ts'
 import { beside, blankLine, type Line, line } from '../line.ts'
 import { rememberLast } from '../remember-last.ts'

@@ -1,6 +1,6 @@
 import { Box, Text, Transform } from 'ink'
 import { memo, type ReactNode } from 'react'
-import type { Block, Inline } from '../../course/prose.ts'
+import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import { sanitizeLine } from '../plain.ts'
 import type { Style } from '../theme.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { allLessons } from '../../course/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import { layoutOf } from '../app/layout.ts'
 import type { Model } from '../app/model.ts'
 import { Screen } from '../app/screen.tsx'

@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import type { Updated } from '../app/message.ts'
 import { type Model, opened, type Shown, withShown } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'

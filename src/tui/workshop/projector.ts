@@ -1,5 +1,5 @@
-import type { OptionFeedback } from '../../course/grade.ts'
-import type { Progress } from '../../course/progress.ts'
+import type { Progress } from '../../course/learner/progress.ts'
+import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { Front } from '../app/layout.ts'
 import type { Pressed } from '../keymap.ts'
 import { FAIRLY_SURE, goOn, type LessonTurn, lessonKey, openGoal } from '../lesson/lesson-keys.ts'

@@ -1,4 +1,4 @@
-import { lessonProgress } from '../../course/progress.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
 import type { KeyHint } from '../app/keys.tsx'
 import type { Model } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'

@@ -1,4 +1,4 @@
-import { allLessons, type LessonSummary } from '../../course/course.ts'
+import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
 import { type Model, shownScreen } from '../app/model.ts'
 import { lessonAfter } from '../home/menus.ts'
 import { pageOf } from '../lesson/lesson-state.ts'

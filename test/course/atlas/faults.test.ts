@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { presetsOf } from '../../../src/course/atlas/system.ts'
-import { labOf } from '../../../src/course/laboratory.ts'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { isRead } from '../../../src/kernel/operation.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { createLaboratory } from '../../../src/course/laboratory.ts'
-import { parseLab } from '../../../src/course/parse-lesson.ts'
+import { parseLab } from '../../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory } from '../../../src/course/loading/laboratory.ts'
 import { labSchema } from '../../../src/lab/definition/lab-schema.ts'
 import { raftDefinition } from '../mini-labs.ts'
 

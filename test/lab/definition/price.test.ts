@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { createLaboratory, labOf } from '../../../src/course/laboratory.ts'
-import { parseLab } from '../../../src/course/parse-lesson.ts'
+import { parseLab } from '../../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory, labOf } from '../../../src/course/loading/laboratory.ts'
 import { parseMeasure } from '../../../src/lab/language/measure-pick.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'

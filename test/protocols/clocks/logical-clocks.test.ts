@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { Chance } from '../../../src/course/drawn/chance.ts'
 import { PEOPLE, pairsOf } from '../../../src/course/drawn/conversation.ts'
 import { madeRun } from '../../../src/course/drawn/made-run.ts'
-import { labOf } from '../../../src/course/laboratory.ts'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { type LaneEvent, laneEvents } from '../../../src/lab/story/lane-events.ts'
 
 const phones = (clock: string, network = {}) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { labOf } from '../../../src/course/laboratory.ts'
-import type { Lesson } from '../../../src/course/lesson.ts'
+import type { Lesson } from '../../../src/course/lesson/lesson.ts'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from './trial.ts'
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { linkedTerms } from '../../../src/course/prose.ts'
+import { linkedTerms } from '../../../src/course/lesson/prose.ts'
 import { layoutOf } from '../../../src/tui/app/layout.ts'
 import { wrap } from '../../../src/tui/wrap.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { allLessons } from '../../../src/course/course.ts'
+import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { LEAST, layoutOf } from '../../../src/tui/app/layout.ts'
 import { rowsOfProse } from '../../../src/tui/words/prose.tsx'
 import { bundledCourse } from '../../support/bundled-course.ts'

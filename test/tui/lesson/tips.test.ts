@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { allLessons } from '../../../src/course/course.ts'
+import { allLessons } from '../../../src/course/catalogue/course.ts'
 import type { Goal } from '../../../src/lab/definition/lab.ts'
 import { type Advice, adviceFor } from '../../../src/lab/tasks/advice.ts'
 import { pageOf } from '../../../src/tui/lesson/lesson-state.ts'

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
-import { foldProgress, lessonProgress } from '../../../src/course/progress.ts'
+import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
 import { stillToCome, turnTo } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentItem } from '../../../src/tui/quiz/quiz-state.ts'
 import { readCourse } from '../../support/read-course.ts'

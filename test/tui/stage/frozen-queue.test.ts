@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/laboratory.ts'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { parseSetup } from '../../../src/lab/language/script-text.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { openLab, withSession } from '../../../src/tui/stage/running-lab.ts'

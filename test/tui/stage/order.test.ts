@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/laboratory.ts'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { parseSetup } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { orderOfRun } from '../../../src/tui/stage/lanes-of-run.ts'

@@ -1,0 +1,36 @@
+import { z } from 'zod'
+import { allLessons } from '../../src/course/catalogue/course.ts'
+import { ContentError } from '../../src/course/loading/content-error.ts'
+import type { Course } from '../../src/course/loading/load.ts'
+import { validate, type YamlFile } from '../../src/course/loading/yaml-file.ts'
+
+/** Where a concept is taught: the title of the lesson, and its page, counted from 1. */
+export interface IndexEntry {
+  readonly concept: string
+  readonly lesson: string
+  readonly page: number
+  readonly heading: string
+}
+
+const conceptsByPage = z.record(z.string(), z.record(z.string(), z.array(z.string())))
+
+/** The entries of `docs/concepts.yaml` in alphabetical order. Throws where it names a page that the course does not have. */
+export const conceptIndex = (yaml: YamlFile, course: Course): readonly IndexEntry[] =>
+  Object.entries(validate(yaml, conceptsByPage))
+    .flatMap(([id, headings]) => {
+      if (!allLessons(course.index).some(one => one.id === id))
+        throw new ContentError(yaml.locate([id]), `there is no lesson ${id}; name one from course.yaml`)
+      const { title: lesson, pages } = course.lesson(id)
+      return Object.entries(headings).flatMap(([heading, concepts]) => {
+        const page =
+          1 +
+          pages.findIndex(({ title, more }) => heading === title || (more.length > 0 && heading === `${title} (More)`))
+        if (page === 0)
+          throw new ContentError(
+            yaml.locate([id, heading]),
+            `${id} has no page "${heading}"; name the page that teaches this now`,
+          )
+        return concepts.map(concept => ({ concept, lesson, page, heading }))
+      })
+    })
+    .sort((a, b) => a.concept.localeCompare(b.concept, 'en'))

@@ -1,0 +1,25 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { parseCourse } from '../../src/course/loading/parse-course.ts'
+import { readYaml } from '../../src/course/loading/yaml-file.ts'
+import { conceptIndex } from './concept-index.ts'
+import { labsDocument } from './labs-document.ts'
+import { syllabus } from './syllabus.ts'
+
+/** What the documents need of a lesson has nothing to do with its runs, so none is made. */
+const unproved = { check: () => {}, quote: () => 0 }
+
+/** The documents that are made from the source. A test says when one of them is out of date. */
+export const documents: { readonly [file: string]: () => string } = {
+  'docs/labs.md': () => labsDocument(readFileSync('docs/labs.md', 'utf8')),
+  'docs/protocols.md': () => labsDocument(readFileSync('docs/protocols.md', 'utf8')),
+  'docs/syllabus.md': () => {
+    const course = parseCourse('lessons', unproved)
+    const concepts = readYaml('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
+    return syllabus(course, conceptIndex(concepts, course))
+  },
+}
+
+/** `npm run docs` */
+export const main = (): void => {
+  for (const [file, make] of Object.entries(documents)) writeFileSync(file, make())
+}

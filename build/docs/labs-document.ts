@@ -1,0 +1,175 @@
+import * as z from 'zod'
+import { detectors } from '../../src/check/phenomena/detectors.ts'
+import { runStory } from '../../src/cli/run-text.ts'
+import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
+import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
+import { parseLab } from '../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory, labOf } from '../../src/course/loading/laboratory.ts'
+import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
+import { nodeId } from '../../src/kernel/ids.ts'
+import type { Json } from '../../src/kernel/json.ts'
+import { labSchema } from '../../src/lab/definition/lab-schema.ts'
+import { COMMANDS } from '../../src/lab/language/command-table.ts'
+import { CONDITIONS, NODE_CONDITIONS, STATUSES } from '../../src/lab/language/condition-table.ts'
+import { linkProperties } from '../../src/lab/language/link-properties.ts'
+import { MEASURES } from '../../src/lab/language/measure-pick.ts'
+import { PURPOSES } from '../../src/lab/language/message-pick.ts'
+import type { Examples } from '../../src/lab/language/scanner.ts'
+import { runLab } from '../../src/lab/run/run-lab.ts'
+import { FINDINGS, USUAL_SENTENCES } from '../../src/lab/story/usual-sentences.ts'
+import type { Option } from '../../src/protocols/options.ts'
+import { protocols, type RegisteredProtocol } from '../../src/protocols/registry.ts'
+import { genericStrategies } from '../../src/sim/strategies.ts'
+import { reservedKeys } from '../../src/tui/keymap.ts'
+
+const code = (text: string): string => `\`${text}\``
+const either = (words: readonly string[]): string =>
+  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words.map(code))
+
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [head, head.map(() => '---'), ...rows]
+    .map(cells => `| ${cells.map(cell => cell.replaceAll('|', '\\|')).join(' | ')} |`)
+    .join('\n')
+
+const exampleList = (examples: readonly Examples[]): string =>
+  examples
+    .flatMap(one => Object.entries(one))
+    .map(([text, means]) => `- ${code(text)}: ${means}`)
+    .join('\n')
+
+const optionTable = (declared: { readonly [name: string]: Option<Json> }): string =>
+  table(
+    ['option', 'what it does', 'value', 'default'],
+    Object.entries(declared).map(([name, { doc, expects, default: usual }]) => [
+      code(name),
+      doc,
+      expects,
+      code(JSON.stringify(usual)),
+    ]),
+  )
+
+type Schema = z.core.JSONSchema.JSONSchema
+
+/** The objects that a schema allows, behind lists, names and alternatives. */
+const objectsIn = (schema: Schema): readonly Schema[] => {
+  if (schema.properties !== undefined) return [schema]
+  const inner = [schema.additionalProperties, schema.items, ...(schema.anyOf ?? []), ...(schema.oneOf ?? [])]
+  return inner.flatMap(one => (typeof one === 'object' && !Array.isArray(one) ? objectsIn(one) : []))
+}
+
+const valuesOf = ({ const: only, enum: several, items }: Schema): readonly string[] => {
+  if (typeof items === 'object' && !Array.isArray(items)) return valuesOf(items)
+  return (several ?? (only === undefined ? [] : [only])).map(String)
+}
+
+/** The members of these objects as a list within a list. Links have a table of their own. */
+const memberList = (objects: readonly Schema[], indent = ''): string => {
+  const areLinks = objects.some(one => one.properties?.latencyMs !== undefined)
+  const members = objects.flatMap(one => Object.entries(one.properties ?? {}))
+  const items = members.map(([name, schema]) => {
+    if (typeof schema !== 'object' || (areLinks && Object.hasOwn(linkProperties, name))) return ''
+    const isNeeded = objects.every(one => one.required?.includes(name))
+    const values = valuesOf(schema)
+    const choice = values.length === 0 ? '' : ` Write ${either(values)}.`
+    const inner = memberList(objectsIn(schema), `${indent}  `)
+    return `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${choice}${inner && `\n${inner}`}`
+  })
+  // Alternatives have members in common.
+  return [...new Set(items)].filter(item => item !== '').join('\n')
+}
+
+const objectsOf = (schema: z.ZodType): readonly Schema[] =>
+  objectsIn(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))
+
+/** What all kinds of questions have, then each kind with what only some have. */
+const questionList = (): string => {
+  const kinds = objectsOf(quizItemSchema)
+  const isShared = (name: string): boolean => kinds.every(({ properties = {} }) => Object.hasOwn(properties, name))
+  const partOf = (kind: Schema, shared: boolean): Schema => ({
+    ...kind,
+    properties: Object.fromEntries(
+      Object.entries(kind.properties ?? {}).filter(([name]) => name !== 'kind' && isShared(name) === shared),
+    ),
+  })
+  return [
+    memberList(kinds.map(kind => partOf(kind, true))),
+    ...kinds.map(kind => {
+      const { const: name, description } = (kind.properties?.kind ?? {}) as Schema
+      return `- ${code(`kind: ${name}`)}: ${description}\n${memberList([partOf(kind, false)], '  ')}`
+    }),
+  ].join('\n')
+}
+
+const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtocol): string => {
+  const first = [...protocols.values()].find(other => other.options === options)?.protocol ?? protocol
+  const { facts } = protocol.view(protocol.boot(nodeId('n1'), [nodeId('n2'), nodeId('n3')], undefined, {}))
+  const notes = Object.entries(protocol.tells ?? {}).map(([note, sentence]) => `- ${code(note)}: ${sentence}`)
+  return [
+    `## ${code(protocol.name)}`,
+    `${summary} ${kind === 'client' ? 'For clients.' : ''}`.trim(),
+    facts.length === 0 ? '' : `Facts at the start: ${facts.map(({ label }) => code(label)).join(', ')}.`,
+    first === protocol ? optionTable(options.declared) : `It has the options of ${code(first.name)}.`,
+    notes.length === 0 ? '' : `Notes, and what the story says:\n\n${notes.join('\n')}`,
+  ]
+    .filter(part => part !== '')
+    .join('\n\n')
+}
+
+/** What happens when the first goal of the document's lab is solved. */
+const storyOfLab = (document: string): string => {
+  const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
+  const lab = labOf(parseLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLaboratory()))
+  const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { telling: true })
+  return `\`\`\`\n${runStory({ story }, true)}\`\`\``
+}
+
+/** What documents have between `<!-- NAME -->` and `<!-- end -->`. */
+const PARTS: { readonly [name: string]: (document: string) => string } = {
+  'its story': storyOfLab,
+  members: () => memberList(objectsOf(labSchema)),
+  'front matter': () => memberList(objectsOf(frontMatterSchema)),
+  questions: questionList,
+  'taken keys': () =>
+    reservedKeys
+      .filter(key => /^[a-z]$/i.test(key))
+      .map(code)
+      .join(', '),
+  'page settings': () =>
+    table(
+      ['line', 'means'],
+      Object.values(PAGE_SETTINGS).map(({ example, means }) => [code(example), means]),
+    ),
+  commands: () => exampleList(Object.values(COMMANDS).map(({ examples }) => examples)),
+  purposes: () => either(PURPOSES),
+  'link properties': () => optionTable(linkProperties),
+  lies: () => genericStrategies.map(({ name, says }) => `- ${code(name)}: ${says}`).join('\n'),
+  conditions: () =>
+    exampleList([
+      ...Object.values(STATUSES),
+      ...[...Object.values(NODE_CONDITIONS), ...Object.values(CONDITIONS)].map(({ examples }) => examples),
+    ]),
+  measures: () =>
+    table(
+      ['measure', 'what it is', 'of several values'],
+      Object.values(MEASURES).map(({ example, says, usual }) => [code(example), says, code(usual)]),
+    ),
+  findings: () =>
+    detectors.map(({ name, definition }) => `- ${code(name)}: ${definition} *${FINDINGS[name]}.*`).join('\n'),
+  sentences: () =>
+    Object.entries(USUAL_SENTENCES)
+      .map(([key, sentence]) => `- ${code(key)}: ${sentence || 'not told, unless the lab has words for it'}`)
+      .join('\n'),
+  protocols: () =>
+    [
+      [...protocols.keys()].map(name => `[${name}](#${name})`).join(', '),
+      ...[...protocols.values()].map(protocolSection),
+    ].join('\n\n'),
+}
+
+/** A document that is written by hand, with each part that comes from the source as the source has it now. */
+export const labsDocument = (written: string): string =>
+  written.replace(/<!-- ([a-z ]+) -->(\s*).*?<!-- end -->/gs, (_, name: string, space: string) => {
+    const part = PARTS[name]
+    if (part === undefined) throw new Error(`a document asks for "${name}"; there are ${Object.keys(PARTS).join(', ')}`)
+    return `<!-- ${name} -->${space}${part(written)}${space}<!-- end -->`
+  })

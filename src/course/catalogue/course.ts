@@ -1,0 +1,40 @@
+import type { CourseFile } from '../loading/course-file.ts'
+import type { Misconceptions } from '../quiz/misconceptions.ts'
+
+/** What lists need to know of a lesson without reading it. */
+export interface LessonSummary {
+  /** `track/lesson`, for example `cap/cp-or-ap`. */
+  readonly id: string
+  readonly track: string
+  readonly title: string
+  /** How long it takes, minutes. */
+  readonly minutes: number
+  readonly pages: number
+  /** What it is about, in a sentence; shown beside the list. */
+  readonly about: string
+  /** What the learner can do or knows afterwards. */
+  readonly teaches: readonly string[]
+  readonly goals: readonly string[]
+  readonly quizItems: readonly string[]
+  readonly predictions: readonly string[]
+  readonly claims: readonly string[]
+}
+
+export interface Track {
+  readonly id: string
+  readonly title: string
+  readonly lessons: readonly LessonSummary[]
+}
+
+/** A run worth seeing: the solution of a goal in a lesson. */
+export type GalleryEntry = CourseFile['gallery'][number]
+
+/** The whole course, as start-up reads it. */
+export interface CourseIndex {
+  readonly tracks: readonly Track[]
+  readonly gallery: readonly GalleryEntry[]
+  readonly misconceptions: Misconceptions
+}
+
+export const allLessons = (course: CourseIndex): readonly LessonSummary[] =>
+  course.tracks.flatMap(track => track.lessons)

@@ -1,0 +1,17 @@
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { RunCode } from '../../lab/session/run-code.ts'
+import { labOf } from '../loading/laboratory.ts'
+import type { Course } from '../loading/load.ts'
+import type { GalleryEntry } from './course.ts'
+
+/** The run of a gallery entry is the solution of a goal, so the check of that lesson proves that it shows what it should. */
+export const galleryRun = (
+  course: Course,
+  { lesson, goal }: GalleryEntry,
+): { readonly lab: Lab; readonly run: Omit<RunCode, 'lab' | 'hash' | 'atUs'> } => {
+  const lab = labOf(course.lesson(lesson).lab)
+  const solution = lab.goals.find(({ id }) => id === goal)?.solution
+  if (solution === undefined) throw new Error(`the lesson ${lesson} has no goal ${goal}`)
+  const { seed, settings, commands, untilUs } = solution
+  return { lab, run: { seed, settings, commands, endUs: untilUs === lab.untilUs ? null : untilUs } }
+}

@@ -1,0 +1,139 @@
+import type { Claim, Lab } from '../../lab/definition/lab.ts'
+import { LabError } from '../../lab/definition/lab-error.ts'
+import type { ClaimResult } from '../../lab/tasks/claim.ts'
+import { goalTroubles } from '../../lab/tasks/goal.ts'
+import { predictionTroubles } from '../../lab/tasks/prediction.ts'
+import type { ReadLab } from '../first-format/first-format.ts'
+import { attempt, ContentError } from '../loading/content-error.ts'
+import { labOf, type RememberingLaboratory } from '../loading/laboratory.ts'
+import type { Lesson } from './lesson.ts'
+import type { Page } from './page.ts'
+import { type LessonFiles, parseLesson, readLab } from './parse-lesson.ts'
+
+/** What came of checking a lesson. */
+export interface LessonCheck {
+  /** Null when its files cannot be read; then the first thing that is wrong with them is the only trouble. */
+  readonly lesson: Lesson | null
+  readonly troubles: readonly ContentError[]
+}
+
+/** What a lesson has to heed so that it can be shown. */
+export interface ScreenRules {
+  /** The keys that mean the same in every lab, so that no lab may take them. */
+  readonly reserved: readonly string[]
+  /** What does not fit on the screen, and on which page. */
+  readonly crowded: (lesson: Lesson, lab: Lab) => readonly { readonly page: Page; readonly trouble: string }[]
+}
+
+/** Reads a lesson, makes every run of its goals, predictions and claims, and looks at its pages. */
+export const checkLesson = (
+  files: LessonFiles,
+  laboratory: RememberingLaboratory,
+  { reserved, crowded }: ScreenRules,
+): LessonCheck => {
+  const lesson = attempt(() => parseLesson(files, laboratory))
+  if (lesson instanceof ContentError) return { lesson: null, troubles: [lesson] }
+  const lab = labOf(lesson.lab)
+  const { yaml } = readLab(files.lab)
+  const inLab = [
+    ...keyTroubles(lab, reserved),
+    ...optionTroubles(lab),
+    ...unusedTasks(lesson, lab),
+    ...lab.goals.flatMap(goal => goalTroubles(lab, goal)),
+    ...lab.predictions.flatMap(prediction => predictionTroubles(lab, prediction)),
+    ...lab.claims.flatMap((claim, index) => claimTroubles(laboratory.prove(lab, claim), claim, index)),
+  ]
+  return {
+    lesson,
+    troubles: [
+      ...refusedParts(files.lab.file, lesson.lab),
+      ...pageTroubles(lesson, files),
+      // The first format, which has no `teaches`, was written for another layout and has no means to fit this one.
+      ...(lesson.teaches.length === 0 ? [] : crowded(lesson, lab)).map(
+        ({ page: { line }, trouble }) => new ContentError({ file: files.lesson.file, line }, trouble),
+      ),
+      ...inLab.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
+    ],
+  }
+}
+
+/** The parts of a lab in the first format that need a removed feature. */
+export const refusedParts = (file: string, { migration }: ReadLab): readonly ContentError[] =>
+  (migration?.notes ?? [])
+    .filter(({ kind }) => kind === 'refused')
+    .map(({ line, says }) => new ContentError({ file, line }, `${says}; remove it, since the rest works without it`))
+
+const claimTroubles = ({ holds, sentence }: ClaimResult, claim: Claim, index: number): readonly LabError[] =>
+  holds ? [] : [new LabError(['claims', index], `${sentence} Correct the claim ${claim.id}, or the lab.`)]
+
+const keyTroubles = ({ keys, knobs }: Lab, reserved: readonly string[]): readonly LabError[] =>
+  [
+    ...keys.map(({ letter }) => ({ letter, path: ['keys', letter] })),
+    ...knobs.map(({ name, key }) => ({ letter: key ?? '', path: ['knobs', name, 'key'] })),
+  ]
+    .filter(({ letter }) => reserved.includes(letter))
+    .map(
+      ({ letter, path }) =>
+        new LabError(path, `the key ${letter} means the same in every lesson, so a lab cannot have it; take another.`),
+    )
+
+/** Progress is stored under the id of an option. */
+const optionTroubles = ({ predictions }: Lab): readonly LabError[] =>
+  predictions.flatMap(({ options }, at) =>
+    repeated(options, ({ id }) => id).map(
+      index =>
+        new LabError(
+          ['predictions', at, 'options', index, 'say'],
+          'an option before this one says the same or has the same id; let them differ.',
+        ),
+    ),
+  )
+
+/** The places of those that share their id with an earlier one. */
+const repeated = <T>(list: readonly T[], idOf: (one: T) => string): readonly number[] => {
+  const ids = list.map(idOf)
+  return ids.flatMap((id, index) => (ids.indexOf(id) < index ? index : []))
+}
+
+/** What a page is about: goals and predictions by id. */
+const subjectsOf = ({ task }: Page): readonly string[] =>
+  task.kind === 'goal' ? task.goals : task.kind === 'predict' ? [task.prediction] : []
+
+/** Goals and predictions that no learner would ever see. */
+const unusedTasks = (lesson: Lesson, lab: Lab): readonly LabError[] => {
+  const subjects = new Set(lesson.pages.flatMap(subjectsOf))
+  const isQuizzed = (id: string): boolean => lesson.quiz.some(item => item.kind === 'run' && item.prediction === id)
+  return [
+    ...lab.goals.flatMap(({ id }, index) =>
+      subjects.has(id)
+        ? []
+        : new LabError(['goals', index], `no page sets the goal ${id}; write "goal: ${id}" below the title of one.`),
+    ),
+    ...lab.predictions.flatMap(({ id }, index) =>
+      subjects.has(id) || isQuizzed(id)
+        ? []
+        : new LabError(
+            ['predictions', index],
+            `no page asks for the prediction ${id}; write "predict: ${id}" below the title of one.`,
+          ),
+    ),
+  ]
+}
+
+const pageTroubles = ({ pages }: Lesson, { lesson, quiz }: LessonFiles): readonly ContentError[] => [
+  ...repeated(pages, ({ id }) => id).map(
+    index =>
+      new ContentError(
+        { file: lesson.file, line: pages[index]?.line },
+        'a page before this one has the same title; let them differ',
+      ),
+  ),
+  ...(pages.some(({ task }) => task.kind === 'questions')
+    ? []
+    : [
+        new ContentError(
+          { file: quiz.file, line: 1 },
+          'no page asks these questions; write "questions:" below the title of one',
+        ),
+      ]),
+]

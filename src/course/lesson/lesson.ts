@@ -1,0 +1,20 @@
+import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
+import type { QuizItem } from '../quiz/quiz-item.ts'
+import type { FrontMatter } from './front-matter.ts'
+import type { Page } from './page.ts'
+
+/** A lesson, parsed and checked; plain JSON, as the build compiles it. */
+export interface Lesson extends FrontMatter {
+  readonly track: string
+  readonly pages: readonly Page[]
+  readonly lab: LabDefinition
+  readonly quiz: readonly QuizItem[]
+}
+
+/** The page that a workshop file or `--page` names, by its permanent number or by its id. */
+export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
+  pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
+
+/** Pages as an error message offers them: `1 (one-room-left), 2 (the-cut)`. */
+export const pageChoices = (pages: readonly Page[]): string =>
+  pages.map(({ number, id }) => `${number} (${id})`).join(', ')

@@ -1,0 +1,96 @@
+import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
+import { ContentError } from '../loading/content-error.ts'
+import { inlines, located, type Where } from './markdown-inlines.ts'
+import type { Block } from './prose.ts'
+
+/**
+ * The longest text that is parsed, in characters. The time that marked takes can grow with the square of the length: what
+ * is as long as this takes half a second at worst, and 50,000 characters take half a minute.
+ */
+const LONGEST = 5000
+
+/** The widest margin, in columns. Deeper nesting would leave no room for the words. */
+const WIDEST_MARGIN = 12
+
+const tooDeep = (where: Where): ContentError =>
+  new ContentError(where, 'this page has lists or quotes within one another, too many to read; write them one by one')
+
+const tokensOf = (text: string, where: Where): readonly Token[] => {
+  if (text.length > LONGEST)
+    throw new ContentError(
+      where,
+      `this page has ${text.length} characters and may have ${LONGEST}; make several pages of it`,
+    )
+  try {
+    return lexer(text)
+  } catch (error) {
+    // marked calls itself for each level of lists and quotes until the stack is full.
+    if (!(error instanceof RangeError)) throw error
+    throw tooDeep(where)
+  }
+}
+
+/** A lesson's Markdown as blocks. `firstLine` is the line of the file on which `text` begins. */
+export const parseMarkdown = (text: string, file: string, firstLine: number): Block[] => {
+  const where = { file, line: firstLine }
+  return blocksOf(tokensOf(text, where), where, '')
+}
+
+/** Nested blocks are flattened: each gets a margin that shows the quotes and list items around it. */
+const blocksOf = (tokens: readonly Token[], start: Where, wanted: string): Block[] => {
+  const margin = wanted.slice(0, WIDEST_MARGIN)
+  return located(tokens, { ...start, isNested: margin !== '' }).flatMap(([token, where]) =>
+    blocksOfToken(token, where, margin).map(block => (margin === '' ? block : { margin, ...block })),
+  )
+}
+
+const blocksOfToken = (token: MarkedToken, where: Where, margin: string): Block[] => {
+  // Only at the top level could a heading be mistaken for the title of a page.
+  if (token.type === 'heading' && margin !== '')
+    return [{ kind: 'paragraph', text: inlines(token.tokens, where, 'strong') }]
+  switch (token.type) {
+    case 'space':
+    case 'checkbox':
+      return []
+    case 'paragraph':
+    case 'text':
+      return [{ kind: 'paragraph', text: inlines(token.tokens ?? [token], where) }]
+    case 'blockquote':
+      return blocksOf(token.tokens, where, `${margin}│ `)
+    case 'list':
+      return listBlocks(token, where, margin)
+    case 'code':
+      return [{ kind: 'code', language: token.lang ?? '', lines: token.text.split('\n') }]
+    default: {
+      if (where.isNested) return [{ kind: 'code', language: '', lines: token.raw.trimEnd().split('\n') }]
+      const what = token.type === 'hr' ? 'a horizontal rule' : token.type === 'def' ? 'a link definition' : token.type
+      throw new ContentError(
+        where,
+        `${what} is not part of a lesson's Markdown; use paragraphs, lists, quotes and code`,
+      )
+    }
+  }
+}
+
+/** Whatever follows the first paragraph of an item is indented below it, and the list then continues in a new block. */
+const listBlocks = ({ ordered, start, items }: Tokens.List, first: Where, margin: string): Block[] => {
+  const blocks: Block[] = []
+  const indented = margin + (ordered ? '   ' : '  ')
+  for (const [index, [token, where]] of located(items, first).entries()) {
+    const { tokens, task, checked } = token as Tokens.ListItem
+    const inside = blocksOf(tokens, where, indented)
+    const nested = located(tokens, where).find(([{ type }]) => type === 'list')
+    if (nested && margin === '')
+      throw new ContentError(nested[1], 'a list stands within a list; make it two lists or a sentence')
+    const [head] = inside
+    const opensWithWords = head?.kind === 'paragraph' && head.margin === indented
+    const item = [...(task ? [{ text: checked ? '[x] ' : '[ ] ' }] : []), ...(opensWithWords ? head.text : [])]
+    const last = blocks.at(-1)
+    const number = ordered ? Number(start) + index : 1
+    if (last?.kind === 'list' && last.margin === undefined)
+      blocks[blocks.length - 1] = { ...last, items: [...last.items, item] }
+    else blocks.push({ kind: 'list', ordered, items: [item], ...(number !== 1 && { start: number }) })
+    blocks.push(...inside.slice(opensWithWords ? 1 : 0))
+  }
+  return blocks
+}

@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { findFile } from '../../files/list-files.ts'
+import { checkLesson, type LessonCheck, refusedParts, type ScreenRules } from '../lesson/check-lesson.ts'
+import { attempt, ContentError } from './content-error.ts'
+import { createLaboratory } from './laboratory.ts'
+import type { Course } from './load.ts'
+import { checkReferences, parseLabs, readCourseFile, readLessonFiles, readShared, type Shared } from './parse-course.ts'
+
+/** A part of a course that is checked by itself: a lesson, or the labs of no lesson. */
+export interface CoursePart {
+  readonly name: string
+  check(): LessonCheck
+}
+
+/** What a check has to know of netsplit itself. */
+export interface Rules extends ScreenRules {
+  readonly bundled?: Course
+}
+
+/**
+ * What there is to check in a folder of lessons, or in the folder of one lesson. Throws ContentError when a file that all lessons share is wrong.
+ */
+export const partsToCheck = (folder: string, rules: Rules): readonly CoursePart[] => {
+  if (findFile(folder, 'lesson.md')) {
+    const place = resolve(folder)
+    const track = dirname(place)
+    const shared = readShared(dirname(track), rules.bundled)
+    return [lessonPart(`${basename(track)}/${basename(place)}`, folder, shared, rules)]
+  }
+  const { tracks } = readCourseFile(folder)
+  const shared = readShared(folder, rules.bundled)
+  const ids = tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))
+  const labs = join(folder, 'labs')
+  return [
+    ...ids.map(id => lessonPart(id, join(folder, id), shared, rules)),
+    ...(existsSync(labs) ? [labsPart(labs)] : []),
+  ]
+}
+
+const labsPart = (folder: string): CoursePart => ({
+  name: 'labs',
+  check: () => {
+    const labs = attempt(() => parseLabs(folder, createLaboratory()))
+    if (labs instanceof ContentError) return { lesson: null, troubles: [labs] }
+    return { lesson: null, troubles: labs.flatMap(({ name, lab }) => refusedParts(join(folder, `${name}.yaml`), lab)) }
+  },
+})
+
+const lessonPart = (id: string, place: string, shared: Shared, rules: ScreenRules): CoursePart => ({
+  name: id,
+  check: () => {
+    const files = attempt(() => readLessonFiles(id, place))
+    if (files instanceof ContentError) return { lesson: null, troubles: [files] }
+    const { lesson, troubles } = checkLesson(files, createLaboratory(), rules)
+    const references = lesson === null ? [] : errorsOf(() => checkReferences(lesson, files, shared))
+    return { lesson, troubles: [...references, ...troubles] }
+  },
+})
+
+const errorsOf = (act: () => unknown): readonly ContentError[] => {
+  const result = attempt(act)
+  return result instanceof ContentError ? [result] : []
+}

@@ -1,0 +1,37 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { labSchema } from '../../lab/definition/lab-schema.ts'
+import { allLessons } from '../catalogue/course.ts'
+import { glossarySchema } from '../catalogue/glossary.ts'
+import { frontMatterSchema } from '../lesson/front-matter.ts'
+import { misconceptionsSchema } from '../quiz/misconceptions.ts'
+import { quizSchema } from '../quiz/quiz-item.ts'
+import { courseSchema } from './course-file.ts'
+import { createLaboratory } from './laboratory.ts'
+import { contentFiles } from './load.ts'
+import { parseCourse } from './parse-course.ts'
+
+const schemas = {
+  course: courseSchema,
+  lesson: frontMatterSchema,
+  lab: labSchema,
+  quiz: quizSchema,
+  glossary: glossarySchema,
+  misconceptions: misconceptionsSchema,
+}
+
+/** Checks a folder of lessons and writes it as JSON: the index, one file a lesson, the glossary, and JSON Schemas for editors. */
+export const compileCourse = (from: string, to: string): void => {
+  const course = parseCourse(from, createLaboratory())
+  const write = (file: string, value: unknown): void => writeFileSync(join(to, file), JSON.stringify(value))
+  mkdirSync(join(to, 'schema'), { recursive: true })
+  write(contentFiles.index, course.index)
+  write(contentFiles.glossary, course.glossary())
+  write(contentFiles.atlas, course.atlas())
+  write(contentFiles.labs, course.labs)
+  write(contentFiles.firstLabs, course.firstLabs())
+  for (const { id } of allLessons(course.index)) write(contentFiles.lesson(id), course.lesson(id))
+  for (const [name, schema] of Object.entries(schemas))
+    write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))
+}

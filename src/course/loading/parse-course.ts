@@ -1,0 +1,273 @@
+import { existsSync, lstatSync } from 'node:fs'
+import { join, parse } from 'node:path'
+import { filesIn, findFile, namesIn } from '../../files/list-files.ts'
+import { readFile, textOf, UnreadableFile } from '../../files/read-file.ts'
+import { labSchema } from '../../lab/definition/lab-schema.ts'
+import { withSystemLinks } from '../atlas/links.ts'
+import { parseAtlas } from '../atlas/parse-atlas.ts'
+import type { System } from '../atlas/system.ts'
+import type { CourseIndex, LessonSummary } from '../catalogue/course.ts'
+import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
+import type { ShippedLab } from '../first-format/first-format.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import {
+  type Laboratory,
+  type LessonFiles,
+  parseLab,
+  parseLesson,
+  readLab,
+  type TextFile,
+} from '../lesson/parse-lesson.ts'
+import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
+import { ContentError } from './content-error.ts'
+import { controlCharacterAt } from './control-character.ts'
+import { type CourseFile, courseSchema } from './course-file.ts'
+import { type Course, noSuchLesson, type SandboxLab } from './load.ts'
+import { forget, type Remember } from './remember.ts'
+import { readYaml, validate } from './yaml-file.ts'
+
+/** No lesson needs a larger file. Bytes. */
+const LARGEST = 2 ** 20
+
+/** The text of a file of lessons. Throws ContentError for one that is missing, is no text, or would act on a terminal. */
+export const readText = (folder: string, name: string): TextFile => {
+  const file = findFile(folder, name) ?? join(folder, name)
+  const text = textIn(file)
+  const control = controlCharacterAt(text)
+  if (control >= 0) {
+    const before = text.slice(0, control).split('\n')
+    throw new ContentError(
+      { file, line: before.length, column: (before.at(-1) ?? '').length + 1 },
+      'a control character stands here, which a terminal would obey; remove it',
+    )
+  }
+  return { file, text }
+}
+
+const textIn = (file: string): string => {
+  try {
+    const bytes = readFile(file, LARGEST)
+    if (bytes !== null) return textOf(bytes)
+  } catch (error) {
+    throw error instanceof UnreadableFile ? new ContentError({ file }, `the file ${error.message}`) : error
+  }
+  throw new ContentError({ file }, 'there is no such file; add it')
+}
+
+export const summaryOf = (lesson: Lesson): LessonSummary => ({
+  id: lesson.id,
+  track: lesson.track,
+  title: lesson.title,
+  minutes: lesson.minutes,
+  about: lesson.about,
+  teaches: lesson.teaches,
+  pages: lesson.pages.length,
+  goals: (lesson.lab.goals ?? []).map(goal => goal.id),
+  quizItems: lesson.quiz.map(item => item.id),
+  predictions: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
+  claims: (lesson.lab.claims ?? []).map(claim => claim.id),
+})
+
+/** None where one may not look: a course may stand among folders of all kinds. */
+const foldersIn = (place: string): readonly string[] => {
+  try {
+    return namesIn(place).filter(name => lstatSync(join(place, name)).isDirectory())
+  } catch {
+    return []
+  }
+}
+
+/** Lessons that `course.yaml` does not name: nobody would ever find them. */
+const checkUnlisted = (folder: string, course: CourseFile): void => {
+  for (const track of foldersIn(folder)) {
+    const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
+    const unlisted = foldersIn(join(folder, track)).find(
+      name => !listed.includes(name) && findFile(join(folder, track, name), 'lesson.md'),
+    )
+    if (unlisted !== undefined)
+      throw new ContentError(
+        { file: join(folder, track, unlisted) },
+        'course.yaml does not name this lesson; add it to its track or remove the folder',
+      )
+  }
+}
+
+/** Reads `course.yaml`, and refuses it when there are lessons that it does not name. */
+export const readCourseFile = (folder: string): CourseFile => {
+  if (!findFile(folder, 'course.yaml'))
+    throw new ContentError(
+      { file: join(folder, 'course.yaml') },
+      'there is no such file; "netsplit lesson new first-steps" writes one, with a small lesson',
+    )
+  const { file, text } = readText(folder, 'course.yaml')
+  const course = validate(readYaml(file, text), courseSchema)
+  checkUnlisted(folder, course)
+  return course
+}
+
+/** The files of the lesson in this folder. */
+export const readLessonFiles = (id: string, place: string): LessonFiles => ({
+  id,
+  lesson: readText(place, 'lesson.md'),
+  lab: readText(place, 'lab.yaml'),
+  quiz: readText(place, 'quiz.yaml'),
+})
+
+export interface Surroundings {
+  readonly remember?: Remember
+  /** The course that comes with netsplit: its glossary and its labs belong to every other course, too. */
+  readonly bundled?: Course
+}
+
+/** Reads and checks a whole folder of lessons. Throws ContentError at the first thing that is wrong. */
+export const parseCourse = (
+  folder: string,
+  laboratory: Laboratory,
+  { remember = forget, bundled }: Surroundings = {},
+): Course => {
+  const course = readCourseFile(folder)
+  const shared = readShared(folder, bundled, remember)
+  const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), laboratory, remember)
+  const lessons = new Map<string, Lesson>()
+  const tracks = course.tracks.map(track => ({
+    id: track.id,
+    title: track.title,
+    lessons: track.lessons.map(name => {
+      const id = `${track.id}/${name}`
+      const files = readLessonFiles(id, join(folder, id))
+      const texts = [files.lesson.text, files.lab.text, files.quiz.text]
+      const lesson = remember(`Reading the lesson ${id}`, texts, () => parseLesson(files, laboratory))
+      checkReferences(lesson, files, shared)
+      lessons.set(id, withSystemLinks(lesson, atlas))
+      return summaryOf(lesson)
+    }),
+  }))
+  const { gallery } = course
+  const lost = gallery.find(({ lesson, goal }) => !lessons.get(lesson)?.lab.goals?.some(({ id }) => id === goal))
+  if (lost !== undefined)
+    throw new ContentError(
+      { file: join(folder, 'course.yaml') },
+      `there is no lesson ${lost.lesson} with a goal ${lost.goal}; correct the gallery run ${lost.id}`,
+    )
+  const index: CourseIndex = { tracks, gallery, misconceptions: shared.misconceptions }
+  const labs = parseLabs(join(folder, 'labs'), laboratory, remember)
+  return {
+    index,
+    lesson: id => {
+      const lesson = lessons.get(id)
+      if (!lesson) throw noSuchLesson(id, index)
+      return lesson
+    },
+    glossary: () => shared.glossary,
+    atlas: () => atlas,
+    firstLabs: () => bundled?.firstLabs() ?? readFirstLabs(join(folder, 'first-labs'), laboratory),
+    labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(own => own.name === name))],
+  }
+}
+
+const readFirstLabs = (folder: string, laboratory: Laboratory): readonly ShippedLab[] =>
+  filesIn(folder, ['.yaml']).map(name => {
+    const { file, text } = readText(folder, name)
+    const { hash, ...lab } = readYaml(file, text).value as Pick<ShippedLab, 'hash'> & ShippedLab['lab']
+    laboratory.check(lab)
+    return { hash, lab }
+  })
+
+const readAtlas = (folder: string, laboratory: Laboratory, remember: Remember): readonly System[] => {
+  const systems = join(folder, 'systems')
+  if (!existsSync(systems)) return []
+  const common = readText(folder, 'lab.yaml')
+  const names = filesIn(systems, ['.yaml'])
+  const files = names.map(name => readText(systems, name))
+  const texts = [common, ...files].map(({ text }) => text)
+  return remember('Reading the atlas', texts, () => parseAtlas(common, files, laboratory))
+}
+
+/** The labs for the sandbox, each a lab.yaml with a title and, first, a comment or `about` that says what it is. */
+export const parseLabs = (
+  folder: string,
+  laboratory: Laboratory,
+  remember: Remember = forget,
+): readonly SandboxLab[] => {
+  return filesIn(folder, ['.yaml', '.yml']).map(file => {
+    const { name } = parse(file)
+    const text = readText(folder, file)
+    return remember(`Reading the lab ${name}`, [text.text], () => {
+      const { about } = validate(readLab(text).yaml, labSchema.required({ about: true }))
+      return { name, about, lab: parseLab(text, { id: name, title: name }, laboratory) }
+    })
+  })
+}
+
+/** What every lesson of a course may refer to. */
+export interface Shared {
+  readonly glossary: readonly GlossaryEntry[]
+  readonly misconceptions: Misconceptions
+}
+
+export const readShared = (folder: string, bundled: Course | undefined, remember?: Remember): Shared => ({
+  glossary: readGlossary(folder, bundled, remember),
+  misconceptions: readMisconceptions(folder, bundled),
+})
+
+/** What `misconceptions.yaml` explains, with what the bundled course does. Only that one cannot do without the file. */
+const readMisconceptions = (folder: string, bundled: Course | undefined): Misconceptions => {
+  const others = bundled?.index.misconceptions ?? {}
+  if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return others
+  const { file, text } = readText(folder, 'misconceptions.yaml')
+  return { ...others, ...validate(readYaml(file, text), misconceptionsSchema) }
+}
+
+/** The entries of `glossary.yaml`, and then those of the bundled course. Only that one cannot do without the file. */
+const readGlossary = (
+  folder: string,
+  bundled: Course | undefined,
+  remember: Remember = forget,
+): readonly GlossaryEntry[] => {
+  const others = bundled?.glossary() ?? []
+  if (bundled !== undefined && !findFile(folder, 'glossary.yaml')) return others
+  const file = readText(folder, 'glossary.yaml')
+  const ids = others.map(({ id }) => id)
+  const own = remember('Reading the glossary', [file.text, ...ids], () => parseGlossary(file, ids))
+  return [...own, ...others.filter(({ id }) => !own.some(entry => entry.id === id))]
+}
+
+const parseGlossary = ({ file, text }: TextFile, others: readonly string[]): readonly GlossaryEntry[] => {
+  const yaml = readYaml(file, text)
+  const { entries } = validate(yaml, glossarySchema)
+  const ids = entries.map(entry => entry.id)
+  const known = [...ids, ...others]
+  for (const [index, entry] of entries.entries()) {
+    if (ids.indexOf(entry.id) !== index)
+      throw new ContentError(yaml.locate(['entries', index, 'id']), `two entries have the id "${entry.id}"; rename one`)
+    const missing = entry.see.find(id => !known.includes(id))
+    if (missing !== undefined)
+      throw new ContentError(
+        yaml.locate(['entries', index, 'see']),
+        `there is no entry "${missing}"; add it or leave it out`,
+      )
+  }
+  return entries
+}
+
+/** Throws ContentError when the lesson refers to what nobody has explained. */
+export const checkReferences = (lesson: Lesson, files: LessonFiles, { glossary, misconceptions }: Shared): void => {
+  checkTerms(lesson, glossary, files.lesson.file)
+  checkMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
+  checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
+}
+
+/** Words of the lesson link to the glossary. */
+const checkTerms = (lesson: Lesson, entries: readonly GlossaryEntry[], file: string): void => {
+  const known = new Set(entries.map(entry => entry.id))
+  for (const page of lesson.pages)
+    for (const block of page.blocks) {
+      const inlines = block.kind === 'list' ? block.items.flat() : block.kind === 'code' ? [] : block.text
+      const missing = inlines.find(inline => inline.term !== undefined && !known.has(inline.term))
+      if (missing)
+        throw new ContentError(
+          { file, line: page.line },
+          `the glossary has no entry "${missing.term}"; add it to glossary.yaml or unlink the words`,
+        )
+    }
+}

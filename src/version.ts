@@ -1,4 +1,0 @@
-import manifest from '../package.json' with { type: 'json' }
-
-/** The version of this netsplit, from its manifest. */
-export const { version } = manifest

@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { conceptIndex } from '../../build/docs/concept-index.ts'
+import { readYaml } from '../../src/course/loading/yaml-file.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+
+const indexOf = (text: string) => conceptIndex(readYaml('docs/concepts.yaml', text), bundledCourse)
+
+it('every page that the index of concepts names exists', () => {
+  expect(indexOf(readFileSync('docs/concepts.yaml', 'utf8'))).toContainEqual({
+    concept: 'clock offset',
+    lesson: 'What time is it?',
+    page: 3,
+    heading: 'The older write wins',
+  })
+})
+
+it.each([
+  ['start/two-clicks: { Alice pays: [retry] }', 'there is no lesson start/two-clicks'],
+  ['start/one-click: { Bob pays: [retry] }', 'has no page "Bob pays"'],
+  ['start/one-click: { Questions (More): [retry] }', 'has no page "Questions (More)"'],
+])('the index refuses %s', (text, message) => {
+  expect(() => indexOf(text)).toThrow(message)
+})

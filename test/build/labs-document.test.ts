@@ -1,0 +1,103 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { parseArguments } from '../../src/cli/parse-arguments.ts'
+import { checkLesson } from '../../src/course/lesson/check-lesson.ts'
+import { parseLab, type TextFile } from '../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory, labOf } from '../../src/course/loading/laboratory.ts'
+import { COMMANDS } from '../../src/lab/language/command-table.ts'
+import { CONDITIONS, NODE_CONDITIONS, STATUSES } from '../../src/lab/language/condition-table.ts'
+import { parseCondition } from '../../src/lab/language/condition-text.ts'
+import { MEASURES, parseMeasure } from '../../src/lab/language/measure-pick.ts'
+import { parseScript } from '../../src/lab/language/script-text.ts'
+import { runLab } from '../../src/lab/run/run-lab.ts'
+import { reservedKeys } from '../../src/tui/keymap.ts'
+import { crowdedPages } from '../../src/tui/lesson/crowded-pages.tsx'
+
+const text = readFileSync('docs/labs.md', 'utf8')
+const blocks = [...text.matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(([, , file = '', content = '']) => ({
+  file,
+  content,
+}))
+
+const fileNamed = (name: string): TextFile => ({
+  file: name,
+  text: blocks.find(({ file }) => file === name)?.content ?? '',
+})
+
+test('the lab of the document can be played, and becomes a lesson in which everything is true', () => {
+  const lab = fileNamed('failures.yaml')
+  const files = {
+    id: 'my-lessons/failures',
+    lab: { ...lab, text: `${lab.text}\n${fileNamed('lab.yaml').text}` },
+    lesson: fileNamed('lesson.md'),
+    quiz: fileNamed('quiz.yaml'),
+  }
+  const rules = { reserved: reservedKeys, crowded: crowdedPages }
+  const { lesson, troubles } = checkLesson(files, createLaboratory(), rules)
+  expect(troubles).toEqual([])
+  expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
+})
+
+const commandLines = blocks.flatMap(({ content }) => content.split('\n')).filter(line => line.startsWith('netsplit '))
+
+test.each(commandLines)('%s is a command line', async line => {
+  const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word)
+  await expect(parseArguments(words.slice(1), '0')).resolves.toBeDefined()
+})
+
+/** A lab in which every example makes sense. */
+const examples = `
+nodes: { n1..n3: { role: store }, alice: { role: client, at: n1 }, bob: { role: client, at: n2 } }
+roles: { store: { protocol: raft }, client: { protocol: client } }
+untilMs: 2000
+addresses: { store: n1 }
+knobs: { reads: { values: { leader: {}, local: { set: { store.reads: local } } } } }
+workloads: { busy: { clients: [alice, bob], thinkMs: 50, mix: { write: 1 }, keys: [x] } }
+prices: { traffic: { usd: 1, per: GB, links: [n1|n2] } }
+`
+const lab = labOf(
+  parseLab({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLaboratory()),
+)
+
+/** What a chapter writes as code before its first list. */
+const codeIn = (chapter: string): readonly string[] => {
+  const prose = text.split(`\n## ${chapter}\n`)[1]?.split('<!--')[0] ?? ''
+  return [...prose.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code)
+}
+
+test.each(codeIn('Commands').filter(code => code.includes('(')))('%s is a command with a time', code => {
+  expect(parseScript(code, lab.names)).toHaveLength(1)
+})
+
+test.each(codeIn('Conditions').filter(code => code.includes(' ')))('%s joins conditions', code => {
+  expect(() => parseCondition(code, lab.names)).not.toThrow()
+})
+
+/** What has to be so before a command can take it back. */
+const before: { readonly [verb: string]: string } = {
+  heal: 'cut(n1|n2)',
+  restart: 'crash(n1)',
+  resume: 'pause(n1)',
+  honest: 'lie(n1 silent)',
+  release: 'hold(request from alice)',
+}
+
+const textsOf = (rows: readonly { readonly examples: object }[]): readonly string[] =>
+  rows.flatMap(({ examples }) => Object.keys(examples))
+
+test.each(textsOf(Object.values(COMMANDS)))('the command %s does something', example => {
+  const first = before[/^\w+/.exec(example)?.[0] ?? ''] ?? ''
+  const run = runLab(lab, { commands: parseScript(`${first} ${example}`, lab.names) })
+  expect(run.log.at(-1)).toMatchObject({ state: 'done', why: null })
+})
+
+test.each([
+  ...textsOf([...Object.values(CONDITIONS), ...Object.values(NODE_CONDITIONS)]),
+  ...Object.values(STATUSES).flatMap(examples => Object.keys(examples)),
+])('%s is a condition', example => {
+  expect(() => parseCondition(example, lab.names)).not.toThrow()
+})
+
+test.each(Object.values(MEASURES))('$example is a measure', ({ example }) => {
+  expect(() => parseMeasure(example, lab.names)).not.toThrow()
+})

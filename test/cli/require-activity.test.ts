@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { requireActivity } from '../../src/cli/require-activity.ts'
+import { parseScript } from '../../src/lab/language/script-text.ts'
+import { raftLab } from '../lab/mini-labs.ts'
+
+test('runs in which nobody asks for anything are refused, with an example', () => {
+  expect(() => requireActivity(raftLab, {})).toThrow(
+    /^nobody asks for anything in these runs of the lab \S+; say what clients do, as in --do "w@1000/,
+  )
+})
+
+test.each(['w@1000', 'crash(n1)@1000'])('runs with %s are worth making', script => {
+  expect(() => requireActivity(raftLab, { commands: parseScript(script, raftLab.names) })).not.toThrow()
+})

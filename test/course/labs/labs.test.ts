@@ -1,0 +1,38 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { openLab } from '../../../src/course/labs/open-lab.ts'
+import type { Course } from '../../../src/course/loading/load.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-lab-file-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const course: Course = {
+  index: { tracks: [], gallery: [], misconceptions: {} },
+  lesson: () => expect.unreachable(),
+  glossary: () => [],
+  atlas: () => [],
+  labs: [],
+}
+
+const fileWith = (protocol: string): string => {
+  const file = join(folder, `${protocol}.yaml`)
+  writeFileSync(file, `nodes: { n1: { role: store } }\nroles:\n  store: { protocol: ${protocol} }\nuntilMs: 1000\n`)
+  return file
+}
+
+test('a lab can stand in a file of its own, by which run codes name it', async () => {
+  const file = fileWith('raft')
+  expect(await openLab(course, file)).toMatchObject({ id: file, title: file, untilUs: 1_000_000 })
+})
+
+test('what is wrong with such a file is said with its line', async () => {
+  const file = fileWith('rafft')
+  await expect(openLab(course, file)).rejects.toThrow(
+    `${file}:3:12: there is no protocol "rafft"; did you mean "raft"?`,
+  )
+})
+
+test('there has to be such a file', async () => {
+  await expect(openLab(course, join(folder, 'none.yaml'))).rejects.toThrow('there is no such file')
+})
