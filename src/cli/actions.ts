@@ -1,5 +1,6 @@
 import type { Slices } from '../check/slices.ts'
 import type { System } from '../course/atlas/system.ts'
+import type { LabRow } from '../course/labs/labs.ts'
 import type { LessonStatus } from '../course/learner/progress.ts'
 import type { CoursePart } from '../course/loading/check-course.ts'
 import type { Course } from '../course/loading/load.ts'
@@ -7,7 +8,7 @@ import type { Trials } from '../lab/staleness/trials.ts'
 import type { QuorumStore } from '../lab/staleness/wars.ts'
 import type { LabRuns } from '../lab/sweep/lab-runs.ts'
 import type { ShareFormat } from '../tui/share/share-run.ts'
-import type { Role } from '../tui/workshop/workshop.ts'
+import type { TutorStart } from '../tutor/tutor-start.ts'
 import type { ExploreReport, ExploreRequest } from './explore-report.ts'
 import type { RunReport } from './run-report.ts'
 
@@ -20,28 +21,7 @@ export interface GlobalOptions {
   readonly verbose: boolean
 }
 
-/** Where the tutor opens. */
-export type TutorStart =
-  | { readonly kind: 'home' }
-  /** `lesson` may also be a track or a path, and `from` one of its lessons. `page` counts from 1. `fresh`: progress is neither read nor saved. */
-  | {
-      readonly kind: 'lesson'
-      readonly lesson: string
-      readonly from?: string
-      readonly pageName?: string
-      readonly page?: number
-      readonly fresh?: boolean
-      readonly role?: Role
-    }
-  /** By its number in the game day, or by its date. */
-  | { readonly kind: 'incident'; readonly id: string }
-  /** Null: the sandbox as it comes, the lab's own seed. */
-  | { readonly kind: 'lab'; readonly lab: string | null; readonly seed: number | null }
-  /** The sandbox with the run of a run code, at the moment at which it was copied. */
-  | { readonly kind: 'run'; readonly code: string }
-  | { readonly kind: 'review' }
-  | { readonly kind: 'gallery'; readonly name: string | null }
-  | { readonly kind: 'quiz'; readonly topic: string | null }
+export type { LabRow, TutorStart }
 
 /** One row of `netsplit list --json`, a stable form: members are added, never changed. */
 export interface LessonRow {
@@ -63,14 +43,6 @@ export interface TrackRow {
   readonly id: string
   readonly title: string
   readonly lessons: readonly LessonRow[]
-}
-
-/** A lab that `lab` and `run` know by name. */
-export interface LabRow {
-  /** A lesson's id or a protocol's name. */
-  readonly name: string
-  readonly kind: 'lesson' | 'protocol' | 'system'
-  readonly title: string
 }
 
 export type RunRequest =

@@ -1,7 +1,6 @@
 import { detectors } from '../check/phenomena/detectors.ts'
 import type { PhenomenonName } from '../check/phenomenon.ts'
 import type { Slices } from '../check/slices.ts'
-import { openLab } from '../course/labs/open-lab.ts'
 import { runOfCode } from '../course/labs/run-of-code.ts'
 import type { Course } from '../course/loading/load.ts'
 import { suggestion } from '../kernel/suggestion.ts'
@@ -15,6 +14,7 @@ import { type RunChoice, startRun } from '../lab/run/run-state.ts'
 import { printRunCode } from '../lab/session/run-code.ts'
 import type { ExploreReport, ExploreRequest } from './explore-report.ts'
 import { isRunCode } from './lab-rows.ts'
+import { openLab } from './open-lab.ts'
 import { UsageError } from './usage-error.ts'
 
 const named = <Name extends string>(word: string, names: readonly Name[], what: string): Name => {

@@ -117,7 +117,7 @@ const openedFor = async (start: TutorStart, course: Course): Promise<AppStart> =
     return { kind: 'lab', opened: { type: 'lab-opened', lab, run: { seed, settings, commands }, atUs, notice } }
   }
   if (start.kind === 'lab') {
-    const { openLab } = await import('../course/labs/open-lab.ts')
+    const { openLab } = await import('./open-lab.ts')
     const lab = await openLab(course, start.lab ?? 'raft')
     return { kind: 'lab', opened: { type: 'lab-opened', lab, run: { seed: start.seed ?? lab.seed } } }
   }
@@ -165,7 +165,7 @@ const tracksOf = (course: Course): readonly TrackRow[] => {
 /** The run that was asked for, with every name and word in it understood. */
 const planOf = async (course: Course, request: RunRequest) => {
   const [{ openLab }, { runOfCode }, { parseScript }, { parseKnobs }] = await Promise.all([
-    import('../course/labs/open-lab.ts'),
+    import('./open-lab.ts'),
     import('../course/labs/run-of-code.ts'),
     import('../lab/language/script-text.ts'),
     import('../lab/language/knob-text.ts'),

@@ -1,4 +1,3 @@
-import type { TutorStart } from '../cli/actions.ts'
 import { allLessons } from '../course/catalogue/course.ts'
 import { galleryRun } from '../course/catalogue/gallery.ts'
 import { findLab } from '../course/labs/labs.ts'
@@ -26,6 +25,7 @@ import { createTheme } from '../tui/theme.ts'
 import { withRole } from '../tui/workshop/workshop.ts'
 import { lookBack, questionOf } from './question-of.ts'
 import { quizAbout } from './quiz-about.ts'
+import type { TutorStart } from './tutor-start.ts'
 
 /** Where the app opens. A lab comes as it is: only the command line can read run codes and the files of labs. */
 export type AppStart =

@@ -1,4 +1,3 @@
-import type { LabRow } from '../../cli/actions.ts'
 import { suggestion } from '../../kernel/suggestion.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { presetsOf } from '../atlas/system.ts'
@@ -6,6 +5,14 @@ import { allLessons } from '../catalogue/course.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { labOf } from '../loading/laboratory.ts'
 import type { Course } from '../loading/load.ts'
+
+/** A lab that `lab` and `run` know by name. */
+export interface LabRow {
+  /** A lesson's id or a protocol's name. */
+  readonly name: string
+  readonly kind: 'lesson' | 'protocol' | 'system'
+  readonly title: string
+}
 
 /** The one lab of the first release whose name is gone. Scripts that press its keys need it, not its successor. */
 const RETIRED_LAB = 'start/how-to-use-the-lab'

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { sanitizeLine } from '../../tui/plain.ts'
 import type { ReadLab } from '../first-format/first-format.ts'
 import { createLaboratory, labOf } from '../loading/laboratory.ts'
 import { type Course, isLabFile } from '../loading/load.ts'
@@ -21,11 +20,10 @@ const readLab = async (file: string): Promise<Lab> => {
 export const labNamed = async (course: Course, name: string): Promise<Lab> =>
   isLabFile(name) ? readLab(name) : findLab(course, name)
 
-/** Like `labNamed`, and says on stderr which parts of a lab in the first format do not run as they are written. */
-export const openLab = async (course: Course, name: string): Promise<Lab> => {
-  const lab = await labNamed(course, name)
-  const { migration }: ReadLab = lab.definition
-  for (const { kind, line, says } of migration?.notes ?? [])
-    if (kind !== 'display') process.stderr.write(`netsplit: ${sanitizeLine(`${name}, line ${line}: ${says}`)}.\n`)
-  return lab
+/** Which parts of a lab in the first format do not run as they are written. */
+export const migrationNotices = ({ id, definition }: Lab): readonly string[] => {
+  const { migration }: ReadLab = definition
+  return (migration?.notes ?? []).flatMap(({ kind, line, says }) =>
+    kind === 'display' ? [] : `${id}, line ${line}: ${says}.`,
+  )
 }
