@@ -6,7 +6,7 @@ import { labRows } from '../../src/course/labs/labs.ts'
 import { runOfCode } from '../../src/course/labs/run-of-code.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
 import { parseLesson } from '../../src/course/lesson/parse-lesson.ts'
-import type { Block } from '../../src/course/lesson/prose.ts'
+import { type Block, textsOf } from '../../src/course/lesson/prose.ts'
 import { createLaboratory } from '../../src/course/loading/laboratory.ts'
 import { parseCourse, readLessonFiles } from '../../src/course/loading/parse-course.ts'
 import { chosenCourse } from '../../src/course/workshop/chosen-course.ts'
@@ -21,7 +21,7 @@ const bundled = { ...bundledCourse, firstLabs: () => shipped }
 
 const textOf = (blocks: readonly Block[]) =>
   blocks
-    .flatMap(block => (block.kind === 'code' ? [] : block.kind === 'list' ? block.items : [block.text]))
+    .flatMap(textsOf)
     .map(inlines =>
       inlines
         .map(({ text }) => text)

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import type { Block } from '../../course/lesson/prose.ts'
+import { type Block, textsOf } from '../../course/lesson/prose.ts'
 import { grade } from '../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../course/quiz/misconceptions.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
@@ -22,9 +22,7 @@ const stopped = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${tex
 
 const proseOf = (blocks: readonly Block[]): readonly string[] =>
   blocks.flatMap(block =>
-    block.kind === 'code'
-      ? block.lines
-      : (block.kind === 'list' ? block.items : [block.text]).map(spans => spans.map(({ text }) => text).join('')),
+    block.kind === 'code' ? block.lines : textsOf(block).map(spans => spans.map(({ text }) => text).join('')),
   )
 
 /** Which of a page's switches and keys a run uses. */

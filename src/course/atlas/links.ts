@@ -17,6 +17,8 @@ export const withSystemLinks = (lesson: Lesson, atlas: readonly System[]): Lesso
   }
   const inBlock = (block: Block): Block => {
     if (block.kind === 'code') return block
+    if (block.kind === 'table')
+      return { ...block, rows: block.rows.map(row => row.map(cell => cell.flatMap(inInline))) }
     if (block.kind === 'list') return { ...block, items: block.items.map(item => item.flatMap(inInline)) }
     return { ...block, text: block.text.flatMap(inInline) }
   }

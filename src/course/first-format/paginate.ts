@@ -16,6 +16,7 @@ export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b)
 const rowsOf = (block: Block): number => {
   if (block.kind === 'code') return 1 + sum(block.lines.map(line => rowsOfText(line, 2)))
   if (block.kind === 'list') return 1 + sum(block.items.map(item => rowsOfText(plain(item), 3)))
+  if (block.kind === 'table') return 2 + sum(block.rows.flat().map(cell => rowsOfText(plain(cell))))
   return 1 + rowsOfText(plain(block.text), Math.min(block.margin?.length ?? 0, COLUMNS / 2))
 }
 
@@ -34,6 +35,7 @@ const sentencesOf = (inlines: readonly Inline[]): readonly (readonly Inline[])[]
 
 const divided = (block: Block): readonly Block[] => {
   if (block.kind === 'code') return halves(block.lines).map(lines => ({ ...block, lines }))
+  if (block.kind === 'table') return [block]
   if (block.kind !== 'list') return halves(sentencesOf(block.text)).map(half => ({ ...block, text: half.flat() }))
   const { items: all, start = 1 } = block
   return halves(all).map((items, half) => ({ ...block, items, start: start + half * (all.length >> 1) }))

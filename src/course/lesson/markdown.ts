@@ -1,7 +1,7 @@
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { ContentError } from '../loading/content-error.ts'
 import { inlines, located, type Where } from './markdown-inlines.ts'
-import type { Block } from './prose.ts'
+import type { Block, Inline } from './prose.ts'
 
 /**
  * The longest text that is parsed, in characters. The time that marked takes can grow with the square of the length: what
@@ -48,6 +48,7 @@ const blocksOfToken = (token: MarkedToken, where: Where, margin: string): Block[
   // Only at the top level could a heading be mistaken for the title of a page.
   if (token.type === 'heading' && margin !== '')
     return [{ kind: 'paragraph', text: inlines(token.tokens, where, 'strong') }]
+  if (token.type === 'table' && margin === '') return [tableBlock(token, where)]
   switch (token.type) {
     case 'space':
     case 'checkbox':
@@ -66,11 +67,31 @@ const blocksOfToken = (token: MarkedToken, where: Where, margin: string): Block[
       const what = token.type === 'hr' ? 'a horizontal rule' : token.type === 'def' ? 'a link definition' : token.type
       throw new ContentError(
         where,
-        `${what} is not part of a lesson's Markdown; use paragraphs, lists, quotes and code`,
+        `${what} is not part of a lesson's Markdown; use paragraphs, lists, quotes, tables and code`,
       )
     }
   }
 }
+
+const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: Where): Block => {
+  // Markdown would drop the surplus cells without a word.
+  const overfull = raw.split('\n').findIndex(row => cellCount(row) > header.length)
+  if (overfull >= 0)
+    throw new ContentError(
+      { file, line: line + overfull },
+      'this row has more cells than the table has headings; add a heading, or write \\| for a bar within a cell',
+    )
+  const cellsOf = (row: readonly Tokens.TableCell[], offset: number): Inline[][] =>
+    row.map(({ tokens }) => inlines(tokens, { file, line: line + offset }))
+  return { kind: 'table', rows: [cellsOf(header, 0), ...rows.map((row, at) => cellsOf(row, at + 2))] }
+}
+
+const cellCount = (row: string): number =>
+  row
+    .trim()
+    .replace(/\\./g, 'x')
+    .replace(/^\||\|$/g, '')
+    .split('|').length
 
 /** Whatever follows the first paragraph of an item is indented below it, and the list then continues in a new block. */
 const listBlocks = ({ ordered, start, items }: Tokens.List, first: Where, margin: string): Block[] => {

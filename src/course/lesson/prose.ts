@@ -8,11 +8,16 @@ export interface Inline {
   readonly system?: string
 }
 
+/** The paragraph, items or cells of a block. Code has none. */
+export const textsOf = (block: Block): readonly (readonly Inline[])[] => {
+  if (block.kind === 'code') return []
+  if (block.kind === 'table') return block.rows.flat()
+  return block.kind === 'list' ? block.items : [block.text]
+}
+
 /** The glossary entries or the real systems that prose links, in their order, each once. */
 export const linkedTerms = (blocks: readonly Block[], to: 'term' | 'system' = 'term'): readonly string[] => {
-  const texts = blocks.flatMap(block =>
-    block.kind === 'code' ? [] : block.kind === 'list' ? block.items.flat() : block.text,
-  )
+  const texts = blocks.flatMap(textsOf).flat()
   return [...new Set(texts.flatMap(inline => inline[to] ?? []))]
 }
 
@@ -30,4 +35,6 @@ export type Block = {
       readonly items: readonly (readonly Inline[])[]
     }
   | { readonly kind: 'code'; readonly language: string; readonly lines: readonly string[] }
+  /** The first row holds the headings, and all rows have as many cells. */
+  | { readonly kind: 'table'; readonly rows: readonly (readonly (readonly Inline[])[])[] }
 )

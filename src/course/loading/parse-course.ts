@@ -18,6 +18,7 @@ import {
   readLab,
   type TextFile,
 } from '../lesson/parse-lesson.ts'
+import { textsOf } from '../lesson/prose.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { ContentError } from './content-error.ts'
 import { controlCharacterAt } from './control-character.ts'
@@ -262,7 +263,7 @@ const checkTerms = (lesson: Lesson, entries: readonly GlossaryEntry[], file: str
   const known = new Set(entries.map(entry => entry.id))
   for (const page of lesson.pages)
     for (const block of page.blocks) {
-      const inlines = block.kind === 'list' ? block.items.flat() : block.kind === 'code' ? [] : block.text
+      const inlines = textsOf(block).flat()
       const missing = inlines.find(inline => inline.term !== undefined && !known.has(inline.term))
       if (missing)
         throw new ContentError(

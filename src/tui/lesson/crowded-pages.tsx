@@ -2,6 +2,7 @@ import { renderToString } from 'ink'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { layoutOf } from '../app/layout.ts'
 import { startQuiz } from '../quiz/quiz-state.ts'
@@ -11,6 +12,7 @@ import { createTheme } from '../theme.ts'
 import { ThemeContext } from '../words/say.tsx'
 import { PageWords } from './lesson-screen.tsx'
 import { type LessonState, turnTo } from './lesson-state.ts'
+import { takeawayTroubles } from './takeaway.ts'
 
 /** A page on which something does not fit, and what to do about it. */
 export interface CrowdedPage {
@@ -30,6 +32,7 @@ export const crowdedPages = (lesson: Lesson, lab: Lab): readonly CrowdedPage[] =
   return lesson.pages.flatMap((page, at) => {
     const state = turnTo(lesson, lab, at, progress, before)
     before = state.running
+    if (takesWholeWidth(page)) return takeawayTroubles(page).map(trouble => ({ page, trouble }))
     const rows = Math.max(...statesOf(state).map(rowsOf))
     const words = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
     const cards = overfullCards(state, page).flatMap(({ id, text, room }) => {

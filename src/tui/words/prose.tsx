@@ -2,17 +2,11 @@ import { Box, Text, Transform } from 'ink'
 import { memo, type ReactNode } from 'react'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
+import { plainText } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
-import type { Style } from '../theme.ts'
 import { wrap } from '../wrap.ts'
+import { proseLines, signOf, spansOf } from './prose-lines.ts'
 import { Say } from './say.tsx'
-
-const STYLES: { readonly [style in NonNullable<Inline['style']>]: Style } = {
-  strong: 'strong',
-  emphasis: 'strong',
-  code: 'accent',
-  term: 'accent',
-}
 
 /** Ink leaves the blank at which a line was broken at the start of the next one. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: styles are escape sequences
@@ -25,15 +19,12 @@ export const Flowing = ({ children }: { readonly children: ReactNode }): ReactNo
   </Transform>
 )
 
-/** A number and its unit stay in one line. */
-const withUnits = (text: string): string => text.replace(/(\d) (s|ms|%|[kMG]B)\b/g, '$1\u00a0$2')
-
 const Inlines = ({ text }: { readonly text: readonly Inline[] }): ReactNode => (
   <>
-    {text.map((inline, index) => (
+    {spansOf(text).map((span, index) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: a text never changes its parts
-      <Say key={index} style={inline.style === undefined ? 'plain' : STYLES[inline.style]}>
-        {withUnits(sanitizeLine(inline.text))}
+      <Say key={index} style={span.style ?? 'plain'}>
+        {span.text}
       </Say>
     ))}
   </>
@@ -48,9 +39,6 @@ export const Hanging = ({ sign, children }: { readonly sign: ReactNode; readonly
     </Box>
   </Box>
 )
-
-const signOf = ({ margin = '', ordered, start = 1 }: Extract<Block, { kind: 'list' }>, index: number): string =>
-  margin + (ordered ? `${start + index}. ` : '• ')
 
 const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
   switch (block.kind) {
@@ -77,6 +65,8 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
       )
     case 'code':
       return <Say style="accent">{block.lines.map(line => (block.margin ?? '') + sanitizeLine(line)).join('\n')}</Say>
+    case 'table':
+      return <Say>{proseLines([block], 30).map(plainText).join('\n')}</Say>
     default:
       return assertNever(block)
   }
@@ -85,9 +75,10 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
 /** How many rows `Prose` takes at most. A line may lose a column to the blank at which the one before was broken. */
 export const rowsOfProse = (blocks: readonly Block[], columns: number): number => {
   const rowsOf = (inlines: readonly Inline[], indent: number): number =>
-    wrap(withUnits(inlines.map(({ text }) => text).join('')), columns - indent - 1).length
+    wrap(spansOf(inlines), columns - indent - 1).length
   const rows = blocks.flatMap(block => {
     if (block.kind === 'code') return block.lines.length
+    if (block.kind === 'table') return proseLines([block], columns).length
     if (block.kind === 'list') return block.items.map((item, index) => rowsOf(item, signOf(block, index).length))
     return rowsOf(block.text, block.margin?.length ?? 0)
   })

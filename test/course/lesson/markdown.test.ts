@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
+import { textsOf } from '../../../src/course/lesson/prose.ts'
 import { parseTiny, refusal, tinyLesson } from '../tiny-lesson.ts'
 
 /** The refusal of the tiny lesson with this text on its first page. */
@@ -13,7 +14,7 @@ const outline = (markdown: string) =>
   parse(markdown).flatMap(block => {
     const margin = block.margin ?? ''
     if (block.kind === 'code') return block.lines.map(line => `${margin}code(${line})`)
-    return (block.kind === 'list' ? block.items : [block.text]).map((inlines, index) => {
+    return textsOf(block).map((inlines, index) => {
       const sign = block.kind !== 'list' ? '' : block.ordered ? `${(block.start ?? 1) + index}. ` : '• '
       return margin + sign + inlines.map(({ text, style }) => (style ? `${style}(${text})` : text)).join('')
     })
@@ -33,6 +34,7 @@ it.each([
   ['> # a\n> b\n>\n> c\n> > d\n>\n> ```\n> e\n> ```', ['│ strong(a)', '│ b', '│ c', '│ │ d', '│ code(e)']],
   ['1. a\n\n   b\n   ```\n   c\n   ```\n2. d\n3. e', ['1. a', '   b', '   code(c)', '2. d', '3. e']],
   ['- > - a\n- b', ['• ', '  │ • a', '• b']],
+  ['| | *a* |\n|-|-|\n| `b\\|c` |', ['', 'emphasis(a)', 'code(b|c)', '']],
   ['7. a\n8. b', ['7. a', '8. b']],
   ['- [x] a\n- [ ] b', ['• [x] a', '• [ ] b']],
   ['- [x] a\n\n- [ ] b', ['• [x] a', '• [ ] b']],
@@ -55,6 +57,8 @@ it.each([
 
 it.each([
   ['a\n![b](c.png)', '2: image'],
+  ['|a|\n|-|\n|b|\n|~~c~~|', '4: strikethrough'],
+  ['|a|\n|-|\n|b|c|', '3: this row has more cells'],
   ['a ~~b~~', '1: strikethrough'],
   ['a<br>b', '1: html'],
   ['a\n\n[b](https://example.org)', '3: the link'],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import type { Block } from '../../../src/course/lesson/prose.ts'
+import { type Block, textsOf } from '../../../src/course/lesson/prose.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { pageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentItem } from '../../../src/tui/quiz/quiz-state.ts'
@@ -26,7 +26,10 @@ const wordsOf = (blocks: readonly Block[]): string =>
     .map(block =>
       block.kind === 'code'
         ? block.lines.join(' ')
-        : (block.kind === 'list' ? block.items.flat() : block.text).map(({ text }) => text).join(''),
+        : textsOf(block)
+            .flat()
+            .map(({ text }) => text)
+            .join(''),
     )
     .join(' ')
 
