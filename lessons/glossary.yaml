@@ -127,11 +127,19 @@ entries:
     says: Two events are concurrent if neither happened before the other. No chain of messages connects them, however much time lies between them.
     see: [happened-before]
     source: Lamport 1978
+  - id: connection-pool
+    term: connection pool
+    says: Connections that a client keeps open and reuses, to save setting one up for each request. An open connection does not look its name up again, so a pool should retire connections after a maximum age.
+    see: [dns, ttl]
   - id: consensus
     term: consensus
     says: Several machines agree on a value, or on the entries of a log, although some of them fail. Raft and Paxos do this.
     see: [majority, commit]
     source: Ongaro, Ousterhout 2014, section 2
+  - id: consistency-level
+    term: consistency level
+    says: How many replicas must answer a read or a write, chosen for each request. ONE is fast and works on any side of a partition that has a replica. QUORUM waits for a majority.
+    see: [quorum, pacelc]
   - id: content-negotiation
     term: content negotiation
     says: Client and server agree on a form that both can read. The client says what it accepts, or the server answers 415 or 406 and names what it has.
@@ -158,6 +166,10 @@ entries:
     says: The difference between an old version and the current one. It is small if little has changed, and useless to anybody with another version.
     see: [entity-tag]
     source: RFC 3229
+  - id: dns
+    term: DNS
+    says: The Domain Name System, which turns a name into addresses. Clients cache an answer for its time to live, and are not told when it changes.
+    see: [ttl, service-discovery]
   - id: duplicate
     term: duplicate delivery
     says: One message arrives twice, because the network copied it or, far more often, because the sender sent it again.
@@ -345,11 +357,19 @@ entries:
     says: A process that is up leaves out part of what it should send or receive. It does not crash, and health checks say that it is alive.
     see: [end-to-end-count]
     source: Perry, Toueg 1986
+  - id: orchestrator
+    term: orchestrator
+    says: A system such as Kubernetes that decides where the instances of a service run, replaces those that fail, and keeps the list of their addresses.
+    see: [service-discovery, health-check]
   - id: overlay
     term: overlay
     says: A layer beneath a protocol that sends messages around broken links, through machines that reach both ends. It hides partial partitions, but not complete ones.
     see: [partial-partition]
     source: Alfatafta et al. 2020
+  - id: pacelc
+    term: PACELC
+    says: During a partition (P), a replicated database trades availability (A) against consistency (C). Else (E), it trades latency (L) against consistency (C). PC means that a partition does not weaken its usual guarantees.
+    see: [cap, consistency-level]
   - id: pagination
     term: pagination
     says: Sending a long list in parts, each when the client asks for it.
@@ -460,7 +480,7 @@ entries:
     see: [lww]
     source: DeCandia et al. 2007
   - id: simplex-partition
-    term: simplex partition
+    term: asymmetric (simplex) partition
     says: Messages pass in one direction and are lost in the other.
     see: [partial-partition, partition]
     source: Alquraan et al. 2018
@@ -505,6 +525,10 @@ entries:
     says: A receiver that takes what it needs and ignores what it does not know, so that the sender may add to its messages. What it ignores is lost, and nobody is told.
     see: [content-negotiation, expand-contract]
     source: Fowler, TolerantReader, 2011
+  - id: tombstone
+    term: tombstone
+    says: A record that something was deleted. Without it, a replica that still has the item would bring it back in the next merge.
+    see: [crdt]
   - id: ttl
     term: time to live (TTL)
     says: How long an answer may be kept and used without asking again. Whoever holds an answer sees a change only when it has expired.
