@@ -15,6 +15,7 @@ export interface LessonSummary {
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
   readonly goals: readonly string[]
+  readonly hasPuzzle: boolean
   readonly quizItems: readonly string[]
   readonly predictions: readonly string[]
   readonly claims: readonly string[]

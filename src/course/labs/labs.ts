@@ -2,6 +2,7 @@ import { suggestion } from '../../kernel/suggestion.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { presetsOf } from '../atlas/system.ts'
 import { allLessons } from '../catalogue/course.ts'
+import { puzzleLabId } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { labOf } from '../loading/laboratory.ts'
 import type { Course } from '../loading/load.ts'
@@ -29,6 +30,9 @@ export const findLab = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)
   if (sandbox) return labOf(sandbox.lab)
   if (allLessons(course.index).some(lesson => lesson.id === name)) return labOf(course.lesson(name).lab)
+  const owner = allLessons(course.index).find(({ id }) => puzzleLabId(id) === name)
+  const puzzle = owner && course.lesson(owner.id).puzzle
+  if (puzzle) return labOf(puzzle)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
   if (preset) return labOf(preset.lab)
   const first = name === RETIRED_LAB && course.firstLabs().find(({ lab }) => lab.id === name)

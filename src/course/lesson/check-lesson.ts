@@ -3,6 +3,7 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalTroubles } from '../../lab/tasks/goal.ts'
 import { predictionTroubles } from '../../lab/tasks/prediction.ts'
+import { puzzleTroubles } from '../../lab/tasks/check-puzzle.ts'
 import type { ReadLab } from '../first-format/first-format.ts'
 import { attempt, ContentError } from '../loading/content-error.ts'
 import { labOf, type RememberingLaboratory } from '../loading/laboratory.ts'
@@ -29,8 +30,9 @@ export interface ScreenRules {
 export const checkLesson = (
   files: LessonFiles,
   laboratory: RememberingLaboratory,
-  { reserved, crowded }: ScreenRules,
+  rules: ScreenRules,
 ): LessonCheck => {
+  const { reserved, crowded } = rules
   const lesson = attempt(() => parseLesson(files, laboratory))
   if (lesson instanceof ContentError) return { lesson: null, troubles: [lesson] }
   const lab = labOf(lesson.lab)
@@ -53,8 +55,25 @@ export const checkLesson = (
         ({ page: { line }, trouble }) => new ContentError({ file: files.lesson.file, line }, trouble),
       ),
       ...inLab.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
+      ...checkPuzzle(lesson, files, laboratory, rules),
     ],
   }
+}
+
+const checkPuzzle = (
+  { puzzle, pages }: Lesson,
+  files: LessonFiles,
+  { prove }: RememberingLaboratory,
+  { reserved }: ScreenRules,
+): readonly ContentError[] => {
+  if (puzzle === undefined || files.puzzle === undefined) return []
+  const lab = labOf(puzzle)
+  const { yaml } = readLab(files.puzzle)
+  return [
+    ...keyTroubles(lab, reserved),
+    ...puzzleTroubles(lab, pages.at(-1)?.keys ?? []),
+    ...lab.claims.flatMap((claim, index) => claimTroubles(prove(lab, claim), claim, index)),
+  ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }
 
 /** The parts of a lab in the first format that need a removed feature. */

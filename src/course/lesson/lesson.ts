@@ -8,8 +8,13 @@ export interface Lesson extends FrontMatter {
   readonly track: string
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
+  /** The lab of the page "Your turn". */
+  readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
 }
+
+/** The name of a puzzle's lab, on the command line and in run codes. */
+export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
 /** The page that a workshop file or `--page` names, by its permanent number or by its id. */
 export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>

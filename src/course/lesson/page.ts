@@ -16,6 +16,8 @@ export type Task =
   | { readonly kind: 'incidents'; readonly incidents: readonly string[] }
   /** The questions of the lesson, one after the other. */
   | { readonly kind: 'questions' }
+  /** Solve the puzzle, which has a lab of its own. */
+  | { readonly kind: 'puzzle' }
 
 /** The pictures that a page can put on the stage. */
 export const VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
@@ -60,6 +62,7 @@ export const PAGE_SETTINGS = {
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
   answer: { example: 'answer: lost-question', means: 'The next page: it says what did happen, and why.' },
   questions: { example: 'questions:', means: 'The questions of `quiz.yaml`, one after the other.' },
+  puzzle: { example: 'puzzle:', means: 'The puzzle of `puzzle.yaml`. Only the last page can have it.' },
   incidents: { example: 'incidents: 1 2 3', means: 'The page offers these incidents of the game day.' },
   keys: { example: 'keys: w p', means: 'The keys and switches of the lab that the page offers, at most five.' },
   start: {
@@ -84,7 +87,7 @@ export const PAGE_SETTINGS = {
   },
 } as const
 const NAMES = Object.keys(PAGE_SETTINGS)
-const TASKS = ['goal', 'predict', 'answer', 'questions', 'incidents'] as const
+const TASKS = ['goal', 'predict', 'answer', 'questions', 'puzzle', 'incidents'] as const
 
 /** More than any lesson needs. Together with the length of a page this bounds the time that parsing takes. */
 const MOST_PAGES = 50
@@ -169,7 +172,7 @@ const taskOf = (settings: Settings, file: string): Task => {
   const { value, line } = settings.get(kind) ?? { value: '', line: 1 }
   if (second !== undefined)
     throw new ContentError({ file, line }, `a page has one task, not ${kind} and ${second}; make it two pages`)
-  if (kind === 'questions') return { kind }
+  if (kind === 'questions' || kind === 'puzzle') return { kind }
   const ids = words(value)
   if (kind === 'incidents') {
     if (ids.length > 0 && ids.every(id => /^[1-9]$/.test(id))) return { kind, incidents: ids }

@@ -10,7 +10,8 @@ import { ContentError } from '../loading/content-error.ts'
 import { readYaml, validate, type YamlFile } from '../loading/yaml-file.ts'
 import { type QuizItem, quizSchema } from '../quiz/quiz-item.ts'
 import { type FrontMatter, frontMatterSchema } from './front-matter.ts'
-import type { Lesson } from './lesson.ts'
+import { type Lesson, puzzleLabId } from './lesson.ts'
+import { withPuzzleKeys } from './puzzle-page.ts'
 import { type Page, parsePages } from './page.ts'
 
 /** A content file: its name for messages, and its text. */
@@ -26,6 +27,7 @@ export interface LessonFiles {
   readonly lesson: TextFile
   readonly lab: TextFile
   readonly quiz: TextFile
+  readonly puzzle?: TextFile
 }
 
 /** What parsing needs from the laboratory. */
@@ -76,11 +78,14 @@ export const parseLesson = (files: LessonFiles, laboratory: Laboratory): Lesson 
   const lab = checkedLab(format.lab, front, laboratory)
   const quiz = parseQuiz(format.quiz, lab)
   const prose = quoteNumbers(body, files.lesson.file, bodyLine, (claim, field) => format.quote(lab, claim, field))
-  const pages = format.pages(prose, files.lesson.file, bodyLine)
-  for (const page of pages) checkPage(page, lab, files.lesson.file)
+  if (lab.puzzle !== undefined)
+    throw new ContentError(format.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
+  const puzzle = files.puzzle && parseLab(files.puzzle, { id: puzzleLabId(front.id), title: front.title }, laboratory)
+  const pages = withPuzzleKeys(format.pages(prose, files.lesson.file, bodyLine), puzzle, files)
+  for (const page of pages) if (page.task.kind !== 'puzzle') checkPage(page, lab, files.lesson.file)
   checkOrder(pages, files.lesson.file)
   laboratory.check(lab, names => checkRuns(pages, names, files.lesson))
-  return format.finish({ ...front, track: files.id.split('/')[0] ?? '', pages, lab, quiz })
+  return format.finish({ ...front, track: files.id.split('/')[0] ?? '', pages, lab, quiz, ...(puzzle && { puzzle }) })
 }
 
 const splitFrontMatter = ({ file, text }: TextFile): { matter: string; body: string; bodyLine: number } => {

@@ -64,6 +64,7 @@ export const summaryOf = (lesson: Lesson): LessonSummary => ({
   teaches: lesson.teaches,
   pages: lesson.pages.length,
   goals: (lesson.lab.goals ?? []).map(goal => goal.id),
+  hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),
   quizItems: lesson.quiz.map(item => item.id),
   predictions: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
   claims: (lesson.lab.claims ?? []).map(claim => claim.id),
@@ -112,6 +113,7 @@ export const readLessonFiles = (id: string, place: string): LessonFiles => ({
   lesson: readText(place, 'lesson.md'),
   lab: readText(place, 'lab.yaml'),
   quiz: readText(place, 'quiz.yaml'),
+  ...(findFile(place, 'puzzle.yaml') ? { puzzle: readText(place, 'puzzle.yaml') } : {}),
 })
 
 export interface Surroundings {
@@ -136,7 +138,7 @@ export const parseCourse = (
     lessons: track.lessons.map(name => {
       const id = `${track.id}/${name}`
       const files = readLessonFiles(id, join(folder, id))
-      const texts = [files.lesson.text, files.lab.text, files.quiz.text]
+      const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
       const lesson = remember(`Reading the lesson ${id}`, texts, () => parseLesson(files, laboratory))
       checkReferences(lesson, files, shared)
       lessons.set(id, withSystemLinks(lesson, atlas))

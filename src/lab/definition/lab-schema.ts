@@ -6,7 +6,7 @@ import { labDefaults, nodeDefaults } from './defaults.ts'
 import { durationSchema, linkSchema, linksSchema, networkSchema } from './network-schema.ts'
 import { chartSchema, pricesSchema, tradeoffSchema } from './numbers-schema.ts'
 import type { ReadOnly } from './read-only.ts'
-import { claimSchema, goalSchema, predictionSchema } from './task-schema.ts'
+import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
 
 const json: z.ZodType<Json> = z.json()
 const text = z.string().min(1)
@@ -226,6 +226,7 @@ export const labSchema = z.strictObject({
     .describe(`The checkers whose verdict is shown (default \`${labDefaults.verdicts.join(', ')}\`).`),
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),
   goals: z.array(goalSchema).exactOptional().describe('What the learner is to bring about.'),
+  puzzle: puzzleSchema.exactOptional().describe('In `puzzle.yaml`: the puzzle that ends the lesson.'),
   claims: z.array(claimSchema).exactOptional().describe('What the lesson says about runs; the tests check it.'),
 })
 

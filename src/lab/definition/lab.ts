@@ -134,9 +134,25 @@ export interface Goal {
   readonly steps: readonly GoalStep[]
   readonly when: Condition
   readonly settings: Settings
+  /** Dead ends that cannot be derived from `when`, or that deserve a sentence of their own. */
+  readonly lost: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   readonly solution: LabRun
   readonly wrong: readonly WrongAttempt[]
+}
+
+/** A run that the switches of a puzzle have to survive. `goal` has the steps that count on this day, and is reached at its end. */
+export interface Day {
+  readonly say: string
+  readonly run: LabRun
+  readonly goal: Goal
+}
+
+/** A goal that the learner works out alone: break something in few moves, or set the switches so that it holds on every day. */
+export interface Puzzle extends Goal {
+  readonly kind: 'break' | 'hold'
+  /** Empty for `break`. */
+  readonly days: readonly Day[]
 }
 
 export interface Claim {
@@ -207,6 +223,7 @@ export interface Lab extends FromDefinition {
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]
+  readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
   /** Identifies everything that can alter a trace: twelve letters and digits, three for each of nodes, protocols, network, commands. */
   hash(): string

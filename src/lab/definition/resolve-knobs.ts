@@ -81,6 +81,8 @@ const resolveKnob = (name: string, own: KnobDefinition, context: Context): Knob 
     values,
     live:
       own.restarts !== true &&
+      // The switches of a puzzle are set before an attempt.
+      (context.definition.puzzle === undefined || own.key === undefined) &&
       values.every(value => value.without.length === 0 && Object.keys(value.protocols).length === 0),
   }
 }

@@ -15,6 +15,7 @@ import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMap } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
 import { readNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
+import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolveTasks } from './resolve-tasks.ts'
 import { resolveWorkloads } from './resolve-workloads.ts'
@@ -53,10 +54,11 @@ const checkNamesOnMap = ({ cards, called }: LabDefinition, nodes: Lab['nodes'], 
 
 /** The object that the checkers take each key for, where a lab does not say: the first that has all kinds of its operations. */
 const usualModel = (
-  lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions'>,
+  lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
 ): ModelName => {
   const runs = [
     ...lab.goals.map(goal => goal.solution),
+    ...(lab.puzzle?.days ?? []).map(day => day.run),
     ...lab.claims.flatMap(claim => claim.runs),
     ...lab.predictions.map(prediction => prediction.run),
   ]
@@ -89,11 +91,15 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     prices: prices.map(price => price.id),
   }
   const core = { names, seed: own.seed, untilUs: Math.round(own.untilMs * 1000) }
+  const tasks = resolveTasks(definition, core)
+  const puzzle = own.puzzle === undefined ? null : resolvePuzzle(own.puzzle, core, own.openAtMs)
   const parts = {
     keys: resolveKeys(definition, names),
     script: readAt(['script'], () => parseScript(own.script ?? '', names)),
     workloads: resolveWorkloads(definition, names),
-    ...resolveTasks(definition, core),
+    ...tasks,
+    goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
+    puzzle,
   }
   const addresses = Object.entries(own.addresses ?? {})
   return {

@@ -12,7 +12,7 @@ import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 
 /** What a lab's tasks build on: its names, and what runs do that say nothing else. */
-type Core = Pick<Lab, 'names' | 'seed' | 'untilUs'>
+export type Core = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
 const readCondition = (text: string, names: LabNames, path: DefinitionPath): Condition =>
   readAt(path, () => parseCondition(text, names))
@@ -23,7 +23,7 @@ const checkedSettings = (settings: Settings = {}, names: LabNames, path: Definit
   return settings
 }
 
-const resolveRun = (
+export const resolveRun = (
   run: RunDefinition,
   { names, seed, untilUs }: Core,
   path: DefinitionPath,
@@ -72,7 +72,7 @@ const resolvePrediction = (own: PredictionDefinition, core: Core, path: Definiti
   })),
 })
 
-const resolveGoal = (own: GoalDefinition, core: Core, path: DefinitionPath): Goal => {
+export const resolveGoal = (own: GoalDefinition, core: Core, path: DefinitionPath): Goal => {
   const settings = checkedSettings(own.knobs, core.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...at: DefinitionPath): LabRun =>
     resolveRun({ ...run, knobs: { ...settings, ...run.knobs } }, core, [...path, ...at])
@@ -91,6 +91,10 @@ const resolveGoal = (own: GoalDefinition, core: Core, path: DefinitionPath): Goa
         ? { type: 'all', of: steps.map(step => step.when) }
         : readCondition(own.when, core.names, [...path, 'when']),
     settings,
+    lost: (own.lost ?? []).map(({ when, because }, index) => ({
+      when: readCondition(when, core.names, [...path, 'lost', index, 'when']),
+      because,
+    })),
     tips: own.tips ?? [],
     solution: runOf(typeof own.solution === 'string' ? { do: own.solution } : own.solution, 'solution'),
     wrong: (own.wrong ?? []).map((run, index) => ({ ...runOf(run, 'wrong', index), because: run.because })),

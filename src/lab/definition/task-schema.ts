@@ -51,6 +51,16 @@ const step = z.strictObject({
   now: text.exactOptional().describe('How far it is, with measures in braces: `{waiting of alice} s so far`.'),
 })
 
+const lost = z
+  .array(
+    z.strictObject({
+      when: condition.describe('Once this condition holds, the attempt has failed.'),
+      because: text.describe('Why, in a sentence for the learner.'),
+    }),
+  )
+  .exactOptional()
+  .describe('Dead ends at which the run stops. A count that has passed its limit stops it without an entry here.')
+
 export const goalSchema = z
   .strictObject({
     id,
@@ -70,6 +80,7 @@ export const goalSchema = z
       .length(3, 'a goal has three tips, each stronger than the one before')
       .exactOptional()
       .describe('Three tips, each stronger than the one before.'),
+    lost,
     solution: z.union([z.string(), z.strictObject(run)]).describe('Commands that reach it, or a run that does.'),
     wrong: z
       .array(
@@ -82,6 +93,39 @@ export const goalSchema = z
       .describe('Attempts that look right and do not reach it.'),
   })
   .refine(goal => (goal.when === undefined) !== (goal.steps === undefined), 'a goal has either when or steps')
+
+const attempt = {
+  knobs: run.knobs,
+  do: z.string().exactOptional().describe('Without `days`: the keys to press, each with its time, `d@0 w@0 p@2000`.'),
+}
+
+export const puzzleSchema = z.strictObject({
+  say: text.describe('The outcome to bring about. It names no key.'),
+  steps: z
+    .array(
+      step.extend({
+        on: z.array(z.string()).min(1).exactOptional().describe('The `days` on which it counts (default: all).'),
+      }),
+    )
+    .min(1)
+    .max(4)
+    .describe('Conditions that must hold together: at any one moment or, with `days`, at the end of each day.'),
+  days: z
+    .record(z.string(), z.strictObject({ say: text.describe('What goes wrong that day, in a few words.'), ...run }))
+    .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
+    .exactOptional()
+    .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
+  lost,
+  tips: z
+    .array(text)
+    .length(3, 'a puzzle has three tips: a question, the idea, the keys')
+    .describe('Three tips: a question, the idea, the keys.'),
+  solution: z.union([z.string(), z.strictObject(attempt)]).describe('The best known solution: keys, switches or both.'),
+  wrong: z
+    .array(z.strictObject({ because: text.describe('Why it fails, for whoever has just tried it.'), ...attempt }))
+    .min(1)
+    .describe('Tempting attempts that fail.'),
+})
 
 const share = z.number().min(0).max(1)
 
@@ -123,5 +167,6 @@ export const claimSchema = z
 
 export type PredictionDefinition = ReadOnly<z.infer<typeof predictionSchema>>
 export type GoalDefinition = ReadOnly<z.infer<typeof goalSchema>>
+export type PuzzleDefinition = ReadOnly<z.infer<typeof puzzleSchema>>
 export type ClaimDefinition = ReadOnly<z.infer<typeof claimSchema>>
 export type RunDefinition = ClaimDefinition['run']

@@ -1,6 +1,7 @@
 import type { Goal, Lab, LabRun } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
 import { whyNot } from '../run/explain-condition.ts'
+import { attemptGoal, whyLost } from './lost-goal.ts'
 import { runToGoal } from '../run/run-lab.ts'
 
 /** Why a run does not reach the goal, in words; null where it does. */
@@ -13,11 +14,17 @@ export const whyNotReached = (lab: Lab, goal: Goal, run: LabRun): string | null 
     .join('; ')
 }
 
+const deadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
+  if (goal.lost.length === 0) return null
+  const { isReached, run } = attemptGoal(lab, goal, goal.solution)
+  return isReached ? null : `on the way it counts as lost ("${whyLost(goal, run)}")`
+}
+
 /** What is wrong with a goal as its author wrote it: a solution that does not reach it, a wrong attempt that does. Empty when all is well. */
 export const goalTroubles = (lab: Lab, goal: Goal): readonly LabError[] => {
   const { id, solution, wrong } = goal
   const path = ['goals', lab.goals.indexOf(goal)]
-  const missing = whyNotReached(lab, goal, solution)
+  const missing = whyNotReached(lab, goal, solution) ?? deadEndOfSolution(lab, goal)
   const failed = `the solution "${solution.text}" does not reach the goal ${id}: ${missing}. Correct the solution, or what the goal asks for.`
   return [
     ...(missing === null ? [] : [new LabError([...path, 'solution'], failed)]),

@@ -1,0 +1,45 @@
+import { suggestion } from '../../kernel/suggestion.ts'
+import type { ScheduledCommand } from '../language/command.ts'
+import type { Day, LabRun, Puzzle } from './lab.ts'
+import { type DefinitionPath, LabError } from './lab-error.ts'
+import { type Core, resolveGoal, resolveRun } from './resolve-tasks.ts'
+import type { PuzzleDefinition } from './task-schema.ts'
+
+/** Refuses what a learner could not do on the screen. */
+const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
+  let lastUs = openAtMs * 1000
+  for (const { do: command, when } of commands) {
+    if (command.verb !== 'key' || when.type !== 'at')
+      throw new LabError(path, 'the learner can only press keys; give each its time, as in "d@0 w@0 p@2000".')
+    if (when.atUs < lastUs)
+      throw new LabError(path, `${command.key} cannot be pressed before ${lastUs / 1000} ms; list the keys in order, from openAtMs on.`)
+    lastUs = when.atUs
+  }
+}
+
+/** The puzzle of a lab. Throws LabError. */
+export const resolvePuzzle = (own: PuzzleDefinition, core: Core, openAtMs: number): Puzzle => {
+  const goal = resolveGoal({ ...own, id: 'puzzle' }, core, ['puzzle'])
+  const names = Object.keys(own.days ?? {})
+  for (const [index, { on = [] }] of own.steps.entries()) {
+    const unknown = on.find(name => !names.includes(name))
+    if (unknown !== undefined)
+      throw new LabError(['puzzle', 'steps', index, 'on'], `there is no day "${unknown}"; ${suggestion(unknown, names)}`)
+  }
+  const checkAttempt = ({ commands }: LabRun, path: DefinitionPath): void => {
+    if (names.length > 0 && commands.length > 0)
+      throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
+    checkPresses(commands, openAtMs, path)
+  }
+  checkAttempt(goal.solution, ['puzzle', 'solution'])
+  for (const [index, wrong] of goal.wrong.entries()) checkAttempt(wrong, ['puzzle', 'wrong', index])
+  const days = Object.entries(own.days ?? {}).map(([name, day]): Day => {
+    const steps = goal.steps.filter((_, index) => own.steps[index]?.on?.includes(name) ?? true)
+    return {
+      say: day.say,
+      run: resolveRun(day, core, ['puzzle', 'days', name]),
+      goal: { ...goal, steps, when: { type: 'all', of: [{ type: 'ended' }, ...steps.map(({ when }) => when)] } },
+    }
+  })
+  return { ...goal, kind: days.length > 0 ? 'hold' : 'break', days }
+}

@@ -1,0 +1,35 @@
+import type { Day, Lab, LabRun, Puzzle, Settings } from '../definition/lab.ts'
+import type { ScheduledCommand } from '../language/command.ts'
+import { type Attempt, attemptGoal } from './lost-goal.ts'
+
+/** A key, and when it is pressed. */
+export interface Press {
+  readonly key: string
+  readonly atUs: number
+}
+
+export const pressesIn = (commands: readonly ScheduledCommand[]): readonly Press[] =>
+  commands.flatMap(({ do: command, when }) => (command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : []))
+
+/** The commands that these presses make on the screen, where each comes a microsecond after what went before. */
+export const commandsOf = (presses: readonly Press[]): readonly ScheduledCommand[] =>
+  presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
+
+/** Every key is a move, and so is every switch that is not at its initial value. Letting time pass is free. */
+export const countMoves = ({ knobs }: Lab, { settings, commands }: Pick<LabRun, 'settings' | 'commands'>): number =>
+  commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
+
+/** When an attempt to break something is over. Only a lab under load has a limit, because any other comes to rest by itself. */
+export const timeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
+
+/** The run of a day with the learner's switches. */
+export const runOfDay = ({ run }: Day, settings: Settings): LabRun => ({ ...run, settings: { ...settings, ...run.settings } })
+
+/** The first day that beats these switches; null if they hold on all. */
+export const firstBadDay = (lab: Lab, { days }: Puzzle, settings: Settings): (Attempt & { readonly day: Day }) | null => {
+  for (const day of days) {
+    const attempt = attemptGoal(lab, day.goal, runOfDay(day, settings))
+    if (!attempt.isReached) return { ...attempt, day }
+  }
+  return null
+}
