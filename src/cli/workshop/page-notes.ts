@@ -1,6 +1,7 @@
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { type Block, textsOf } from '../../course/lesson/prose.ts'
+import { labOf } from '../../course/loading/laboratory.ts'
 import { grade } from '../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../course/quiz/misconceptions.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
@@ -45,7 +46,7 @@ const mistakesOn = (lab: Lab, page: Page, { wrong, solution }: Goal): Goal['wron
     ),
   )
 
-const goalNotes = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): readonly Note[] => [
+const goalNotes = (lab: Lab, page: Page, goal: Goal, way: string | null): readonly Note[] => [
   ['Goal', goal.say],
   ...labelled(
     '',
@@ -60,9 +61,14 @@ const goalNotes = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): readonly N
   ),
   [
     'Show',
-    `${wayToGoal(lesson, lab, page, goal) ?? 'Follow the last tip.'} Or press t ${goal.tips.length + 1} times, and the solution plays by itself.`,
+    `${way ?? 'Follow the last tip.'} Or press t ${goal.tips.length + 1} times, and the solution plays by itself.`,
   ],
 ]
+
+const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly Note[] => {
+  const lab = puzzle && labOf(puzzle)
+  return lab?.puzzle ? goalNotes(lab, page, lab.puzzle, null) : []
+}
 
 const beliefNotes = (names: readonly string[], known: Misconceptions): readonly Note[] =>
   [...new Set(names)]
@@ -113,9 +119,13 @@ export const pageNotes = (lesson: Lesson, lab: Lab, page: Page, known: Misconcep
     case 'goal':
       return [
         ...say,
-        ...lab.goals.flatMap(goal => (task.goals.includes(goal.id) ? goalNotes(lesson, lab, page, goal) : [])),
+        ...lab.goals.flatMap(goal =>
+          task.goals.includes(goal.id) ? goalNotes(lab, page, goal, wayToGoal(lesson, lab, page, goal)) : [],
+        ),
         ...more,
       ]
+    case 'puzzle':
+      return [...say, ...puzzleNotes(lesson, page), ...more]
     case 'predict':
       return [
         ...labelled('Ask', proseOf(page.blocks)),

@@ -92,6 +92,7 @@ const KINDS = {
   read: 'read',
   answer: 'read',
   goal: 'goal',
+  puzzle: 'puzzle',
   predict: 'vote',
   questions: 'questions',
   incidents: 'in pairs',

@@ -1,9 +1,9 @@
 import type { Claim, Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
+import { puzzleTroubles } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalTroubles } from '../../lab/tasks/goal.ts'
 import { predictionTroubles } from '../../lab/tasks/prediction.ts'
-import { puzzleTroubles } from '../../lab/tasks/check-puzzle.ts'
 import type { ReadLab } from '../first-format/first-format.ts'
 import { attempt, ContentError } from '../loading/content-error.ts'
 import { labOf, type RememberingLaboratory } from '../loading/laboratory.ts'
@@ -27,11 +27,7 @@ export interface ScreenRules {
 }
 
 /** Reads a lesson, makes every run of its goals, predictions and claims, and looks at its pages. */
-export const checkLesson = (
-  files: LessonFiles,
-  laboratory: RememberingLaboratory,
-  rules: ScreenRules,
-): LessonCheck => {
+export const checkLesson = (files: LessonFiles, laboratory: RememberingLaboratory, rules: ScreenRules): LessonCheck => {
   const { reserved, crowded } = rules
   const lesson = attempt(() => parseLesson(files, laboratory))
   if (lesson instanceof ContentError) return { lesson: null, troubles: [lesson] }

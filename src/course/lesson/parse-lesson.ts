@@ -11,8 +11,8 @@ import { readYaml, validate, type YamlFile } from '../loading/yaml-file.ts'
 import { type QuizItem, quizSchema } from '../quiz/quiz-item.ts'
 import { type FrontMatter, frontMatterSchema } from './front-matter.ts'
 import { type Lesson, puzzleLabId } from './lesson.ts'
-import { withPuzzleKeys } from './puzzle-page.ts'
 import { type Page, parsePages } from './page.ts'
+import { withPuzzleKeys } from './puzzle-page.ts'
 
 /** A content file: its name for messages, and its text. */
 export interface TextFile {

@@ -4,16 +4,26 @@ import type { Page } from './page.ts'
 import type { LessonFiles } from './parse-lesson.ts'
 
 /** Checks that `puzzle.yaml` and the last page belong together. Unless that page names its keys, it gets those of the puzzle. */
-export const withPuzzleKeys = (pages: readonly Page[], lab: LabDefinition | undefined, files: LessonFiles): readonly Page[] => {
+export const withPuzzleKeys = (
+  pages: readonly Page[],
+  lab: LabDefinition | undefined,
+  files: LessonFiles,
+): readonly Page[] => {
   const page = pages.find(({ task }) => task.kind === 'puzzle')
   if (page === undefined) {
     if (files.puzzle === undefined) return pages
-    throw new ContentError({ file: files.puzzle.file, line: 1 }, 'no page sets this puzzle; write "puzzle:" below the title of the last one')
+    throw new ContentError(
+      { file: files.puzzle.file, line: 1 },
+      'no page sets this puzzle; write "puzzle:" below the title of the last one',
+    )
   }
-  const refusal = (sentence: string): ContentError => new ContentError({ file: files.lesson.file, line: page.line }, sentence)
-  if (lab?.puzzle === undefined) throw refusal('this page has no puzzle to show; write a lab with "puzzle:" into puzzle.yaml')
+  const refusal = (sentence: string): ContentError =>
+    new ContentError({ file: files.lesson.file, line: page.line }, sentence)
+  if (lab?.puzzle === undefined)
+    throw refusal('this page has no puzzle to show; write a lab with "puzzle:" into puzzle.yaml')
   if (page !== pages.at(-1)) throw refusal('the puzzle ends the lesson; make this page the last one')
-  if (page.start || page.at !== null) throw refusal('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
+  if (page.start || page.at !== null)
+    throw refusal('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
   const switches = Object.values(lab.knobs ?? {}).flatMap(({ key }) => key ?? [])
   const letters = lab.puzzle.days === undefined ? [...Object.keys(lab.keys ?? {}), ...switches] : switches
   const other = page.keys.find(key => !letters.includes(key))

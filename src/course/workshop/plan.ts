@@ -35,7 +35,7 @@ const timed = (lesson: Lesson, group: Group): PlannedLesson => {
   const share = ({ task }: Page): number =>
     task.kind === 'incidents'
       ? 6 * task.incidents.length
-      : { read: 1, answer: 1, predict: 1, goal: 3, questions: lesson.quiz.length }[task.kind]
+      : { read: 1, answer: 1, predict: 1, goal: 3, puzzle: 3, questions: lesson.quiz.length }[task.kind]
   const perShare = lesson.minutes / sum(lesson.pages.map(share))
   const people = group.map(events => ({
     spent: minutesOnPages(events, lesson.id),

@@ -12,7 +12,10 @@ const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, p
     if (command.verb !== 'key' || when.type !== 'at')
       throw new LabError(path, 'the learner can only press keys; give each its time, as in "d@0 w@0 p@2000".')
     if (when.atUs < lastUs)
-      throw new LabError(path, `${command.key} cannot be pressed before ${lastUs / 1000} ms; list the keys in order, from openAtMs on.`)
+      throw new LabError(
+        path,
+        `${command.key} cannot be pressed before ${lastUs / 1000} ms; list the keys in order, from openAtMs on.`,
+      )
     lastUs = when.atUs
   }
 }
@@ -24,7 +27,10 @@ export const resolvePuzzle = (own: PuzzleDefinition, core: Core, openAtMs: numbe
   for (const [index, { on = [] }] of own.steps.entries()) {
     const unknown = on.find(name => !names.includes(name))
     if (unknown !== undefined)
-      throw new LabError(['puzzle', 'steps', index, 'on'], `there is no day "${unknown}"; ${suggestion(unknown, names)}`)
+      throw new LabError(
+        ['puzzle', 'steps', index, 'on'],
+        `there is no day "${unknown}"; ${suggestion(unknown, names)}`,
+      )
   }
   const checkAttempt = ({ commands }: LabRun, path: DefinitionPath): void => {
     if (names.length > 0 && commands.length > 0)

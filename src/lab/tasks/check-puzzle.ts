@@ -16,7 +16,10 @@ const SOLUTION = ['puzzle', 'solution']
 const wayOf = ({ settings, commands }: LabRun): Way => ({ settings, presses: pressesIn(commands) })
 
 const printWay = ({ settings, presses }: Way): string =>
-  [...Object.entries(settings).map(([knob, value]) => `${knob}=${value}`), ...presses.map(({ key, atUs }) => `${key}@${atUs / 1000}`)].join(' ')
+  [
+    ...Object.entries(settings).map(([knob, value]) => `${knob}=${value}`),
+    ...presses.map(({ key, atUs }) => `${key}@${atUs / 1000}`),
+  ].join(' ')
 
 const reasonOf = (goal: Goal, { run }: Attempt): string =>
   run.ended ? whyNot(goal.when, run) : `it is lost at ${run.nowUs / 1000} ms: ${whyLost(goal, run)?.replace(/\.$/, '')}`
@@ -64,18 +67,28 @@ const solutionTrouble = (lab: Lab, puzzle: Puzzle): string | null => {
     return unlucky && `the solution needs luck: with the next seed, ${unlucky}. Leave more room in the budget.`
   }
   const missed = distinct(jittered(lab, solution)).find(way => whyFails(lab, puzzle, way) !== null)
-  return missed ? `the solution needs tight timing: "${printWay(missed)}" fails. Widen the window, or let a key wait for its moment with @when.` : null
+  return missed
+    ? `the solution needs tight timing: "${printWay(missed)}" fails. Widen the window, or let a key wait for its moment with @when.`
+    : null
 }
 
 /** Ways that must not solve the puzzle, by what to call them. */
-const shortcuts = (lab: Lab, puzzle: Puzzle, keys: readonly string[], switches: readonly Knob[]): { readonly [name: string]: readonly Way[] } => {
+const shortcuts = (
+  lab: Lab,
+  puzzle: Puzzle,
+  keys: readonly string[],
+  switches: readonly Knob[],
+): { readonly [name: string]: readonly Way[] } => {
   const { settings, presses } = wayOf(puzzle.solution)
   const openingUs = lab.openAtMs * 1000
   const moments = [0, 0.25, 0.5].map(share => openingUs + Math.round(share * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [NOTHING],
     'a single key': keys.flatMap(key =>
-      [...moments.map(atUs => ({ key, atUs })), ...presses.filter(press => press.key === key)].map(press => ({ ...NOTHING, presses: [press] })),
+      [...moments.map(atUs => ({ key, atUs })), ...presses.filter(press => press.key === key)].map(press => ({
+        ...NOTHING,
+        presses: [press],
+      })),
     ),
     'a single switch': switches.flatMap(({ name, values, initial }) =>
       values.filter(value => value.name !== initial).map(value => ({ ...NOTHING, settings: { [name]: value.name } })),
@@ -107,7 +120,9 @@ export const puzzleTroubles = (lab: Lab, letters: readonly string[]): readonly L
     [
       ...pressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),
-    ].map(what => new LabError(path, `the page offers no ${what}; use its keys under "do" and its switches under "knobs".`))
+    ].map(
+      what => new LabError(path, `the page offers no ${what}; use its keys under "do" and its switches under "knobs".`),
+    )
   const solves = (way: Way): boolean => whyFails(lab, puzzle, way) === null
   const trouble = solutionTrouble(lab, puzzle)
   return [
@@ -115,15 +130,26 @@ export const puzzleTroubles = (lab: Lab, letters: readonly string[]): readonly L
     ...(trouble === null ? [] : [new LabError(SOLUTION, trouble)]),
     ...puzzle.days
       .filter(({ run }) => Object.keys(run.settings).some(isOffered))
-      .map(({ say }) => new LabError(['puzzle', 'days'], `the day "${say}" overrides a switch of the learner; give it a knob without a key.`)),
+      .map(
+        ({ say }) =>
+          new LabError(
+            ['puzzle', 'days'],
+            `the day "${say}" overrides a switch of the learner; give it a knob without a key.`,
+          ),
+      ),
     ...puzzle.wrong.flatMap((run, index) => {
       const path = ['puzzle', 'wrong', index]
-      return solves(wayOf(run)) ? new LabError(path, 'this wrong attempt solves the puzzle. Take it out, or ask for more.') : notOffered(run, path)
+      return solves(wayOf(run))
+        ? new LabError(path, 'this wrong attempt solves the puzzle. Take it out, or ask for more.')
+        : notOffered(run, path)
     }),
     ...Object.entries(shortcuts(lab, puzzle, keys, switches)).flatMap(([name, ways]) => {
       const way = distinct(ways).find(solves)
       if (way === undefined) return []
-      return new LabError(['puzzle', 'steps'], `${name}${way === NOTHING ? '' : ` ("${printWay(way)}")`} solves the puzzle. Ask for more, or change the situation.`)
+      return new LabError(
+        ['puzzle', 'steps'],
+        `${name}${way === NOTHING ? '' : ` ("${printWay(way)}")`} solves the puzzle. Ask for more, or change the situation.`,
+      )
     }),
   ]
 }

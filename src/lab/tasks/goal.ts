@@ -1,8 +1,8 @@
 import type { Goal, Lab, LabRun } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
 import { whyNot } from '../run/explain-condition.ts'
-import { attemptGoal, whyLost } from './lost-goal.ts'
 import { runToGoal } from '../run/run-lab.ts'
+import { attemptGoal, whyLost } from './lost-goal.ts'
 
 /** Why a run does not reach the goal, in words; null where it does. */
 export const whyNotReached = (lab: Lab, goal: Goal, run: LabRun): string | null => {

@@ -12,11 +12,25 @@ import { goalSteps } from './goal-steps.ts'
 
 /** Findings about how a write ended up, which the rest of the run can overturn. */
 const PROVISIONAL: readonly PhenomenonName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
-const COUNTS: readonly MeasurePick['name'][] = ['operations', 'ok', 'fail', 'unserved', 'calls', 'applied', 'messages', 'lost', 'bytes', 'elections', 'stale-reads']
+const COUNTS: readonly MeasurePick['name'][] = [
+  'operations',
+  'ok',
+  'fail',
+  'unserved',
+  'calls',
+  'applied',
+  'messages',
+  'lost',
+  'bytes',
+  'elections',
+  'stale-reads',
+]
 const SAMPLES: readonly MeasurePick['name'][] = ['latency', 'attempts', 'staleness']
 
 const onlyGrows = (pick: MeasurePick): boolean =>
-  usualStatistic(pick) === 'sum' ? COUNTS.includes(pick.name) : usualStatistic(pick) === 'max' && SAMPLES.includes(pick.name)
+  usualStatistic(pick) === 'sum'
+    ? COUNTS.includes(pick.name)
+    : usualStatistic(pick) === 'max' && SAMPLES.includes(pick.name)
 
 /** Whether the condition has this truth value now and keeps it, whatever happens next. When in doubt, it does not. */
 const staysAt = (truth: boolean, c: Condition, scene: ConditionScene): boolean => {
@@ -25,14 +39,24 @@ const staysAt = (truth: boolean, c: Condition, scene: ConditionScene): boolean =
       return staysAt(!truth, c.of, scene)
     case 'all':
     case 'any':
-      return (c.type === 'all') === truth ? c.of.every(part => staysAt(truth, part, scene)) : c.of.some(part => staysAt(truth, part, scene))
+      return (c.type === 'all') === truth
+        ? c.of.every(part => staysAt(truth, part, scene))
+        : c.of.some(part => staysAt(truth, part, scene))
     case 'did':
       return truth && conditionHolds(c, scene)
     case 'see':
-      return truth && !PROVISIONAL.includes(c.phenomenon) && isFixed(c.by, scene) && isFixed(c.at, scene) && conditionHolds(c, scene)
+      return (
+        truth &&
+        !PROVISIONAL.includes(c.phenomenon) &&
+        isFixed(c.by, scene) &&
+        isFixed(c.at, scene) &&
+        conditionHolds(c, scene)
+      )
     case 'operation': {
       const isFinal = c.is !== 'open' && c.is !== 'unknown' && c.after === undefined
-      return truth && isFinal && isFixed(c.pick.clients, scene) && isFixed(c.servedBy, scene) && conditionHolds(c, scene)
+      return (
+        truth && isFinal && isFixed(c.pick.clients, scene) && isFixed(c.servedBy, scene) && conditionHolds(c, scene)
+      )
     }
     case 'measure': {
       if (truth !== (c.compare === '>=') || !onlyGrows(c.measure) || !isFixed(c.measure.of, scene)) return false

@@ -9,7 +9,9 @@ export interface Press {
 }
 
 export const pressesIn = (commands: readonly ScheduledCommand[]): readonly Press[] =>
-  commands.flatMap(({ do: command, when }) => (command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : []))
+  commands.flatMap(({ do: command, when }) =>
+    command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
+  )
 
 /** The commands that these presses make on the screen, where each comes a microsecond after what went before. */
 export const commandsOf = (presses: readonly Press[]): readonly ScheduledCommand[] =>
@@ -23,10 +25,17 @@ export const countMoves = ({ knobs }: Lab, { settings, commands }: Pick<LabRun, 
 export const timeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
 /** The run of a day with the learner's switches. */
-export const runOfDay = ({ run }: Day, settings: Settings): LabRun => ({ ...run, settings: { ...settings, ...run.settings } })
+export const runOfDay = ({ run }: Day, settings: Settings): LabRun => ({
+  ...run,
+  settings: { ...settings, ...run.settings },
+})
 
 /** The first day that beats these switches; null if they hold on all. */
-export const firstBadDay = (lab: Lab, { days }: Puzzle, settings: Settings): (Attempt & { readonly day: Day }) | null => {
+export const firstBadDay = (
+  lab: Lab,
+  { days }: Puzzle,
+  settings: Settings,
+): (Attempt & { readonly day: Day }) | null => {
   for (const day of days) {
     const attempt = attemptGoal(lab, day.goal, runOfDay(day, settings))
     if (!attempt.isReached) return { ...attempt, day }

@@ -41,6 +41,11 @@ export const serverOptions = options({
     default: false,
     doc: 'It recognises a repeated operation by its idempotency key and gives the first answer again.',
   }),
+  keyTtlMs: number({
+    min: 0,
+    default: 0,
+    doc: 'How long it keeps an idempotency key, counted afresh after a restart; 0 for no time limit.',
+  }),
   inOrder: flag({
     default: false,
     doc: "It carries out a client's numbered operations in their order: those that come early wait, repeated ones are dropped.",
@@ -70,7 +75,7 @@ type ServerMemory = {
   /** Calls whose turn has not come, by client. */
   early: { [client: string]: Job[] }
 }
-type ServerTimer = `work:${string}` | `gap:${string}`
+type ServerTimer = `work:${string}` | `gap:${string}` | `forget:${string}`
 type ServerState = State<ServerDisk, ServerMemory>
 type Out = Outbox<ServiceMessage, ServerTimer>
 
@@ -84,6 +89,18 @@ const reply = ({ memory }: ServerState, { from, call }: Job, result: Answer['res
 const expectedOf = ({ disk }: ServerState, client: NodeId): number =>
   Object.hasOwn(disk.expected, client) ? (disk.expected[client] ?? 1) : 1
 
+const expireLater = ({ memory }: ServerState, client: string, seq: number, out: Out): void => {
+  if (memory.config.keyTtlMs > 0) out.setTimer(`forget:${client}#${seq}`, afterMs(memory.config.keyTtlMs))
+}
+
+/** From now on a retry with this key looks like a new request. */
+const forget = ({ disk }: ServerState, key: string, out: Out): void => {
+  for (const [client, session] of Object.entries(disk.sessions))
+    session.responses = session.responses.filter(({ seq }) => `${client}#${seq}` !== key)
+  out.sync()
+  out.note('key expired', { key })
+}
+
 /** Carries a call out, now, and answers. */
 const perform = (state: ServerState, job: Job, out: Out): void => {
   const { disk } = state
@@ -92,6 +109,7 @@ const perform = (state: ServerState, job: Job, out: Out): void => {
   const output = executeAlone(disk, call, out)
   if (session !== null) {
     remember(disk, session, output, answersKept)
+    expireLater(state, session.client, session.seq, out)
     disk.expected[session.client] = Math.max(expectedOf(state, session.client), session.seq + 1)
   }
   out.sync()
@@ -188,6 +206,10 @@ const receive = (state: ServerState, job: Job, out: Out): void => {
 
 const fired = (state: ServerState, timer: ServerTimer, now: number, out: Out): void => {
   const name = timerSubject(timer)
+  if (timer.startsWith('forget:')) {
+    forget(state, name, out)
+    return
+  }
   if (timer.startsWith('gap:')) {
     passOver(state, name as NodeId, out)
     return
@@ -222,12 +244,18 @@ const on = (
       startWork(state, now, out)
       break
     case 'started':
+      for (const [client, { responses }] of Object.entries(state.disk.sessions))
+        for (const { seq } of responses) expireLater(state, client, seq, out)
+      break
     case 'synced':
       break
     default:
       assertNever(event)
   }
 }
+
+const keysKept = ({ sessions }: ServerDisk): number =>
+  Object.values(sessions).reduce((sum, { responses }) => sum + responses.length, 0)
 
 const view = ({ disk, memory }: ServerState): NodeView => {
   const early = Object.values(memory.early).flatMap(jobs => jobs.map(({ call }) => String(call.input)))
@@ -238,6 +266,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
       { label: 'carried out', value: String(disk.applied) },
       ...(memory.config.inOrder ? [{ label: 'held back', value: String(early.length) }] : []),
       ...(early.length > 0 ? [{ label: 'early', value: `later: ${early.sort().join(' ')}` }] : []),
+      ...(memory.config.keyTtlMs > 0 ? [{ label: 'keys kept', value: String(keysKept(disk)) }] : []),
       ...queueFacts(memory.queue, memory.config),
       ...(memory.config.processingMs > 0 ? [{ label: 'takes', value: `${memory.config.processingMs / 1000} s` }] : []),
     ],

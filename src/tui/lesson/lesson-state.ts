@@ -83,7 +83,8 @@ const taskOf = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskS
   const { task } = page
   switch (task.kind) {
     case 'read':
-      return task
+    case 'puzzle':
+      return { kind: 'read' }
     case 'incidents':
       return { ...task, solved: task.incidents.filter(id => savedResult(progress, id) !== undefined) }
     case 'goal': {

@@ -25,6 +25,18 @@ describe('deduplication', () => {
     expect(run.notes('duplicate recognised')).toHaveLength(1)
   })
 
+  test.each([
+    { keyTtlMs: 20, restarts: false, value: 2 },
+    { keyTtlMs: 20, restarts: true, value: 2 },
+    { keyTtlMs: 100, restarts: true, value: 1 },
+  ])('lasts only as long as the key: %o', ({ keyTtlMs, restarts, value }) => {
+    const run = lab({ deduplicate: true, keyTtlMs }, { retries: 1 })
+    run.ask('alice', 'add', 'x', 1)
+    run.dropNext(isAnswer)
+    if (restarts) run.crash('n1').restart('n1')
+    expect(run.run(200).value('n1', 'x')).toBe(value)
+  })
+
   test('needs an idempotency key: without one nothing tells a retry from a new request', () => {
     const run = lab({ deduplicate: true }, { retries: 1, idempotencyKeys: false })
     run.ask('alice', 'add', 'x', 1)
