@@ -23,9 +23,8 @@ const writeCacheOnce = (name, script) => {
   process.once('exit', write)
 }
 
-/** Runs a file of dist/ and gives what it exports. */
-const run = file => {
-  const bundle = path.join(__dirname, '..', 'dist', file)
+const run = () => {
+  const bundle = path.join(__dirname, '..', 'dist', 'netsplit.cjs')
   if (!fs.existsSync(bundle)) {
     process.stderr.write('netsplit is not built yet: run "npm run build" in its folder first\n')
     process.exit(2)
@@ -34,7 +33,9 @@ const run = file => {
   const source = fs.readFileSync(bundle, 'latin1')
   // The bundle begins with its own name, /*netsplit-VERSION-HASH*/: V8 compares no more of a source than its length.
   const name = source.slice(2, source.indexOf('*/'))
-  const cache = `${name}-${process.version}-${process.platform}-${process.arch}.v8`
+  // A cache holds only the functions that its run has called, so one made by `--version` would do little for the home screen.
+  const use = process.argv.length === 2 ? 'home' : 'command'
+  const cache = `${name}-${use}-${process.version}-${process.platform}-${process.arch}.v8`
   const cachedData = readCache(cache)
   const parameters = ['exports', 'require', 'module', '__filename', '__dirname']
   // The wrapper is part of the source that a cache belongs to.
@@ -43,12 +44,9 @@ const run = file => {
   const program = { exports: {} }
   const load = require('node:module').createRequire(bundle)
   script.runInThisContext().call(program.exports, program.exports, load, program, bundle, path.dirname(bundle))
-  return program.exports
 }
 
-// Without arguments the tutor opens. It lies in a file of its own, which is compiled sooner than the whole program.
-const isOpen = process.argv.length === 2 && run('home.cjs').openHome()
-if (!isOpen) run('netsplit.cjs')
+run()
 
 // A lab that plays makes garbage that lives for some hundred events. Left alone, V8 lets the heap grow to several times what is in use.
 // A code cache only fits the flags that it was made with, also the one for Node's own modules. So this waits until ours is written.

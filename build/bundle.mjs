@@ -1,12 +1,12 @@
 import { build } from 'esbuild'
-import { confPlugins } from './conf-plugins.mjs'
-import { inkPlugins } from './ink-plugins.mjs'
+import { patching } from './patch.mjs'
+import { patches } from './patches.mjs'
 
 /**
  * Bundles a TypeScript entry with all its packages into one CommonJS file. `import()` stays lazy inside the file: what
  * only it reaches is evaluated when it is first called.
  */
-export const bundle = (entry, outfile, { plugins = [...inkPlugins, ...confPlugins], ...options } = {}) =>
+export const bundle = (entry, outfile, { plugins = [patching(patches)], ...options } = {}) =>
   build({
     entryPoints: [entry],
     outfile,

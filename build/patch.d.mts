@@ -1,9 +1,15 @@
-import type { Plugin, PluginBuild } from 'esbuild'
+import type { Plugin } from 'esbuild'
 
-export const patch: (source: string, file: string, replacements: readonly (readonly [string, string])[]) => string
-export const demanding: (
-  name: string,
-  targets: readonly string[],
-  setup: (build: PluginBuild, met: (target: string) => void) => void,
-) => Plugin
-export const standIn: (name: string, filter: RegExp, contents: string) => Plugin
+export interface Patch {
+  readonly name: string
+  readonly edits: readonly {
+    readonly package: { readonly name: string; readonly version: string }
+    readonly file: string
+    /** Without replacements, the edit only checks the file's presence and version. */
+    readonly replace?: readonly (readonly [before: string, after: string])[]
+  }[]
+  /** Resolves matching imports to another file, or as usual where `to` returns undefined. */
+  readonly redirect?: { readonly imports: RegExp; readonly to: (importer: string) => string | undefined }
+}
+
+export const patching: (patches: readonly Patch[]) => Plugin

@@ -1,38 +1,53 @@
-/** Replaces each text of the table, which must occur exactly once: an update of a package must not undo a patch unseen. */
-export const patch = (source, file, replacements) => {
+import { readFileSync } from 'node:fs'
+
+const ADVICE = 'Adapt or drop it in build/patches.mjs.'
+
+const applyEdit = (source, { name, package: target, file, replace = [] }, installed) => {
+  const fail = problem => {
+    throw new Error(`The patch ${name} ${problem}. ${ADVICE}`)
+  }
+  if (installed !== target.version) fail(`is for ${target.name} ${target.version}, but ${installed} is installed`)
   let patched = source
-  for (const [before, after] of replacements) {
-    const occurrences = patched.split(before).length - 1
-    if (occurrences !== 1)
-      throw new Error(
-        `${file}: expected once, found ${occurrences} times: ${before}. Adapt or drop this patch of the build.`,
-      )
-    patched = patched.replace(before, () => after)
+  for (const [before, after] of replace) {
+    const parts = patched.split(before)
+    if (parts.length !== 2) fail(`expects "${before}" once in ${file}, but finds it ${parts.length - 1} times`)
+    patched = parts.join(after)
   }
   return patched
 }
 
-/** An esbuild plugin whose named targets must all be met by a build that contains Ink. */
-export const demanding = (name, targets, setup) => ({
-  name,
-  setup(build) {
-    const met = new Set()
-    setup(build, target => met.add(target))
-    build.onEnd(result => {
-      const hasInk = Object.keys(result.metafile?.inputs ?? {}).some(input => input.endsWith('ink/build/ink.js'))
-      if (result.errors.length > 0 || !hasInk) return undefined
-      const missed = targets.filter(target => !met.has(target))
-      if (missed.length === 0) return undefined
-      return { errors: [{ text: `plugin ${name}: the bundle no longer contains ${missed.join(', ')}` }] }
-    })
-  },
-})
+const folderOf = edit => `/node_modules/${edit.package.name}/`
 
-/** Puts this text in the place of the modules whose names match. */
-export const standIn = (name, filter, contents) => ({
-  name,
+/**
+ * The esbuild plugin that applies patches. It fails the build if a patched package has another version, is bundled without
+ * the patched file, or does not contain a text to be replaced exactly once.
+ */
+export const patching = patches => ({
+  name: 'patches',
   setup(build) {
-    build.onResolve({ filter }, args => ({ path: args.path, namespace: name }))
-    build.onLoad({ filter: /.*/, namespace: name }, () => ({ loader: 'js', contents }))
+    const edits = patches.flatMap(({ name, edits }) => edits.map(edit => ({ name, ...edit })))
+    const applied = new Set()
+    for (const { redirect } of patches)
+      if (redirect) build.onResolve({ filter: redirect.imports }, ({ importer }) => ({ path: redirect.to(importer) }))
+
+    build.onLoad({ filter: /node_modules/ }, ({ path }) => {
+      const due = edits.filter(edit => path.replaceAll('\\', '/').endsWith(folderOf(edit) + edit.file))
+      if (due.length === 0) return undefined
+      const { version } = JSON.parse(readFileSync(`${path.slice(0, -due[0].file.length)}package.json`, 'utf8'))
+      for (const edit of due) applied.add(edit)
+      return { contents: due.reduce((source, edit) => applyEdit(source, edit, version), readFileSync(path, 'utf8')) }
+    })
+
+    build.onEnd(({ metafile }) => {
+      const inputs = Object.keys(metafile?.inputs ?? {})
+      const missed = edits.filter(
+        edit => !applied.has(edit) && inputs.some(input => `/${input}`.includes(folderOf(edit))),
+      )
+      return {
+        errors: missed.map(({ name, file }) => ({
+          text: `The patch ${name} is for ${file}, which is no longer bundled. ${ADVICE}`,
+        })),
+      }
+    })
   },
 })

@@ -88,8 +88,8 @@ describe('the layers', () => {
     expect(wrong).toEqual([])
   })
 
-  it('start the tutor without the packages of the command line and of the files of lessons, which a first start would compile', () => {
-    const loaded = new Set(['src/home.ts'])
+  it('start the tutor without the packages of the command line and of the files of lessons, which are slow to load', () => {
+    const loaded = new Set(['src/tutor/tutor.ts', 'src/course/loading/load.ts'])
     for (const file of loaded) {
       if (!sources.includes(file)) continue
       const values = read(file).replace(/^(?:import|export) type [^']*'[^']*'$/gm, '')

@@ -74,7 +74,7 @@ export const startApp = async (
     terminal.copy(text)
     if (process.env.TMUX) void import('./copy-in-tmux.ts').then(({ copyInTmux }) => copyInTmux(text))
   }
-  const share: Ports['share'] = async effect => (await import('../on-demand.ts')).saveRun(effect, copy)
+  const share: Ports['share'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
   const { open, replace } = openerOf(course)
   const app = runApp(terminal, shown, [...effects, ...reschedule(shown)], {
     ...(isFresh ? memoryPorts() : storePorts(openStore, directory)),
@@ -93,12 +93,12 @@ export const startApp = async (
 
 /** What it needs is loaded when somebody asks for it. */
 const sweep: Ports['sweep'] = async function* (...wanted) {
-  const { sweepRuns } = await import('../on-demand.ts')
+  const { sweepRuns } = await import('./all-cores.ts')
   yield* sweepRuns(...wanted)
 }
 
 const nearest: Ports['nearest'] = async function* (...wanted) {
-  const { nearestRun } = await import('../on-demand.ts')
+  const { nearestRun } = await import('./nearest-run.ts')
   yield* nearestRun(...wanted)
 }
 

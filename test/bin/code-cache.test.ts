@@ -17,7 +17,6 @@ import { environmentIn } from '../support/environment.ts'
 import { skipWithout } from '../support/platform.ts'
 
 const PROGRAM = '/*netsplit-9.9.9-0123456789abcdef*/const answer = () => 6 * 7\nconsole.log(answer())\n'
-const HOME = '/*netsplit-9.9.9-fedcba9876543210*/exports.openHome = () => process.env.NO_TERMINAL === undefined\n'
 
 let root = ''
 let cacheHome = ''
@@ -27,7 +26,6 @@ beforeEach(() => {
   cpSync('bin', join(root, 'bin'), { recursive: true })
   mkdirSync(join(root, 'dist'))
   writeFileSync(join(root, 'dist', 'netsplit.cjs'), PROGRAM)
-  writeFileSync(join(root, 'dist', 'home.cjs'), HOME)
 })
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
@@ -47,11 +45,6 @@ it('without a build, netsplit says how to make one', () => {
 
 const GOOD = '42 code 0'
 
-it('without arguments, only what opens the tutor is loaded, unless it finds no terminal', () => {
-  expect(run({}, [])).toBe(' code 0')
-  expect(run({ NO_TERMINAL: '1' }, [])).toBe(GOOD)
-})
-
 const directory = (): string => join(cacheHome, 'netsplit')
 const caches = (): string[] => readdirSync(directory())
 const cache = (): string => join(directory(), caches()[0] ?? '')
@@ -61,10 +54,16 @@ describe('the code cache', () => {
   it('is written by the first run, for its owner alone, named after all that it depends on', () => {
     skipWithout('POSIX file modes')
     expect(run()).toBe(GOOD)
-    const name = `netsplit-9.9.9-0123456789abcdef-${process.version}-${process.platform}-${process.arch}.v8`
+    const name = `netsplit-9.9.9-0123456789abcdef-command-${process.version}-${process.platform}-${process.arch}.v8`
     expect(caches()).toEqual([name])
     expect(statSync(directory()).mode & 0o777).toBe(0o700)
     expect(statSync(cache()).mode & 0o777).toBe(0o600)
+  })
+
+  it('of the home screen is kept apart from that of the commands, although both run the same bundle', () => {
+    expect(run({}, ['--version'])).toBe(GOOD)
+    expect(run({}, [])).toBe(GOOD)
+    expect(caches()).toHaveLength(2)
   })
 
   it('is used and left alone by later runs', () => {
@@ -112,7 +111,7 @@ describe('the code cache', () => {
   })
 
   it('cannot be had below a file, and nothing is lost', () => {
-    expect(run({ XDG_CACHE_HOME: join(root, 'dist', 'home.cjs', 'none') })).toBe(GOOD)
+    expect(run({ XDG_CACHE_HOME: join(root, 'dist', 'netsplit.cjs', 'none') })).toBe(GOOD)
   })
 
   it('cannot be had under /proc, and nothing is lost', () => {

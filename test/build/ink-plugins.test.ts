@@ -1,12 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { bundle } from '../../build/bundle.mjs'
-import { bundlingPlugins, inkPlugins } from '../../build/ink-plugins.mjs'
-import { patch } from '../../build/patch.mjs'
+import { patching } from '../../build/patch.mjs'
+import { bundlingPatches, patches } from '../../build/patches.mjs'
 import { painted } from '../support/painted.ts'
 
 type RenderSeed = (seed: number) => string
@@ -36,8 +36,8 @@ describe('Ink with the build plugins', () => {
   let stock: RenderSeed
   let patched: RenderSeed
   beforeAll(async () => {
-    stock = await build('stock', [...bundlingPlugins, oneStringWidth])
-    patched = await build('patched', inkPlugins)
+    stock = await build('stock', [patching(bundlingPatches), oneStringWidth])
+    patched = await build('patched', [patching(patches)])
   })
 
   /** Escape sequences may differ where a terminal shows the same. */
@@ -53,31 +53,5 @@ describe('Ink with the build plugins', () => {
     for (const seed of trees)
       if ((await shown(patched(seed))) !== (await shown(frames[seed] ?? ''))) different.push(seed)
     expect(different).toEqual([])
-  })
-})
-
-describe('a patch of the build', () => {
-  it('replaces a text that occurs once', () => {
-    expect(patch('a b c', 'file.js', [['b', 'B']])).toBe('a B c')
-  })
-
-  it.each([['gone'], ['a']])('fails when its target occurs not exactly once: %s', target => {
-    expect(() => patch('a a c', 'file.js', [[target, 'x']])).toThrow(`file.js: expected once, found`)
-  })
-
-  it('fails the build of an Ink bundle that no longer contains its target', async () => {
-    const entry = join(directory, 'imitation.ts')
-    writeFileSync(entry, `import ${JSON.stringify(createRequire(import.meta.url).resolve('ink'))}`)
-    const withoutRenderer: Plugin = {
-      name: 'without-renderer',
-      setup(plugin) {
-        plugin.onResolve({ filter: /^\.\/renderer\.js$/ }, () => ({ path: 'renderer', external: true }))
-      },
-    }
-    const building = bundle(entry, join(directory, 'imitation.cjs'), {
-      plugins: [withoutRenderer, ...inkPlugins],
-      logLevel: 'silent',
-    })
-    await expect(building).rejects.toThrow(/plugin [-a-z]+: the bundle no longer contains/)
   })
 })

@@ -1,0 +1,166 @@
+// Every change that the build makes to a package. A patch must fix a fault, or save a tenth of the start or of a frame:
+// docs/performance.md has the measurements.
+import { fileURLToPath } from 'node:url'
+
+// After an update, check that each patch of the package is still needed and still right, then change the version here.
+const INK = { name: 'ink', version: '6.8.0' }
+const YOGA = { name: 'yoga-layout', version: '3.2.1' }
+const STRING_WIDTH = { name: 'string-width', version: '8.3.0' }
+const SLICE_ANSI = { name: 'slice-ansi', version: '8.0.0' }
+const ANSI_TOKENIZE = { name: '@alcalzone/ansi-tokenize', version: '0.2.5' }
+const RESTORE_CURSOR = { name: 'restore-cursor', version: '4.0.0' }
+const ATOMICALLY = { name: 'atomically', version: '2.1.1' }
+
+const pathOf = file => fileURLToPath(new URL(file, import.meta.url))
+
+/** Ink loads the React devtools, which are not installed, with top-level await, which CommonJS does not have. */
+const noDevtools = {
+  name: 'no-devtools',
+  edits: [
+    {
+      package: INK,
+      file: 'build/reconciler.js',
+      replace: [
+        ["await import('./devtools.js');", ''],
+        ['await loadPackageJson()', '{}'],
+      ],
+    },
+  ],
+}
+
+/** Yoga fetches its WebAssembly from a data: URL with top-level await. This decodes and compiles it in place. */
+const synchronousYoga = {
+  name: 'synchronous-yoga',
+  edits: [
+    {
+      package: YOGA,
+      file: 'dist/binaries/yoga-wasm-base64-esm.js',
+      replace: [['H="data:', 'H=loadYoga.dataUrl="data:']],
+    },
+    {
+      package: YOGA,
+      file: 'dist/src/index.js',
+      replace: [
+        [
+          'const Yoga = wrapAssembly(await loadYoga());',
+          `const bindings = {instantiateWasm(imports, done) {
+             const wasm = Buffer.from(bindings.dataUrl.split(',')[1], 'base64');
+             const instance = new WebAssembly.Instance(new WebAssembly.Module(wasm), imports);
+             done(instance);
+             return instance.exports;
+           }};
+           loadYoga(bindings);
+           const Yoga = wrapAssembly(bindings);`,
+        ],
+      ],
+    },
+  ],
+}
+
+/**
+ * When a component throws, Ink lays out the source lines around the error, which in a bundle can be hundreds of kilobytes long.
+ * The terminal layer reports the error instead.
+ */
+const noErrorOverview = {
+  name: 'no-error-overview',
+  edits: [
+    {
+      package: INK,
+      file: 'build/components/ErrorBoundary.js',
+      replace: [
+        ["import ErrorOverview from './ErrorOverview.js';", ''],
+        ['React.createElement(ErrorOverview, { error: this.state.error })', 'null'],
+      ],
+    },
+  ],
+}
+
+const WITHOUT_SIGNAL_EXIT = [["import signalExit from 'signal-exit';", 'const signalExit = () => () => {};']]
+
+/**
+ * Ink catches signals and raises them again, even those that Node ignores, so reaching a file size limit (SIGXFSZ) would end
+ * the program. The terminal layer unmounts Ink and restores the cursor.
+ */
+const noSignalExit = {
+  name: 'no-signal-exit',
+  edits: [
+    { package: INK, file: 'build/ink.js', replace: WITHOUT_SIGNAL_EXIT },
+    { package: RESTORE_CURSOR, file: 'index.js', replace: WITHOUT_SIGNAL_EXIT },
+  ],
+}
+
+/** conf's writer also raises signals again, which would end the program before the terminal is restored. */
+const confWithoutSignals = {
+  name: 'conf-without-signals',
+  edits: [
+    {
+      package: ATOMICALLY,
+      file: 'dist/utils/temp.js',
+      replace: [["import whenExit from 'when-exit';", 'const whenExit = () => {};']],
+    },
+  ],
+}
+
+const onFirstUse = segmenter => [[segmenter, `{ segment(text) { return (this.real ??= ${segmenter}).segment(text) } }`]]
+
+/** The first Intl.Segmenter is slow to create. These packages create one as they load, although the first frame needs none. */
+const lazySegmenter = {
+  name: 'lazy-segmenter',
+  edits: [
+    {
+      package: SLICE_ANSI,
+      file: 'tokenize-ansi.js',
+      replace: onFirstUse("new Intl.Segmenter(undefined, {granularity: 'grapheme'})"),
+    },
+    {
+      package: ANSI_TOKENIZE,
+      file: 'build/tokenize.js',
+      replace: onFirstUse('new Intl.Segmenter(undefined, { granularity: "grapheme" })'),
+    },
+  ],
+}
+
+/** string-width is slow to load. Every package gets src/tui/width.ts instead, which loads it only for unusual text. */
+const fastStringWidth = {
+  name: 'fast-string-width',
+  edits: [{ package: STRING_WIDTH, file: 'index.js' }],
+  redirect: {
+    imports: /^string-width$/,
+    to: importer => {
+      const lazy = pathOf('ink/lazy-string-width.mjs')
+      if (importer === lazy) return undefined
+      return importer === pathOf('../src/tui/width.ts') ? lazy : pathOf('ink/string-width.mjs')
+    },
+  },
+}
+
+/** Ink splits every text into characters for each frame. Texts that lie side by side can be joined as they are. */
+const joinedRows = {
+  name: 'joined-rows',
+  edits: [
+    {
+      package: INK,
+      file: 'build/output.js',
+      replace: [
+        [
+          'import sliceAnsi',
+          `import { joinRows } from ${JSON.stringify(pathOf('ink/join-rows.mjs'))}; import sliceAnsi`,
+        ],
+        ['    get() {', '    get() { const joined = joinRows(this); if (joined) return joined;'],
+      ],
+    },
+  ],
+}
+
+/** Without these, Ink cannot be bundled as CommonJS. */
+export const bundlingPatches = [noDevtools, synchronousYoga]
+
+export const patches = [
+  ...bundlingPatches,
+  noErrorOverview,
+  noSignalExit,
+  confWithoutSignals,
+  lazySegmenter,
+  fastStringWidth,
+  joinedRows,
+]
