@@ -1,10 +1,9 @@
 import { isMainThread } from 'node:worker_threads'
-import type { GlobalOptions } from './cli/actions.ts'
+import type { Program } from './cli/context.ts'
 import { processIo } from './cli/process-io.ts'
-import { runCli } from './cli/run-cli.ts'
-import { statusLine } from './cli/status-line.ts'
 import { version } from './cli/version.ts'
-import { actionsOf } from './cli/wiring.ts'
+import { contentFolder } from './course/loading/content-folder.ts'
+import { openCompiled } from './course/loading/load.ts'
 import { capabilitiesOfProcess } from './tui/terminal/capabilities.ts'
 
 /** The command line, put together out of the layers. */
@@ -13,14 +12,13 @@ const main = async (): Promise<void> => {
     const { beWorker } = await import('./tutor/all-cores.ts')
     return beWorker()
   }
-  const io = processIo(capabilitiesOfProcess())
-  const actions = (options: GlobalOptions) => {
-    const found = capabilitiesOfProcess(options.ascii)
-    return actionsOf(options, { ...found, colour: found.colour && options.color }, statusLine(io.stderr), text =>
-      io.stderr.write(`netsplit: ${text}\n`),
-    )
-  }
-  process.exitCode = await runCli(process.argv.slice(2), { version, actions }, io)
+  const openTutor: Program['openTutor'] = async (...args) => (await import('./tutor/tutor.ts')).openTutor(...args)
+  const capabilities = capabilitiesOfProcess()
+  // Loading yargs and the commands would delay the home screen, which needs neither.
+  if (process.argv.length === 2 && capabilities.interactive)
+    return openTutor(openCompiled(contentFolder), capabilities, { kind: 'home' })
+  const { runCli } = await import('./cli/run-cli.ts')
+  process.exitCode = await runCli(process.argv.slice(2), { version, openTutor }, processIo(capabilities))
 }
 
 void main()

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { detectors } from '../../src/check/phenomena/detectors.ts'
-import { runStory } from '../../src/cli/run-text.ts'
+import { runStory } from '../../src/cli/commands/run/run-text.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
 import { parseLab } from '../../src/course/lesson/parse-lesson.ts'

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { parseArguments } from '../../src/cli/parse-arguments.ts'
+import { commands } from '../../src/cli/command-list.ts'
+import { createParser } from '../../src/cli/parser.ts'
 import { checkLesson } from '../../src/course/lesson/check-lesson.ts'
 import { parseLab, type TextFile } from '../../src/course/lesson/parse-lesson.ts'
 import { createLaboratory, labOf } from '../../src/course/loading/laboratory.ts'
@@ -42,7 +43,8 @@ const commandLines = blocks.flatMap(({ content }) => content.split('\n')).filter
 
 test.each(commandLines)('%s is a command line', async line => {
   const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word)
-  await expect(parseArguments(words.slice(1), '0')).resolves.toBeDefined()
+  const parser = createParser(words.slice(1), '0').command(commands.map(command => ({ ...command, handler: () => {} })))
+  await expect(parser.parseAsync(words.slice(1))).resolves.toBeDefined()
 })
 
 /** A lab in which every example makes sense. */

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
-import { atlasText } from '../../src/cli/atlas-command.ts'
+import { atlasText } from '../../src/cli/commands/atlas/atlas-text.ts'
 import { runOfCode } from '../../src/course/labs/run-of-code.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
-const printed = (system: string | null, json = false): string =>
-  atlasText({ kind: 'atlas', system, json }, bundledCourse.atlas())
+const printed = (system: string | null, json = false): string => atlasText({ system, json }, bundledCourse.atlas())
 
 test('the list names the systems with their settings', () => {
   expect(printed(null)).toMatch(/cassandra +level ONE +PA\/EL\n +level QUORUM/)

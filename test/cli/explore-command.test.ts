@@ -1,50 +1,43 @@
 import { expect, test } from 'vitest'
-import type { ExploreReport } from '../../src/cli/explore-report.ts'
 import { netsplit } from './session.ts'
 
-const nothing: ExploreReport = {
-  lab: 'raft',
-  finding: 'stale-read',
-  states: 559,
-  depth: 23,
-  complete: true,
-  why: null,
-  orders: null,
-  found: null,
-}
-const found: ExploreReport['found'] = { code: 'netsplit1:x', commands: 'w@0', evidence: '', story: [], trace: [] }
+const FOUND = ['server', '--set', 'again=at-once', '--find', 'duplicate-applied']
+const NONE = ['server', '--do', 'write(alice x)', '--find', 'two-leaders']
 
-const explore = (report: ExploreReport, ...more: string[]) =>
-  netsplit(['explore', 'raft', '--find', 'stale-read', ...more], {
-    actions: {
-      explore: async () =>
-        // biome-ignore lint/correctness/useYield: it is done at once
-        (function* () {
-          return report
-        })(),
-    },
-  })
+const explore = (...args: string[]) => {
+  let ms = 0
+  return netsplit(['explore', ...args], { now: () => ms++ })
+}
+
+const nothing = { found: false, code: null, trace: [] }
+const found = { found: true, code: expect.stringContaining(':server:'), trace: expect.any(Array) }
 
 test.each([
-  { what: 'found', report: { ...nothing, found }, exit: 1 },
-  { what: 'none', report: nothing, exit: 0 },
-  { what: 'undecided', report: { ...nothing, complete: false, why: 'there are more' }, exit: 3 },
-])('explore, $what: exit $exit', async ({ report, exit }) => {
-  const { found: run, states, depth, complete } = report
-  const told = await explore(report, '--format', 'json')
+  { what: 'found', args: FOUND, report: { ...found, depth: 6, complete: true }, exit: 1 },
+  { what: 'none', args: NONE, report: { ...nothing, states: 9, complete: true }, exit: 0 },
+  {
+    what: 'undecided',
+    args: ['raft', '--set', 'load=off', '--find', 'stale-read', '--seconds', '0.001'],
+    report: { ...nothing, complete: false },
+    exit: 3,
+  },
+])('explore, $what: exit $exit', async ({ args, report, exit }) => {
+  const told = await explore(...args, '--format', 'json')
   expect(told.exit).toBe(exit)
-  const code = run === null ? null : run.code
-  expect(JSON.parse(told.out)).toEqual({ states, depth, complete, found: run !== null, code, trace: [] })
+  expect(JSON.parse(told.out)).toEqual({ states: expect.any(Number), depth: expect.any(Number), ...report })
 })
 
 test('explore prints its bounds', async () => {
-  const { out } = await explore(nothing, '--faults', 'cut,crash', '--depth', '20')
+  const { out } = await explore(...NONE, '--faults', 'cut,crash', '--depth', '20')
   expect(out).toContain('runs of up to 20 steps; messages in every order; up to 2 faults (cut, crash)')
 })
 
+test('explore --count counts the orders', async () => {
+  expect((await explore(...FOUND, '--count')).out).toContain('27 orders, 0 of')
+})
+
 test('explore --count says when there are too many orders', async () => {
-  expect((await explore(nothing, '--count')).out).toMatch(/^There are too many orders to count\.\n\nNo run shows/)
-  expect((await explore({ ...nothing, orders: { orders: 6, showing: 4 } }, '--count')).out).toContain('6 orders, 4 of')
-  const { out } = await explore(nothing, '--count', '--format', 'json')
-  expect(JSON.parse(out)).toMatchObject({ orders: null, showing: null })
+  const many = ['raft', '--set', 'load=off', '--find', 'stale-read', '--depth', '1', '--count']
+  expect((await explore(...many)).out).toMatch(/^There are too many orders to count\.\n\nNo run shows/)
+  expect(JSON.parse((await explore(...many, '--format', 'json')).out)).toMatchObject({ orders: null, showing: null })
 })

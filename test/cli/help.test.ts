@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
-import { describe, expect, test } from 'vitest'
+import fs from 'node:fs'
+import { describe, expect, test, vi } from 'vitest'
 import { skipWithout } from '../support/platform.ts'
 import { netsplit } from './session.ts'
 
@@ -44,9 +45,12 @@ describe('help, version, completion', () => {
     expect(out.split('\n')).toContain(expected)
   })
 
-  test('completing what cannot become anything, or when the course cannot be read, offers nothing', async () => {
+  test('completing what cannot become anything, or when the course cannot be read, offers nothing', async ({
+    onTestFinished,
+  }) => {
     expect((await netsplit(['--complete', 'learn', 'zzz'])).out).toBe('')
-    const actions = { tracks: () => Promise.reject(new Error('broken course')) }
-    expect(await netsplit(['--complete', 'learn', ''], { actions })).toMatchObject({ exit: 0, out: '', err: '' })
+    const read = vi.spyOn(fs, 'readFileSync').mockReturnValueOnce('broken course')
+    onTestFinished(() => read.mockRestore())
+    expect(await netsplit(['--complete', 'learn', ''])).toMatchObject({ exit: 0, out: '', err: '' })
   })
 })

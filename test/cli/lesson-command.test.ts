@@ -2,9 +2,6 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { checkLessons } from '../../src/cli/check-lessons.ts'
-import { newLesson } from '../../src/cli/new-lesson.ts'
-import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit, type Outcome } from './session.ts'
 
 let folder = ''
@@ -13,14 +10,9 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-const actions = {
-  newLesson,
-  partsToCheck: async (place: string) => checkLessons(place, bundledCourse),
-}
-
 /** `netsplit lesson ...` on the folder, whose own name is left out of what it prints. */
 const lesson = async (...words: readonly string[]): Promise<Pick<Outcome, 'exit' | 'out' | 'err'>> => {
-  const { exit, out, err } = await netsplit(['--lessons', folder, 'lesson', ...words], { actions })
+  const { exit, out, err } = await netsplit(['--lessons', folder, 'lesson', ...words])
   return { exit, out: out.replaceAll(folder, 'DIR'), err: err.replaceAll(folder, 'DIR') }
 }
 
@@ -142,7 +134,7 @@ describe('lesson check', () => {
 
   test('says on a terminal what it is doing', async () => {
     await lesson('new', 'a')
-    const { err } = await netsplit(['lesson', 'check', folder], { actions, terminal: true })
+    const { err } = await netsplit(['lesson', 'check', folder], { terminal: true })
     expect(err).toContain('Making the runs of my-lessons/a, 1 of 1. Ctrl+c stops.')
   })
 

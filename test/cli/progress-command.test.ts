@@ -1,9 +1,13 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { progressText } from '../../src/cli/commands/progress/progress-text.ts'
+import { foldProgress } from '../../src/course/learner/progress.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
+import { readProgress } from '../../src/progress/read-progress.ts'
 import { freshHome, marksOnDisk, usedHome } from '../progress/home.ts'
 import { makePipe } from '../support/named-pipe.ts'
+import { tracks } from './samples.ts'
 import { netsplit } from './session.ts'
 
 const at = (directory: string) => ({ env: { NETSPLIT_CONFIG_DIR: directory } })
@@ -19,7 +23,12 @@ describe('progress show', () => {
     ])
     const { exit, out, err } = await netsplit(['progress', 'show'], at(directory))
     expect({ exit, err }).toEqual({ exit: 0, err: '' })
-    await expect(out.replace(directory, 'CONFIG')).toMatchFileSnapshot('golden/progress.txt')
+    expect(out).toMatch(/^Continue with {2}cap\/cp-or-ap .* 1 begun\n.*sure +1 of 2 right/s)
+    expect(out).toContain(`3 events in ${join(directory, 'progress.jsonl')}`)
+    const progress = foldProgress(readProgress(directory).events)
+    await expect(progressText({ progress, tracks, path: 'CONFIG/progress.jsonl', events: 3 })).toMatchFileSnapshot(
+      'golden/progress.txt',
+    )
     expect((await netsplit(['progress'], at(directory))).out).toBe(out)
   })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { requireActivity } from '../../src/cli/require-activity.ts'
+import { requireActivity } from '../../src/cli/commands/sweep/require-activity.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { raftLab } from '../lab/mini-labs.ts'
 

@@ -1,8 +1,22 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { readHistory } from '../../src/check/history/read-history.ts'
+import { overviewText } from '../../src/cli/commands/home.ts'
+import { labsText } from '../../src/cli/commands/lab.ts'
+import { listText } from '../../src/cli/commands/list.ts'
+import { runJson, runStory, runText } from '../../src/cli/commands/run/run-text.ts'
 import { UsageError } from '../../src/cli/usage-error.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
 import { ContentError } from '../../src/course/loading/content-error.ts'
-import { netsplit, report } from './session.ts'
+import { openCompiled } from '../../src/course/loading/load.ts'
+import { report, tracks } from './samples.ts'
+import { netsplit } from './session.ts'
+
+const runOf = async (...args: string[]) => JSON.parse((await netsplit(['run', ...args, '--format', 'json'])).out)
+const sandbox = (seed: number) => ({ kind: 'lab', opened: { lab: { id: 'raft' }, run: { seed } } })
+const RUN = ['cap/cp-or-ap', '--do', 'w@1000 w@99999999']
+const SKIPPED = /^netsplit: w@99999999 was not carried out: the run ended at \d+ ms, before its time\n$/
+const seven = await runOf('raft', '--seed', '7')
+const usual = await runOf('raft')
 
 describe('without a command', () => {
   test('in a terminal the tutor opens', async () => {
@@ -10,17 +24,21 @@ describe('without a command', () => {
   })
 
   test('with options only, the tutor opens with them', async () => {
-    expect(await netsplit(['--ascii', '--no-color'], { terminal: true })).toMatchObject({
-      opened: [{ kind: 'home' }],
-      options: { ascii: true, color: false, lessons: null, verbose: false },
-    })
+    const openTutor = vi.fn()
+    await netsplit(['--ascii', '--no-color'], { terminal: true, openTutor })
+    expect(openTutor.mock.lastCall?.slice(1)).toMatchObject([
+      { unicode: false, colour: false },
+      { kind: 'home' },
+      undefined,
+    ])
   })
 
   test('without a terminal it prints what there is and how to start', async () => {
     const { exit, out, opened } = await netsplit([])
     expect(exit).toBe(0)
     expect(opened).toEqual([])
-    await expect(out).toMatchFileSnapshot('golden/overview.txt')
+    expect(out).toContain(`${(await netsplit(['list'])).out}\nHow to start`)
+    await expect(overviewText(tracks, true)).toMatchFileSnapshot('golden/overview.txt')
     expect(await netsplit([], { terminal: true, dumb: true })).toMatchObject({ exit, out, opened })
   })
 })
@@ -28,10 +46,10 @@ describe('without a command', () => {
 describe('commands that open the screen', () => {
   const starts: readonly [string[], unknown][] = [
     [['learn', 'cap/cp-or-ap'], { kind: 'lesson', lesson: 'cap/cp-or-ap' }],
-    [['lab'], { kind: 'lab', lab: null, seed: null }],
-    [['lab', 'raft', '--seed', '7'], { kind: 'lab', lab: 'raft', seed: 7 }],
-    [['lab', 'raft', '--seed=0'], { kind: 'lab', lab: 'raft', seed: 0 }],
-    [['lab', 'netsplit1:raft:7::::a-0abc'], { kind: 'run', code: 'netsplit1:raft:7::::a-0abc' }],
+    [['lab'], sandbox(usual.seed)],
+    [['lab', 'raft', '--seed', '7'], sandbox(7)],
+    [['lab', 'raft', '--seed=0'], sandbox(0)],
+    [['lab', seven.code], sandbox(7)],
     [['quiz'], { kind: 'quiz', topic: null }],
     [['quiz', 'cap'], { kind: 'quiz', topic: 'cap' }],
   ]
@@ -61,18 +79,19 @@ describe('list and lab --list', () => {
   test('list is plain text', async () => {
     const { exit, out } = await netsplit(['list'])
     expect(exit).toBe(0)
-    await expect(out).toMatchFileSnapshot('golden/list.txt')
+    expect(out).toMatch(/cap\/cp-or-ap .* new\n/)
+    await expect(listText(tracks, true)).toMatchFileSnapshot('golden/list.txt')
   })
 
   test('list --ascii has no other signs', async () => {
     const { out } = await netsplit(['list', '--ascii'])
     expect(out).toMatch(/^[\n -~]*$/)
-    await expect(out).toMatchFileSnapshot('golden/list-ascii.txt')
+    await expect(listText(tracks, false)).toMatchFileSnapshot('golden/list-ascii.txt')
   })
 
   test('list --json is an array with exactly the promised members', async () => {
     const rows = JSON.parse((await netsplit(['list', '--json'])).out)
-    expect(rows).toHaveLength(3)
+    expect(rows).toHaveLength(allLessons(openCompiled('dist/content').index).length)
     expect(Object.keys(rows[0])).toEqual([
       'id',
       'track',
@@ -90,38 +109,43 @@ describe('list and lab --list', () => {
   test('lab --list names lessons and protocols', async () => {
     const { exit, out } = await netsplit(['lab', '--list'])
     expect(exit).toBe(0)
-    await expect(out).toMatchFileSnapshot('golden/labs.txt')
+    expect(out).toMatch(/^Labs of lessons\n.* cap\/cp-or-ap .*\nProtocols\n.* raft /s)
+    const text = labsText([
+      { name: 'cap/cp-or-ap', kind: 'lesson', title: 'CP or AP?' },
+      { name: 'raft', kind: 'protocol', title: 'Raft' },
+    ])
+    await expect(text).toMatchFileSnapshot('golden/labs.txt')
   })
 })
 
 describe('run', () => {
   test('a lab, with its commands and seed', async () => {
-    const { exit, runs, err } = await netsplit(['run', 'raft', '--seed', '7', '--do', 'p@500 w@1000'])
+    const { exit, out, err } = await netsplit(['run', 'raft', '--seed', '7', '--do', 'p@500 w@1000'])
     expect(exit).toBe(0)
-    expect(runs).toEqual([{ kind: 'lab', lab: 'raft', seed: 7, settings: null, commands: 'p@500 w@1000' }])
+    expect(out).toContain(':raft:7::p@500,w@1000:')
     expect(err).toBe('')
   })
 
   test('a run code', async () => {
-    expect((await netsplit(['run', 'netsplit1:raft:7::::a-0abc'])).runs).toEqual([
-      { kind: 'code', code: 'netsplit1:raft:7::::a-0abc' },
-    ])
+    expect(await runOf(seven.code)).toEqual(seven)
   })
 
   test('tells what happened as text without escape codes', async () => {
     const { out } = await netsplit(['run', 'cap/cp-or-ap'])
     expect(out).not.toContain('\u001b')
-    await expect(out).toMatchFileSnapshot('golden/run.txt')
+    await expect(runText(report, true)).toMatchFileSnapshot('golden/run.txt')
   })
 
   test('tells it in ASCII signs where asked', async () => {
-    await expect((await netsplit(['run', 'cap/cp-or-ap', '--ascii'])).out).toMatchFileSnapshot('golden/run-ascii.txt')
+    expect((await netsplit(['run', ...RUN])).out).toContain('✓')
+    expect((await netsplit(['run', ...RUN, '--ascii'])).out).not.toContain('✓')
+    await expect(runText(report, false)).toMatchFileSnapshot('golden/run-ascii.txt')
   })
 
   test('--format json is the report, with exactly the promised members', async () => {
     const { out } = await netsplit(['run', 'raft', '--format', 'json'])
     const { story: _, ...promised } = report
-    expect(JSON.parse(out)).toEqual(JSON.parse(JSON.stringify(promised)))
+    expect(JSON.parse(runJson(report))).toEqual(JSON.parse(JSON.stringify(promised)))
     expect(Object.keys(JSON.parse(out))).toEqual([
       'code',
       'lab',
@@ -137,20 +161,21 @@ describe('run', () => {
   })
 
   test('knobs are handed on as they were written', async () => {
-    const { runs } = await netsplit(['run', 'raft', '--set', 'reads=lease'])
-    expect(runs).toEqual([{ kind: 'lab', lab: 'raft', seed: null, settings: 'reads=lease', commands: null }])
+    expect((await runOf('raft', '--set', 'reads=lease')).code).toContain(':reads=lease:')
   })
 
   test('--format story tells the run, a sentence a line', async () => {
-    const { out, err } = await netsplit(['run', 'raft', '--format', 'story'])
-    expect(err + out).toContain('before its time\n0.500 s  You cut n1 | n2\n1.431 s  ◆ Bob reads an old value\n')
+    const { out, err } = await netsplit(['run', ...RUN, '--format', 'story'])
+    expect(err).toMatch(SKIPPED)
+    expect(out).toMatch(/1\.000 s {2}Alice /)
+    expect(runStory(report, true)).toBe('0.500 s  You cut n1 | n2\n1.431 s  ◆ Bob reads an old value\n')
   })
 
   test('--format history is a file that check reads', async () => {
-    const { out, err } = await netsplit(['run', 'raft', '--format', 'history'])
+    const { out, err } = await netsplit(['run', ...RUN, '--format', 'history'])
     const read = readHistory(out, 'run.json')
-    expect(JSON.parse(JSON.stringify(read.history))).toEqual(JSON.parse(JSON.stringify(report.history)))
-    expect(err).toBe('netsplit: w@99999999 was not carried out: the run ended at 10000 ms, before its time\n')
+    expect(JSON.parse(JSON.stringify(read.history))).toEqual((await runOf(...RUN)).history)
+    expect(err).toMatch(SKIPPED)
   })
 
   test('refuses --seed with a run code, which has its own', async () => {
@@ -175,8 +200,8 @@ describe('wrong usage is one line that says what to do, exit 2', () => {
     [['learn', 'quantum/teleport'], 'there is no lesson "quantum/teleport"; "netsplit list" shows what there is'],
     [['learn', 'a/b', 'c'], 'netsplit learn takes no "c"; use "netsplit learn <lesson>"'],
     [['lab', 'rafd'], 'there is no lab "rafd"; did you mean "raft"?'],
-    [['run', 'paxos'], 'there is no lab "paxos"; "netsplit lab --list" shows what there is'],
-    [['quiz', 'fallacys'], 'there is no topic "fallacys"; "netsplit list" shows what there is'],
+    [['run', 'teleport'], 'there is no lab "teleport"; "netsplit lab --list" shows what there is'],
+    [['quiz', 'teleport'], 'there is no topic "teleport"; "netsplit list" shows what there is'],
     [['run', 'raft', '--sed', '3'], 'netsplit run has no option "--sed"; did you mean "--seed"?'],
     [['list', '--jsn'], 'netsplit list has no option "--jsn"; did you mean "--json"?'],
     [['--no-colour'], 'netsplit has no option "--no-colour"; did you mean "--no-color"?'],
@@ -228,14 +253,14 @@ describe('wrong usage is one line that says what to do, exit 2', () => {
 })
 
 describe('failures of the work itself', () => {
-  const failing = (error: Error) => ({ actions: { run: () => Promise.reject(error) } })
+  const failing = (error: Error) => ({ terminal: true, openTutor: () => Promise.reject(error) })
 
   test('an expected one is its own sentence', async () => {
     for (const error of [
       new ContentError({ file: 'lab.yaml', line: 3, column: 5 }, 'there is no node n9'),
       new UsageError('lab.yaml:3:5: there is no node n9'),
     ])
-      expect(await netsplit(['run', 'raft'], failing(error))).toMatchObject({
+      expect(await netsplit(['lab'], failing(error))).toMatchObject({
         exit: 2,
         out: '',
         err: 'netsplit: lab.yaml:3:5: there is no node n9\n',
@@ -244,12 +269,12 @@ describe('failures of the work itself', () => {
 
   test('a defect says that it is one; the stack is shown with --verbose only', async () => {
     const error = new TypeError('x is not a function\n\u001b[2J')
-    const quiet = await netsplit(['run', 'raft'], failing(error))
+    const quiet = await netsplit(['lab'], failing(error))
     expect(quiet).toMatchObject({
       exit: 2,
       err: 'netsplit: a defect of netsplit: x is not a function ; please report it with what --verbose shows\n',
     })
-    const loud = await netsplit(['run', 'raft', '--verbose'], failing(error))
+    const loud = await netsplit(['lab', '--verbose'], failing(error))
     expect(loud.err).toContain('run-cli.test')
     expect(loud.err).not.toContain('\u001b')
   })

@@ -1,47 +1,25 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Actions } from '../../src/cli/actions.ts'
-import { parseScript } from '../../src/lab/language/script-text.ts'
-import { makeTrials } from '../../src/lab/staleness/wars.ts'
-import { makeRuns } from '../../src/lab/sweep/lab-runs.ts'
 import { raftLab } from '../lab/mini-labs.ts'
+import { freshHome } from '../progress/home.ts'
 import { netsplit } from './session.ts'
-
-const choice = { seed: 1, commands: parseScript('p@1000 w@1010 b@1010 r@9000', raftLab.names) }
-
-/** Makes what is asked for in this thread, in three parts. */
-const actions: Partial<Actions> = {
-  sweepTrials: async function* (store, { seed, count }) {
-    for (const part of [1, 2, 3]) yield makeTrials(store, seed, 0, Math.ceil((count * part) / 3))
-  },
-  sweepRuns: async (request, count) => {
-    expect(request).toMatchObject({ kind: 'lab', settings: 'reads=local store=raft' })
-    return {
-      lab: 'raft',
-      seed: 1,
-      soFar: (async function* () {
-        for (const part of [1, 2, 3]) yield makeRuns(raftLab, choice, 0, Math.ceil((count * part) / 3))
-      })(),
-    }
-  },
-}
 
 describe('netsplit sweep staleness', () => {
   it('prints a chart', async () => {
-    const { exit, out, err } = await netsplit(['sweep', 'staleness', '--latency', 'lnkd-disk', '--trials', '3000'], {
-      actions,
-    })
+    const { exit, out, err } = await netsplit(['sweep', 'staleness', '--latency', 'lnkd-disk', '--trials', '3000'])
     expect({ exit, err }).toEqual({ exit: 0, err: '' })
     await expect(out).toMatchFileSnapshot('golden/sweep-staleness.txt')
   })
 
   it('says why all reads are fresh where R + W > N', async () => {
-    const { out } = await netsplit(['sweep', 'staleness', '--r', '2', '--w', '2', '--trials', '300'], { actions })
+    const { out } = await netsplit(['sweep', 'staleness', '--r', '2', '--w', '2', '--trials', '300'])
     expect(out).toContain('R + W > N: every read waits for at least one copy that has the write.')
     expect(out).not.toContain('interval')
   })
 
   it('prints JSON for programs', async () => {
-    const { out } = await netsplit(['sweep', 'staleness', '--trials', '300', '--format', 'json'], { actions })
+    const { out } = await netsplit(['sweep', 'staleness', '--trials', '300', '--format', 'json'])
     const report = JSON.parse(out)
     expect(Object.keys(report)).toEqual(['trials', 'pConsistent', 't999Ms', 'read999Ms', 'write999Ms'])
     expect(report.trials).toBe(300)
@@ -50,24 +28,53 @@ describe('netsplit sweep staleness', () => {
   })
 
   it('prints what there is when the user presses ctrl+c, and shows a bar until then', async () => {
-    const onInterrupt = (stop: () => void) => {
-      stop()
-      return () => {}
-    }
-    const { exit, out, err } = await netsplit(['sweep', 'staleness', '--trials', '300'], {
-      actions,
-      onInterrupt,
+    let interrupt = () => {}
+    const { exit, out, err } = await netsplit(['sweep', 'staleness', '--trials', '300000'], {
       terminal: true,
+      onInterrupt: stop => {
+        interrupt = stop
+        return () => {}
+      },
+      onStderr: text => text.includes('100,000 of') && interrupt(),
     })
     expect(exit).toBe(0)
-    expect(out).toContain('100 trials')
-    expect(err).toContain('100 of 300. Ctrl+c prints what there is.')
+    expect(out).toContain('100,000 trials')
+    expect(err).toContain('100,000 of 300,000. Ctrl+c prints what there is.')
   })
 })
 
 describe('netsplit sweep LAB', () => {
-  const sweep = (...args: string[]) =>
-    netsplit(['sweep', 'raft', '--set', 'reads=local', '--set', 'store=raft', '--trials', '6', ...args], { actions })
+  const sweep = async (...args: string[]) => {
+    const file = join(freshHome(), 'raft.yaml')
+    // The register is a protocol of the tests alone, behind a switch that stays off here.
+    writeFileSync(
+      file,
+      JSON.stringify({ ...raftLab.definition, id: undefined, title: undefined }).replace(
+        '"protocol":"register"',
+        '"protocol":"server"',
+      ),
+    )
+    const { exit, out, err } = await netsplit([
+      'sweep',
+      file,
+      '--seed',
+      '1',
+      '--do',
+      'p@1000 w@1010 b@1010 r@9000',
+      '--trials',
+      '6',
+      ...args,
+    ])
+    expect(err).toBe('')
+    return { exit, out: out.replace(file, 'raft') }
+  }
+
+  it.each([
+    ['reads=local', 'nope=1'],
+    ['nope=1', 'reads=local'],
+  ])('reads both --set %s and --set %s', async (first, second) => {
+    expect((await netsplit(['sweep', 'raft', '--set', first, '--set', second])).err).toContain('"nope"')
+  })
 
   it('prints how many runs show a finding', async () => {
     const { exit, out } = await sweep()
@@ -93,7 +100,7 @@ describe('netsplit sweep refuses', () => {
     [['raft', '--w', '2'], '--w belongs to "netsplit sweep staleness", and a lab has its own; leave it away'],
     [['raftt'], 'there is no lab "raftt"; did you mean "raft"?'],
   ])('%j', async (args, sentence) => {
-    expect(await netsplit(['sweep', ...args], { actions })).toMatchObject({
+    expect(await netsplit(['sweep', ...args])).toMatchObject({
       exit: 2,
       out: '',
       err: `netsplit: ${sentence}\n`,

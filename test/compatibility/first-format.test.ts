@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { describe, expect, it, vi } from 'vitest'
-import { checkLessons } from '../../src/cli/check-lessons.ts'
-import { openLab } from '../../src/cli/open-lab.ts'
+import { describe, expect, it } from 'vitest'
+import { checkLessons } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { labRows } from '../../src/course/labs/labs.ts'
+import { labNamed } from '../../src/course/labs/open-lab.ts'
 import { runOfCode } from '../../src/course/labs/run-of-code.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
 import { parseLesson } from '../../src/course/lesson/parse-lesson.ts'
@@ -12,6 +12,7 @@ import { parseCourse, readLessonFiles } from '../../src/course/loading/parse-cou
 import { chosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { printRunCode } from '../../src/lab/session/run-code.ts'
+import { netsplit } from '../cli/session.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const RELEASED = 'test/released/f186573'
@@ -53,7 +54,7 @@ describe('run codes of the first release', () => {
 
   it('have a lab that is unlisted, but still opens by its retired name', async () => {
     expect(labRows(bundled).map(({ name }) => name)).not.toContain('start/how-to-use-the-lab')
-    expect((await openLab(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
+    expect((await labNamed(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
   })
 })
 
@@ -112,11 +113,11 @@ describe('lessons in the first format', () => {
     expect(runLab(run.lab, run).history.map(({ returnedUs }) => returnedUs)).toEqual([1000, 80_000])
   })
 
-  it('open as a lab file, and name on stderr what is gone', async ({ onTestFinished }) => {
-    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-    onTestFinished(() => write.mockRestore())
-    expect((await openLab(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
-    expect(write.mock.calls.join()).toContain('line 28: the switch answers=never needs the option acknowledge')
+  it('open as a lab file, and name on stderr what is gone', async () => {
+    expect((await labNamed(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
+    expect((await netsplit(['run', files.lab.file])).err).toContain(
+      'line 28: the switch answers=never needs the option acknowledge',
+    )
   })
 
   it.each([

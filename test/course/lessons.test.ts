@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkLessons } from '../../src/cli/check-lessons.ts'
+import { checkLessons } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { namesIn } from '../../src/course/quiz/misconceptions.ts'

@@ -1,4 +1,6 @@
 import { plainText } from '../../tui/line.ts'
+import { sanitize } from '../../tui/plain.ts'
+import { createTheme } from '../../tui/theme.ts'
 import { wrap } from '../../tui/wrap.ts'
 
 const COLUMNS = 79
@@ -14,3 +16,10 @@ export const heading = (text: string, rule = '-'): string => `${text}\n${rule.re
 /** A minute of the workshop, as in 1:05. */
 export const clockTime = (minute: number): string =>
   `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`
+
+/** The text without control characters, and in ASCII unless `unicode` is set. */
+export const printable = (text: string, unicode: boolean): string =>
+  sanitize(text)
+    .split('\n')
+    .map(createTheme({ colour: false, unicode }).text)
+    .join('\n')

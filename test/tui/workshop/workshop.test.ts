@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { whatToLearn } from '../../../src/cli/learn.ts'
+import { whatToLearn } from '../../../src/cli/commands/learn.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { chosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { type Role, withRole } from '../../../src/tui/workshop/workshop.ts'
@@ -25,7 +25,7 @@ const at = (page: number | undefined, role: Role = 'participant', course: Course
 const screen = (trial: Trial): string => trial.rows.join('\n')
 const workshop = (entry: string): Course =>
   chosenCourse(file('monday.yaml', `title: Monday\nlessons:\n  - { lesson: ${LESSON}, ${entry} }`), bundledCourse)
-const command = (...argv: string[]) => netsplit(argv, { actions: { course: async () => bundledCourse } })
+const command = (...argv: string[]) => netsplit(argv)
 
 /** An export in which every page that was turned took three minutes. */
 const exported = (name: string, { happenings }: Trial): string => {
@@ -49,7 +49,7 @@ describe('in the room', () => {
     cpSync('test/trial-course/trial/again', join(folder, 'mine'), { recursive: true })
     const start = { kind: 'lesson', lesson: join(folder, 'mine', 'lesson.md') } as const
     expect((await whatToLearn(start, bundledCourse)).start.lesson).toBe('trial/again')
-    await expect(whatToLearn({ ...start, page: 40 }, bundledCourse)).rejects.toThrow('has no page 40')
+    await expect(whatToLearn({ ...start, pageName: '40' }, bundledCourse)).rejects.toThrow('has no page 40')
   })
 
   it('the run waits for the second vote, and both votes are stored', () => {

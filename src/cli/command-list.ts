@@ -1,0 +1,44 @@
+import type { Command } from './command.ts'
+import { atlasCommand } from './commands/atlas.ts'
+import { checkCommand } from './commands/check.ts'
+import { classCommand } from './commands/class.ts'
+import { completionCommand } from './commands/completion.ts'
+import { exploreCommand } from './commands/explore.ts'
+import { galleryCommand } from './commands/gallery.ts'
+import { incidentCommand } from './commands/incident.ts'
+import { labCommand } from './commands/lab.ts'
+import { learnCommand } from './commands/learn.ts'
+import { lessonCommand } from './commands/lesson.ts'
+import { listCommand } from './commands/list.ts'
+import { progressCommand } from './commands/progress.ts'
+import { quizCommand } from './commands/quiz.ts'
+import { reviewCommand } from './commands/review.ts'
+import { runCommand } from './commands/run.ts'
+import { sweepCommand } from './commands/sweep.ts'
+import { teachCommand } from './commands/teach.ts'
+import { todayCommand } from './commands/today.ts'
+
+/** The commands, in the order of the help. */
+export const commands: readonly Command[] = [
+  learnCommand,
+  listCommand,
+  labCommand,
+  runCommand,
+  galleryCommand,
+  sweepCommand,
+  exploreCommand,
+  checkCommand,
+  atlasCommand,
+  quizCommand,
+  reviewCommand,
+  todayCommand,
+  incidentCommand,
+  progressCommand,
+  lessonCommand,
+  teachCommand,
+  classCommand,
+  completionCommand,
+]
+
+export const commandIn = (argv: readonly string[]): Command | undefined =>
+  commands.find(({ name }) => name === argv.find(word => !word.startsWith('-')))

@@ -1,0 +1,106 @@
+import { sanitizeLine } from '../../tui/plain.ts'
+import { defineCommand } from '../command.ts'
+import { doInTime } from '../do-in-time.ts'
+import { isRunCode, labNames } from '../names.ts'
+import { flag, formatOption, requiredWord, secondsOf, value } from '../options.ts'
+import { count } from '../table-text.ts'
+import { quoted, UsageError } from '../usage-error.ts'
+import type { ExploreReport, ExploreRequest } from './explore/explore-lab.ts'
+import { runStory } from './run/run-text.ts'
+
+export const exploreCommand = defineCommand({
+  command: 'explore <what>',
+  describe: 'Search all runs of a small lab for a finding: exit 1 found, 0 there is none, 3 undecided',
+  positionals: {
+    what: requiredWord('A lesson, a protocol or the file of a lab; or a run code, to make that run shorter'),
+  },
+  options: {
+    find: { ...value('The finding, such as stale-read'), demandOption: true },
+    do: value('What clients ask for, as in "write(alice x) read(bob x)"; all keys that ask if not given'),
+    faults: value('What may break, as in cut,crash,drop; disk is a machine that comes back empty'),
+    'most-faults': { ...value('How many faults there may be in a run'), default: '2' },
+    depth: { ...value('How many steps a run may have'), default: '100' },
+    prompt: flag('Messages arrive before any timer goes off'),
+    count: flag('Also count in how many orders everything can happen if nothing is late or breaks'),
+    seed: value('The seed of the run'),
+    set: value('Knobs, as in "policy=AP conflict=siblings"'),
+    seconds: { ...value('How long to search'), default: '60' },
+    format: formatOption(['text', 'json']),
+  },
+  examples: [
+    ['$0 explore server --set again=at-once --find duplicate-applied', 'how can one write be carried out twice?'],
+    ["$0 explore 'RUN-CODE' --find stale-read", 'the same run without what it does not need'],
+  ],
+  complete: labNames,
+  handler: async (args, context) => {
+    const request: ExploreRequest = {
+      finding: args.find,
+      shortens: isRunCode(args.what),
+      faults: (args.faults ?? '').split(/[\s,]+/).filter(fault => fault !== ''),
+      mostFaults: wholeOf(args['most-faults'], 'most-faults'),
+      depth: wholeOf(args.depth, 'depth'),
+      prompt: args.prompt === true,
+      counts: args.count === true,
+    }
+    const seconds = secondsOf(args.seconds)
+    const { chosenRun } = await import('../chosen-run.ts')
+    const { exploreLab } = await import('./explore/explore-lab.ts')
+    // Unlike run and sweep, explore ignores --seed, --set and --do beside a run code.
+    const run = await chosenRun(request.shortens ? { what: args.what } : args, context)
+    const report = await doInTime(exploreLab(run, request), seconds, context)
+    if (args.format === 'json') context.stdout.write(exploreJson(report, request.counts))
+    else
+      context.stdout.write(
+        `${request.counts ? ordersText(report) : ''}${exploreText(report, request, context.unicode)}`,
+      )
+    if (report.found !== null) context.exitCode = 1
+    else if (!report.complete) context.exitCode = 3
+  },
+})
+
+const wholeOf = (text: string, name: string): number => {
+  if (/^\d{1,9}$/.test(text)) return Number(text)
+  throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
+}
+
+const TOO_MANY = { orders: null, showing: null }
+
+const ordersText = ({ orders, finding }: ExploreReport): string =>
+  orders === null
+    ? 'There are too many orders to count.\n\n'
+    : `${count(orders.orders, 'order')}, ${orders.showing} of which show ${finding}.\n\n`
+
+/** The members in this order, on one line. The orders are null where there are too many to count. */
+const exploreJson = ({ states, depth, complete, found, orders }: ExploreReport, counts: boolean): string => {
+  const { code = null, trace = [] } = found ?? {}
+  return `${JSON.stringify({ states, depth, complete, found: found !== null, code, trace, ...(counts ? (orders ?? TOO_MANY) : {}) })}\n`
+}
+
+const boundsText = ({ depth, faults, mostFaults, prompt }: ExploreRequest): string =>
+  [
+    `runs of up to ${count(depth, 'step')}`,
+    prompt ? 'messages that arrive before any timer goes off' : 'messages in every order',
+    faults.length === 0 ? 'no faults' : `up to ${count(mostFaults, 'fault')} (${faults.join(', ')})`,
+  ].join('; ')
+
+const exploreText = (report: ExploreReport, request: ExploreRequest, unicode: boolean): string => {
+  const { finding, states, depth, complete, why, found } = report
+  const bounds = `Bounds: ${boundsText(request)}.`
+  const looked = `${count(states, 'situation')} looked at`
+  if (found === null)
+    return complete
+      ? `No run shows ${finding}: ${looked}, and there are no others.\n${bounds}\n`
+      : `Undecided: no run that shows ${finding} was found, but ${sanitizeLine(why ?? 'there are others')}. ${looked}.\n${bounds}\n`
+  const steps =
+    depth === 0 ? '' : ` It takes ${count(depth, 'step')}${complete ? ', and no shorter run shows it' : ''}.`
+  return [
+    `Found ${finding}.${steps}`,
+    sanitizeLine(found.evidence),
+    '',
+    runStory(found, unicode).trimEnd(),
+    '',
+    `commands  ${sanitizeLine(found.commands)}`,
+    `watch it  netsplit lab '${sanitizeLine(found.code)}'`,
+    '',
+  ].join('\n')
+}

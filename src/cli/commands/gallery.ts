@@ -1,0 +1,29 @@
+import { sanitizeLine } from '../../tui/plain.ts'
+import { defineCommand } from '../command.ts'
+import { requireKnown } from '../names.ts'
+import { flag, word } from '../options.ts'
+import { tableText } from '../table-text.ts'
+
+export const galleryCommand = defineCommand({
+  command: 'gallery [name]',
+  describe: 'Watch runs that are worth seeing',
+  positionals: { name: word('A run; without a terminal its run code is printed') },
+  options: { list: flag('Show the names of the runs') },
+  examples: [['$0 gallery split-brain', 'watch two machines take orders at once']],
+  handler: async ({ name = null, list }, context) => {
+    const course = await context.course()
+    const { gallery } = course.index
+    const ids = gallery.map(({ id }) => id)
+    if (name !== null) requireKnown('run', name, ids, 'netsplit gallery --list')
+    if (context.interactive && !list) return context.showTutor({ kind: 'gallery', name })
+    const chosen = gallery.find(({ id }) => id === name)
+    if (chosen === undefined) {
+      const rows = gallery.map(({ id, title }) => [id, sanitizeLine(title)])
+      return context.stdout.write(`${tableText(rows, ['left', 'left'], '').join('\n')}\n`)
+    }
+    const { galleryRun } = await import('../../course/catalogue/gallery.ts')
+    const { printRunCode } = await import('../../lab/session/run-code.ts')
+    const { lab, run } = galleryRun(course, chosen)
+    context.stdout.write(`${printRunCode(lab, run)}\n`)
+  },
+})

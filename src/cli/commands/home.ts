@@ -1,0 +1,33 @@
+import { defineCommand } from '../command.ts'
+import { tableText } from '../table-text.ts'
+import { type TrackRow, tracksOf } from '../tracks.ts'
+import { listText } from './list.ts'
+
+export const homeCommand = defineCommand({
+  command: '$0',
+  describe: 'Open the tutor where you left it',
+  examples: [['$0', 'open the tutor']],
+  handler: async (_args, context) => {
+    if (context.interactive) await context.showTutor({ kind: 'home' })
+    else context.stdout.write(overviewText(await tracksOf(context), context.unicode))
+  },
+})
+
+/** What `netsplit` prints where no screen can be opened: what there is, and how to start. */
+export const overviewText = (tracks: readonly TrackRow[], unicode: boolean): string =>
+  [
+    'netsplit, a laboratory of distributed systems',
+    '',
+    listText(tracks, unicode),
+    'How to start',
+    ...tableText(
+      [
+        ['netsplit', 'in a terminal: open the tutor'],
+        ['netsplit learn LESSON', 'in a terminal: open one lesson'],
+        ['netsplit run LAB', 'run a lab without a screen; netsplit lab --list names them'],
+        ['netsplit --help', 'all commands, with examples'],
+      ],
+      ['left', 'left'],
+    ),
+    '',
+  ].join('\n')

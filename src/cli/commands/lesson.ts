@@ -1,0 +1,104 @@
+import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import type { CoursePart } from '../../course/loading/check-course.ts'
+import { ContentError } from '../../course/loading/content-error.ts'
+import { contentFolder } from '../../course/loading/content-folder.ts'
+import { openCompiled } from '../../course/loading/load.ts'
+import { findFile } from '../../files/list-files.ts'
+import { sanitizeLine } from '../../tui/plain.ts'
+import { defineCommand } from '../command.ts'
+import type { Context } from '../context.ts'
+import { word } from '../options.ts'
+import { statusLine } from '../status-line.ts'
+import { count } from '../table-text.ts'
+import { quoted, quotedPath, UsageError } from '../usage-error.ts'
+
+export const lessonCommand = defineCommand({
+  command: 'lesson <action> [what]',
+  describe: 'Write lessons of your own: begin one, or check those you have',
+  positionals: {
+    action: { ...word('What to do'), choices: ['new', 'check'] },
+    what: word('new: the name of the lesson. check: the folder of one lesson or of all; the current one if not given'),
+  },
+  examples: [
+    ['$0 lesson new my-track/first-steps', 'write a small lesson that works, to change as you like'],
+    ['$0 lesson check', 'make all runs of your lessons, and say what is wrong and where'],
+    ['$0 --lessons . learn my-track/first-steps', 'open it; what you save shows up at once'],
+  ],
+  handler: async ({ action, what }, context) => {
+    const folder = context.lessons ?? '.'
+    if (action === 'check') return check(what ?? folder, context)
+    if (what === undefined)
+      throw new UsageError('netsplit lesson new needs a name for the lesson, as in: netsplit lesson new first-steps')
+    if (/^[a-z0-9-]+(\/[a-z0-9-]+)?$/.test(what)) return begin(folder, what, context)
+    throw new UsageError(
+      `${quoted(what)} is no name for a lesson; use lower-case letters, digits and dashes, as in first-steps or my-track/first-steps`,
+    )
+  },
+})
+
+const begin = async (lessons: string, name: string, context: Context): Promise<void> => {
+  const { newLesson } = await import('./lesson/new-lesson.ts')
+  const id = await newLesson(lessons, name)
+  const place = join(lessons, id)
+  context.stdout.write(
+    `There is a small lesson in ${sanitizeLine(place)} now. It works, so change it as you like:\n\n` +
+      `  netsplit --lessons ${asWord(lessons)} learn ${id}\n` +
+      `  netsplit lesson check ${asWord(place)}\n\n` +
+      'The first command opens it and shows what you save. The second one says what is wrong, and where.\n',
+  )
+}
+
+/** A path as one word of a shell. */
+const asWord = (path: string): string => {
+  const safe = sanitizeLine(path)
+  return /^[\w./~+-]+$/.test(safe) ? safe : `'${safe.replaceAll("'", `'\\''`)}'`
+}
+
+const check = async (folder: string, context: Context): Promise<void> => {
+  if (!['lesson.md', 'course.yaml'].some(file => findFile(folder, file)))
+    throw new UsageError(
+      `there is neither a course.yaml nor a lesson.md in ${quotedPath(folder)}; name a folder of lessons, or begin one with "netsplit lesson new first-steps"`,
+    )
+  const show = statusLine(context.stderr)
+  const say = (text: string): void => context.stdout.write(`${sanitizeLine(text)}\n`)
+  const parts = await partsOf(folder)
+  if (parts instanceof ContentError) {
+    say(parts.message)
+    context.exitCode = 1
+    return
+  }
+  let wrong = 0
+  for (const [index, part] of parts.entries()) {
+    show(`Making the runs of ${part.name}, ${index + 1} of ${parts.length}. Ctrl+c stops.`)
+    const { lesson, troubles } = part.check()
+    show('')
+    for (const { message } of troubles) say(message)
+    if (troubles.length === 0) say(`ok  ${part.name}${lesson === null ? '' : `: ${contentsOf(lesson)}`}`)
+    wrong += troubles.length
+    // What has been said should be read while the next lesson runs.
+    await setImmediate()
+  }
+  if (wrong > 0) say(`${count(wrong, 'thing')} to correct.`)
+  context.exitCode = wrong > 0 ? 1 : 0
+}
+
+/** What is wrong with a file that all lessons share keeps the others from being checked. */
+const partsOf = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
+  try {
+    const { checkLessons } = await import('./lesson/check-lessons.ts')
+    return checkLessons(folder, openCompiled(contentFolder))
+  } catch (error) {
+    if (error instanceof ContentError) return error
+    throw error
+  }
+}
+
+const contentsOf = ({ lab, quiz }: Lesson): string =>
+  [
+    count(lab.goals?.length ?? 0, 'goal'),
+    count(lab.predictions?.length ?? 0, 'prediction'),
+    count(lab.claims?.length ?? 0, 'claim'),
+    count(quiz.length, 'question'),
+  ].join(', ')

@@ -1,0 +1,55 @@
+import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../tui/glyphs.ts'
+import { sanitizeLine } from '../../tui/plain.ts'
+import { defineCommand } from '../command.ts'
+import { flag } from '../options.ts'
+import { count, tableText } from '../table-text.ts'
+import { type LessonRow, type TrackRow, tracksOf } from '../tracks.ts'
+
+export const listCommand = defineCommand({
+  command: 'list',
+  describe: 'Show tracks and lessons with your progress',
+  options: { json: flag('Print JSON for other programs') },
+  examples: [['$0 list --json', 'the same for other programs']],
+  handler: async ({ json }, context) => {
+    const tracks = await tracksOf(context)
+    const lessons = tracks.flatMap(track => track.lessons)
+    context.stdout.write(json ? `${JSON.stringify(lessons, null, 2)}\n` : listText(tracks, context.unicode))
+  },
+})
+
+const statusWords = { new: 'new', started: 'begun', finished: 'finished' } as const
+
+const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
+  const sign = { new: ' ', started: glyphs.open, finished: glyphs.ok }[lesson.status]
+  return [
+    sign,
+    sanitizeLine(lesson.id),
+    sanitizeLine(lesson.title),
+    `${lesson.minutes} min`,
+    count(lesson.goals, 'goal'),
+    count(lesson.quizItems, 'question'),
+    statusWords[lesson.status],
+  ]
+}
+
+/** `netsplit list`: tracks and lessons, one line each. */
+export const listText = (tracks: readonly TrackRow[], unicode: boolean): string => {
+  const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const lessons = tracks.flatMap(track => track.lessons)
+  const table = tableText(
+    lessons.map(lesson => cellsOf(lesson, glyphs)),
+    ['left', 'left', 'left', 'right', 'right', 'right', 'left'],
+  )
+  let next = 0
+  const lines = tracks.flatMap(track => {
+    const finished = track.lessons.filter(lesson => lesson.status === 'finished').length
+    const rows = table.slice(next, next + track.lessons.length)
+    next += track.lessons.length
+    return [
+      `${sanitizeLine(track.title)}: ${finished} of ${count(track.lessons.length, 'lesson')} finished`,
+      ...rows,
+      '',
+    ]
+  })
+  return lines.length === 0 ? 'There are no lessons.\n' : lines.join('\n')
+}

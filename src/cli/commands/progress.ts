@@ -1,0 +1,123 @@
+import { foldProgress } from '../../course/learner/progress.ts'
+import type { StoredEvent } from '../../course/learner/progress-event.ts'
+import { errorCode, UnreadableFile } from '../../files/read-file.ts'
+import { configDirectory } from '../../progress/config-directory.ts'
+import { eventsOf, formatJournal, journalLimit } from '../../progress/journal.ts'
+import { journalPath, readProgress } from '../../progress/read-progress.ts'
+import type { SaveStatus } from '../../progress/save-status.ts'
+import { defineCommand } from '../command.ts'
+import type { Context } from '../context.ts'
+import { flag, word } from '../options.ts'
+import { readExports } from '../progress-exports.ts'
+import { nameOf } from '../read-input.ts'
+import { count } from '../table-text.ts'
+import { tracksOf } from '../tracks.ts'
+import { quoted, quotedPath, UsageError } from '../usage-error.ts'
+import { progressText } from './progress/progress-text.ts'
+
+export const progressCommand = defineCommand({
+  command: 'progress [action] [file]',
+  describe: 'Show, export, import or reset your progress',
+  positionals: {
+    action: { ...word('What to do'), choices: ['show', 'export', 'import', 'reset'] },
+    file: word('The file to export to or import from; - for standard output or input'),
+  },
+  options: { yes: flag('Reset without asking'), force: flag('Export over an existing file') },
+  examples: [
+    ['$0 progress export progress.jsonl', 'take your progress to another machine'],
+    ['$0 progress import progress.jsonl', 'unite it with what is there'],
+  ],
+  handler: async ({ action = 'show', file, force = false, yes = false }, context) => {
+    if (action === 'export' || action === 'import') {
+      if (file === undefined)
+        throw new UsageError(
+          `netsplit progress ${action} needs a file, as in: netsplit progress ${action} progress.jsonl`,
+        )
+      return action === 'export' ? exportTo(file, force, context) : importFrom(file, context)
+    }
+    if (file !== undefined)
+      throw new UsageError(`netsplit progress ${action} takes no file; leave ${quoted(file)} away`)
+    return action === 'reset' ? reset(yes, context) : show(context)
+  },
+})
+
+const read = (context: Context): readonly StoredEvent[] => {
+  const { events, notice } = readProgress(configDirectory(context.env))
+  if (notice !== null) context.warn(notice)
+  return events
+}
+
+/** The store is loaded only by what writes. `requireSaved` throws UsageError when something is not. */
+const openStore = async (context: Context) => {
+  const { ProgressStore } = await import('../../progress/progress-store.ts')
+  const directory = configDirectory(context.env)
+  const stored = readProgress(directory)
+  const requireSaved = (status: SaveStatus): void => {
+    if (!status.saved) throw new UsageError(status.message)
+    if (stored.notice !== null) context.warn(stored.notice)
+  }
+  return { store: new ProgressStore({ directory, stored }), requireSaved }
+}
+
+const show = async (context: Context): Promise<void> => {
+  const events = read(context)
+  const tracks = await tracksOf(context)
+  const path = journalPath(configDirectory(context.env))
+  context.stdout.write(progressText({ progress: foldProgress(events), tracks, path, events: events.length }))
+}
+
+const exportTo = async (file: string, force: boolean, context: Context): Promise<void> => {
+  const events = read(context)
+  const text = formatJournal(events)
+  if (file === '-') {
+    context.stdout.write(text)
+    return
+  }
+  const { writeWhole } = await import('../../progress/write-whole.ts')
+  try {
+    await writeWhole(file, text, force)
+  } catch (error) {
+    throw new UsageError(`nothing was exported: ${quotedPath(file)} ${whyNotWritten(error)}`)
+  }
+  context.stdout.write(`Exported ${count(events.length, 'event')} to ${quotedPath(file)}.\n`)
+}
+
+const whyNotWritten = (error: unknown): string => {
+  if (error instanceof UnreadableFile) return error.message
+  if (errorCode(error) === 'EEXIST') return 'exists; choose another name, or write over it with --force'
+  return `cannot be written (${errorCode(error) || String(error)}); choose another place`
+}
+
+const importFrom = async (file: string, context: Context): Promise<void> => {
+  const found = await readExports([file], journalLimit, context)
+  const events = eventsOf(found.flatMap(one => one.events))
+  const damaged = found.reduce((sum, one) => sum + one.damaged, 0)
+  const { store, requireSaved } = await openStore(context)
+  const known = new Set(store.events.map(event => event.id))
+  const fresh = events.filter(event => !known.has(event.id))
+  requireSaved(await store.add(fresh))
+  const skipped = damaged === 0 ? '' : ` ${count(damaged, 'damaged line')} had to be skipped.`
+  const before = events.length - fresh.length
+  context.stdout.write(
+    `Imported ${count(fresh.length, 'new event')} from ${nameOf(file)}; ${before} were known already.${skipped}\n`,
+  )
+}
+
+const reset = async (yes: boolean, context: Context): Promise<void> => {
+  if (!yes && !context.stdin.isTerminal)
+    throw new UsageError('netsplit progress reset asks before it forgets; without a terminal, say --yes')
+  const { store, requireSaved } = await openStore(context)
+  const question = `Forget ${count(store.events.length, 'event')} of progress? A copy is kept. [y/N] `
+  if (store.events.length > 0 && !yes && !(await context.stdin.confirm(question))) {
+    context.stdout.write('Nothing was changed.\n')
+    context.exitCode = 1
+    return
+  }
+  const { status, copy } = await store.reset()
+  requireSaved(status)
+  context.stdout.write(
+    copy === null
+      ? 'There was no progress to forget.\n'
+      : `Progress is reset. To bring it back: netsplit progress import ${quotedPath(copy)}\n`,
+  )
+}

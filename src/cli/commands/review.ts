@@ -1,0 +1,12 @@
+import { defineCommand } from '../command.ts'
+import { requireScreen } from '../context.ts'
+
+export const reviewCommand = defineCommand({
+  command: 'review',
+  describe: 'Try again what you got wrong on earlier days',
+  examples: [['$0 review', 'two minutes of the questions that are due']],
+  handler: async (_args, context) => {
+    requireScreen('review', context)
+    await context.showTutor({ kind: 'review' })
+  },
+})

@@ -1,0 +1,134 @@
+import type { PublishedLatency } from '../../../lab/staleness/published-latencies.ts'
+import type { StalenessReport } from '../../../lab/staleness/trials.ts'
+import { FINDINGS_IN_GENERAL } from '../../../lab/story/usual-sentences.ts'
+import type { FindingShare, Latency } from '../../../lab/sweep/lab-runs.ts'
+import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
+import { sanitizeLine } from '../../../tui/plain.ts'
+import { barText } from '../../../tui/stage/bars.ts'
+import { tableText } from '../../table-text.ts'
+
+/** What `netsplit sweep LAB --format json` prints, a stable form: members are added, never changed. */
+export interface RunsReport {
+  readonly lab: string
+  /** Of the first run; each further run has the next one. */
+  readonly seed: number
+  readonly trials: number
+  readonly findings: readonly FindingShare[]
+  /** Of the requests that succeeded; null where none did. */
+  readonly readMs: Latency | null
+  readonly writeMs: Latency | null
+  /** Commands that some runs did not carry out, and why one of them did not. */
+  readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
+}
+
+export type StoreChoice = Readonly<{ latency: PublishedLatency; n: number; r: number; w: number }>
+
+const BAR_COLUMNS = 20
+
+const bar = (share: number, unicode: boolean, width = BAR_COLUMNS): string =>
+  barText(share, 1, width, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
+
+/** `43.69 %`. What is not quite all does not say 100. */
+const percent = (share: number, digits: number): string => {
+  const unit = 10 ** digits
+  const rounded = Math.round(share * 100 * unit) / unit
+  return `${(share < 1 ? Math.min(rounded, 100 - 1 / unit) : 100).toFixed(digits)} %`
+}
+
+const interval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
+  `${percent(lo, digits).replace(' %', '')} to ${percent(hi, digits)}`
+
+const many = (number: number): string => number.toLocaleString('en-US')
+
+/** What a sweep says while it lasts. */
+export const progressBar = (done: number, all: number, unicode: boolean): string => {
+  const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const filled = bar(done / all, unicode)
+  return `${filled}${shade.repeat(BAR_COLUMNS - filled.length)} ${many(done)} of ${many(all)}. Ctrl+c prints what there is.`
+}
+
+const latencyRow = (name: string, latency: Latency | null): readonly string[] =>
+  latency === null
+    ? [name, 'none']
+    : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${many(ms)} ms`)]
+
+/** In how many runs each finding was seen, and how long clients waited. */
+export const runsText = (report: RunsReport, unicode: boolean): string => {
+  const { lab, seed, trials, findings, readMs, writeMs, skipped } = report
+  const seen = findings.filter(({ runs }) => runs > 0).sort((a, b) => b.runs - a.runs)
+  const most = findings.find(({ runs }) => runs === 0)?.hi ?? 0
+  const rows = seen.map(({ finding, p, seed: first, ...found }) => [
+    percent(p, 1),
+    bar(p, unicode),
+    finding,
+    FINDINGS_IN_GENERAL[finding],
+    interval(found, 1),
+    `--seed ${first}`,
+  ])
+  const notDone = skipped.map(({ command, runs, why }) => [
+    `in ${many(runs)} ${runs === 1 ? 'run' : 'runs'}`,
+    sanitizeLine(command),
+    sanitizeLine(why),
+  ])
+  return [
+    `${sanitizeLine(lab)}: ${many(trials)} ${trials === 1 ? 'run' : 'runs'} with seeds from ${seed} to ${seed + trials - 1}`,
+    '',
+    'How many runs show it, the 95 % interval, and the first that does',
+    ...tableText(rows, ['right', 'left', 'left', 'left', 'right', 'left']),
+    `  ${seen.length === 0 ? 'No run showed any finding' : 'No run showed any other'}, so each is in less than ${percent(most, 1)} of all runs.`,
+    '',
+    'How long successful requests took',
+    ...tableText(
+      [['', 'half', '90 %', '99 %', '99.9 %'], latencyRow('reads', readMs), latencyRow('writes', writeMs)],
+      ['left', 'right', 'right', 'right', 'right'],
+    ),
+    ...(skipped.length === 0 ? [] : ['', 'Commands not carried out', ...tableText(notDone, ['right', 'left', 'left'])]),
+    '',
+  ].join('\n')
+}
+
+/** How likely reads are fresh, the longer the write is over. */
+export const stalenessText = (
+  { trials, pConsistent, t999Ms, read999Ms, write999Ms }: StalenessReport,
+  { latency, n, r, w }: StoreChoice,
+  unicode: boolean,
+): string => {
+  const rows = pConsistent.map(({ tMs, p, ...found }) => [
+    `${many(tMs)} ms`,
+    percent(p, 2),
+    bar(p, unicode),
+    interval(found, 2),
+  ])
+  const freshness =
+    r + w > n
+      ? [
+          'R + W > N: every read waits for at least one copy that has the write.',
+          'So all reads are fresh, however soon after the write they begin.',
+        ]
+      : [
+          'How many reads are fresh that begin so long after the write, and the 95 % interval',
+          ...tableText(rows, ['right', 'right', 'left', 'right']),
+          '',
+          `99.9 % of the reads are fresh ${many(t999Ms)} ms after the write.`,
+        ]
+  return [
+    `N=${n} R=${r} W=${w} with latencies of ${latency}: ${many(trials)} trials`,
+    '',
+    ...freshness,
+    `99.9 % of the reads take at most ${many(read999Ms)} ms, and 99.9 % of the writes ${many(write999Ms)} ms.`,
+    'The model leaves out failures, read repair and other writes.',
+    '',
+  ].join('\n')
+}
+
+const csv = (rows: readonly (readonly (string | number | null)[])[]): string =>
+  rows.map(row => `${row.map(cell => cell ?? '').join(',')}\n`).join('')
+
+export const runsCsv = ({ trials, findings }: RunsReport): string =>
+  csv([
+    ['finding', 'trials', 'runs', 'p', 'lo', 'hi', 'seed'],
+    ...findings.map(({ finding, runs, p, lo, hi, seed }) => [finding, trials, runs, p, lo, hi, seed]),
+  ])
+
+export const stalenessCsv = ({ trials, pConsistent }: StalenessReport): string =>
+  csv([['tMs', 'trials', 'p', 'lo', 'hi'], ...pConsistent.map(({ tMs, p, lo, hi }) => [tMs, trials, p, lo, hi])])

@@ -1,0 +1,73 @@
+import { allLessons } from '../../course/catalogue/course.ts'
+import { defineCommand } from '../command.ts'
+import { requireLessons, trackAndLessonIds } from '../names.ts'
+import { choice, requiredWord, value, wholeNumber, words } from '../options.ts'
+import { UsageError } from '../usage-error.ts'
+import { printable } from '../workshop/paper.ts'
+import type { Teaching } from './teach/teach-text.ts'
+
+export const teachCommand = defineCommand({
+  command: 'teach <track>',
+  describe: 'Print a plan, notes and a handout for a workshop',
+  positionals: { track: requiredWord('A track, or anything else that "netsplit learn" opens') },
+  options: {
+    minutes: value('How long the workshop is (default 90)'),
+    times: {
+      ...words('Exports of an earlier group: plan with the times measured in them'),
+      array: true,
+      requiresArg: true,
+    },
+    only: choice('Print only this part', ['plan', 'notes', 'handout']),
+    launch: value('The command that starts netsplit for the group (default netsplit)'),
+  },
+  examples: [
+    ['$0 teach cap --minutes 90', 'prepare a workshop on CAP'],
+    ['$0 teach cap --launch "node netsplit"', 'for a group with the offline folder'],
+  ],
+  complete: trackAndLessonIds,
+  handler: async ({ track, times = [], only, ...args }, context) => {
+    const minutes = wholeNumber(args.minutes, 'minutes', 600, 90)
+    const launch = launchOf(args.launch)
+    const whole = await context.course()
+    requireLessons('track or lesson', track, whole)
+    const { chosenCourse } = await import('../../course/workshop/chosen-course.ts')
+    const { readGroup } = await import('../workshop/group.ts')
+    const { MINUTES, planWorkshop } = await import('../../course/workshop/plan.ts')
+    const { materialsOf } = await import('./teach/materials.ts')
+    const { handoutText, notesText, planText } = await import('./teach/teach-text.ts')
+    const course = chosenCourse(track, whole)
+    const group = await readGroup(times, context)
+    const { tracks, misconceptions } = course.index
+    const lessons = allLessons(course.index).map(({ id }) => course.lesson(id))
+    const plan = planWorkshop(
+      lessons,
+      minutes,
+      group.map(({ events }) => events),
+    )
+    if (plan.lessons.length === 0) {
+      const least = MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + MINUTES.closing
+      throw new UsageError(
+        `the first lesson does not fit, with a welcome and a closing; give at least --minutes ${least}`,
+      )
+    }
+    const teaching: Teaching = {
+      title: tracks.map(({ title }) => title).join(', '),
+      plan,
+      misconceptions,
+      launch,
+      ...materialsOf(track, context.lessons, whole, name => printable(name, context.unicode)),
+      exports: group.length,
+    }
+    const parts = Object.entries({ plan: planText, notes: notesText, handout: handoutText })
+    const text = parts
+      .flatMap(([name, part]) => (only === undefined || only === name ? part(teaching).join('\n\n') : []))
+      .join('\n\n\n')
+    context.stdout.write(`${printable(text, context.unicode)}\n`)
+  },
+})
+
+const launchOf = (text: string | undefined): string | null => {
+  const line = text?.trim() ?? null
+  if (line === null || /^\P{Cc}+$/u.test(line)) return line
+  throw new UsageError('--launch takes the command that starts netsplit, on one line, as in --launch "node netsplit"')
+}

@@ -1,0 +1,40 @@
+import { existsSync } from 'node:fs'
+import { type Course, isLabFile } from '../course/loading/load.ts'
+import { suggestion } from '../kernel/suggestion.ts'
+import { sanitizeLine } from '../tui/plain.ts'
+import { quoted, quotedPath, UsageError } from './usage-error.ts'
+
+/** No lab has a colon in its name, but a path may. Whatever else is wrong with a run code, its reader says. */
+export const isRunCode = (word: string): boolean =>
+  word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
+
+/** The nearest name where one is near; otherwise the command that lists them. */
+export const requireKnown = (noun: string, name: string, known: readonly string[], listing: string): void => {
+  if (known.includes(name)) return
+  const shortened = known.find(candidate => candidate.split('/')[1] === name)
+  const near = shortened === undefined ? suggestion(name, known) : `did you mean "${shortened}"?`
+  const advice = near.startsWith('did you mean') ? near : `"${listing}" shows what there is`
+  throw new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
+}
+
+/** Throws unless the name is a track, a lesson, or a path where lessons may be. */
+export const requireLessons = (noun: string, name: string, course: Course): void => {
+  if (existsSync(name)) return
+  if (/\.(md|ya?ml)$/i.test(name)) throw new UsageError(`there is no file ${quotedPath(name)}; check the path`)
+  const known = course.index.tracks.flatMap(track => [...track.lessons.map(({ id }) => id), track.id])
+  requireKnown(noun, name, known, 'netsplit list')
+}
+
+export const trackAndLessonIds = ({ index }: Course): readonly string[] =>
+  index.tracks.flatMap(track => [track.id, ...track.lessons.map(({ id }) => id)])
+
+export const labNames = async (course: Course): Promise<readonly string[]> => {
+  const { labRows } = await import('../course/labs/labs.ts')
+  return labRows(course).map(({ name }) => name)
+}
+
+/** Throws unless the word is a run code, or the name or file of a lab. */
+export const requireLab = async (what: string, course: Course): Promise<void> => {
+  if (isRunCode(what) || isLabFile(what)) return
+  requireKnown('lab', what, await labNames(course), 'netsplit lab --list')
+}

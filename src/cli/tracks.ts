@@ -1,0 +1,49 @@
+import { foldProgress, type LessonStatus, lessonProgress } from '../course/learner/progress.ts'
+import { configDirectory } from '../progress/config-directory.ts'
+import { readProgress } from '../progress/read-progress.ts'
+import type { Context } from './context.ts'
+
+/** One row of `netsplit list --json`, a stable form: members are added, never changed. */
+export interface LessonRow {
+  readonly id: string
+  readonly track: string
+  readonly title: string
+  readonly minutes: number
+  /** How many of each the lesson has. */
+  readonly goals: number
+  readonly quizItems: number
+  readonly predictions: number
+  readonly claims: number
+  readonly status: LessonStatus
+  /** What the learner can do or knows afterwards. */
+  readonly teaches: readonly string[]
+}
+
+export interface TrackRow {
+  readonly id: string
+  readonly title: string
+  readonly lessons: readonly LessonRow[]
+}
+
+/** The course with the learner's progress. */
+export const tracksOf = async (context: Context): Promise<readonly TrackRow[]> => {
+  const course = await context.course()
+  const stored = readProgress(configDirectory(context.env))
+  const progress = foldProgress(stored.events)
+  return course.index.tracks.map(track => ({
+    id: track.id,
+    title: track.title,
+    lessons: track.lessons.map(lesson => ({
+      id: lesson.id,
+      track: lesson.track,
+      title: lesson.title,
+      minutes: lesson.minutes,
+      goals: lesson.goals.length,
+      quizItems: lesson.quizItems.length,
+      predictions: lesson.predictions.length,
+      claims: lesson.claims.length,
+      status: lessonProgress(progress, lesson.id).status,
+      teaches: lesson.teaches,
+    })),
+  }))
+}
