@@ -4,7 +4,8 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Phenomenon } from '../phenomenon.ts'
 import type { Scene } from '../scene.ts'
 import { inSeconds, named, plain, shown } from '../wording.ts'
-import { appliedIn, calledIn, completedIn, overwritesWith, precedes } from './run-notes.ts'
+import { mayBeSum } from './may-be-sum.ts'
+import { appliedIn, calledIn, completedIn, overwritesWith, precedes, writersOf } from './run-notes.ts'
 import { listed, noSightings, type Sightings, withSighting } from './sightings.ts'
 
 /** A value as readers saw it: by the read that returned first, and by the one that was invoked last. */
@@ -47,28 +48,46 @@ const builtOn = (links: readonly Link[], later: RequestId, earlier: RequestId): 
   return reaches(later, earlier) && !reaches(earlier, later)
 }
 
-const isOlder = (old: string, fresh: Seen, state: ReadOrder, key: string, scene: Scene): boolean => {
+/** The read of a value that shows best that it had been seen before `read` began. */
+const witnessOf = ({ first, latest }: Seen, read: Operation): Operation => (precedes(latest, read) ? latest : first)
+
+/** Whether `read` returned an older value than `fresh`. The order of the writes decides, and only failing that the order of the reads. */
+const isOlder = (read: Operation, old: string, fresh: Seen, state: ReadOrder, scene: Scene): boolean => {
+  const { key } = read
   const asked = state.asked.get(key) ?? []
   const before = asked.filter(one => one.value === old)
   const after = asked.filter(one => one.value === fresh.value)
   if (before.length > 1 || after.length !== 1) return false
   const [source, overwriting] = [before[0], after[0]].map(one => scene.history.findLast(op => op.id === one?.id))
   if (overwriting === undefined) return false
-  if (source === undefined) return old === 'null' || old === '""'
-  if (precedes(source, overwriting)) return true
-  // Old, new, old again: each was written once, so the return to the old one cannot be explained.
-  const earlier = state.seen.get(key)?.find(one => one.value === old)
-  if (earlier !== undefined && precedes(earlier.first, fresh.latest)) return true
-  return builtOn(state.links.get(key) ?? [], overwriting.id, source.id)
+  const isStart = (value: string): boolean => ['null', '""', canonicalJson(scene.initial)].includes(value)
+
+  const cameFirst = (write: Operation): boolean => {
+    // A read of the start value need not have seen the write that restores it.
+    if (isStart(fresh.value) && !precedes(write, witnessOf(fresh, read))) return false
+    if (precedes(write, overwriting)) return true
+    const links = state.links.get(key) ?? []
+    if (precedes(overwriting, write) || builtOn(links, write.id, overwriting.id)) return false
+    if (builtOn(links, overwriting.id, write.id)) return true
+    // Readers went from one value to the other and back. The one that they saw first counts as the older.
+    const earlier = state.seen.get(key)?.find(one => one.value === old)?.first
+    if (earlier === undefined || isStart(old)) return false
+    return precedes(earlier, fresh.latest) && (earlier.returnedUs ?? 0) <= (fresh.first.returnedUs ?? 0)
+  }
+  if (!(source === undefined ? isStart(old) : cameFirst(source))) return false
+
+  // `asked` has neither transactions nor additions, which can bring a value back.
+  const isRestored = writersOf(scene.history, key, old).some(op => op !== source && !precedes(op, overwriting))
+  return !isRestored && !mayBeSum(read, overwriting, scene.history)
 }
 
 const judge = (state: ReadOrder, read: Operation, scene: Scene, atIndex: number): Phenomenon | undefined => {
   const value = canonicalJson(read.output)
   const fresh = (state.seen.get(read.key) ?? []).findLast(
-    one => one.value !== value && precedes(one.first, read) && isOlder(value, one, state, read.key, scene),
+    one => one.value !== value && precedes(one.first, read) && isOlder(read, value, one, state, scene),
   )
   if (fresh === undefined) return undefined
-  const first = precedes(fresh.latest, read) ? fresh.latest : fresh.first
+  const first = witnessOf(fresh, read)
   const servers = [first.servedBy, read.servedBy].filter(node => node !== undefined)
   return {
     name: 'new-then-old',

@@ -3,6 +3,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Phenomenon } from '../phenomenon.ts'
 import type { Scene } from '../scene.ts'
 import { inSeconds, named, plain, shown } from '../wording.ts'
+import { mayBeSum } from './may-be-sum.ts'
 import { calledIn, completedIn, overwritesWith, precedes, writerOf, writersOf } from './run-notes.ts'
 import { listed, noSightings, type Sightings, withSighting } from './sightings.ts'
 import { writtenKeys } from './written-keys.ts'
@@ -31,6 +32,7 @@ const judge = (read: Operation, over: Operation, scene: Scene, atIndex: number):
   // Only if every write that the value can have come from was over before the overwriting one began.
   if (sources.some(source => !precedes(source, over))) return undefined
   if (sources.length === 0 && read.output !== '' && value !== canonicalJson(scene.initial)) return undefined
+  if (mayBeSum(read, over, scene.history)) return undefined
   const source = sources.at(-1)
   const gone =
     source === undefined

@@ -143,6 +143,43 @@ describe('new-then-old', () => {
     expect(play.found).toHaveLength(1)
   })
 
+  test('new, old, new again: only the second read is old', () => {
+    const { play } = upToNew()
+    play.done(50, 60, 'carol', 'read', 1)
+    play.done(70, 80, 'carol', 'read', 2)
+    expect(play.found).toMatchObject([{ ops: ['bob#1', 'carol#1'] }])
+  })
+
+  test.each([
+    ['a replica has ordered', true, ['bob#2', 'bob#4']],
+    ['nobody has ordered', false, ['bob#3']],
+  ])('of two concurrent writes that %s, only one is ever called older', (_, isOrdered, oldReads) => {
+    const play = new Play(newThenOld)
+    const one = play.invoke(0, 'alice', 'write', 1)
+    const two = play.invoke(1, 'carol', 'write', 2)
+    if (isOrdered) play.applied(5, 'n1', one, null, 1).applied(6, 'n1', two, one, 2)
+    for (const [at, value] of [2, 1, 2, 1].entries()) play.done(20 + at * 10, 25 + at * 10, 'bob', 'read', value)
+    expect(play.found.map(({ ops }) => ops[1])).toEqual(oldReads)
+  })
+
+  test('the start value that the lab gives is older than any write', () => {
+    const { play } = upToNew()
+    play.initial = 100
+    play.done(50, 60, 'carol', 'read', 100)
+    expect(play.found).toHaveLength(1)
+  })
+
+  test('not when a write restores the start value', () => {
+    const play = new Play(newThenOld)
+    play.initial = 100
+    play.done(0, 5, 'bob', 'read', 100)
+    play.done(10, 15, 'alice', 'write', 40)
+    play.invoke(20, 'alice', 'write', 100)
+    play.done(30, 35, 'bob', 'read', 40)
+    play.done(40, 45, 'bob', 'read', 100)
+    expect(play.found).toEqual([])
+  })
+
   test('the start value after a written one', () => {
     const { play } = upToNew()
     play.done(50, 60, 'carol', 'read', null)
@@ -156,6 +193,22 @@ describe('new-then-old', () => {
     play.done(20, 30, 'alice', 'write', 2)
     play.done(40, 50, 'bob', 'read', 2)
     expect(play.found).toEqual([])
+  })
+})
+
+describe.each([staleRead, newThenOld])('$name, when 2 is read and then 1', detector => {
+  test.each([
+    ['writes 1', { value: 1 }, 0],
+    ['subtracts 1', { f: 'add', value: -1 }, 0],
+    ['adds 1', { f: 'add', value: 1 }, 1],
+  ])('and in between a transaction %s', (_, access, findings) => {
+    const play = new Play(detector)
+    play.done(0, 5, 'alice', 'write', 1)
+    play.done(10, 15, 'alice', 'write', 2)
+    play.done(20, 25, 'bob', 'read', 2)
+    play.invoke(30, 'alice', 'txn', [{ f: 'w', key: 'x', ...access }], '*')
+    play.done(40, 45, 'bob', 'read', 1)
+    expect(play.found).toHaveLength(findings)
   })
 })
 
