@@ -14,7 +14,7 @@ failure:
   says: >-
     For a moment there can be two leaders. The old one cannot commit anything, but it may answer a read with an old
     value. Kyle Kingsbury pointed this out in 2014, and the authors of Consul added the consistent mode to rule it out.
-  source: Armon Dadgar, gist.github.com/armon/11059431
+  source: Dadgar. Consul Consistency. gist.github.com/armon/11059431. Kingsbury. Jepsen, etcd and Consul. 2014
 leftOut: >-
   There are no agents, gossip or health checks. The old leader steps down after 5 s here. A real one does so after
   2.5 s.

@@ -18,7 +18,7 @@ failure:
   source: Couchbase Server documentation, "XDCR Conflict Resolution"
 leftOut: >-
   A Raft election stands in for the cluster manager. We assume that nothing stops the old active copy. The model has
-  two replicas. With the default of one, a durable write needs both copies, and fails after a failover until you
+  two replicas. With only one, a durable write needs both copies, and fails after a failover until you
   rebalance. For XDCR each machine is a whole cluster, and timestamps decide. By default, XDCR counts revisions
   instead.
 sources:

@@ -19,6 +19,11 @@ leftOut: >-
   There are no watches, leases, locks or changes of membership. A follower passes a read on to the leader. In etcd it
   only asks the leader how far the log is committed, and then answers itself. With serializable reads Bob can miss his
   own write here. A real member applies it before it says OK.
+comparedWith:
+  version: "3.4.16"
+  says: >-
+    With --pre-vote on, all answers matched but one. After the network healed, Alice's default reads kept failing for
+    about 8 s. The model has no connections to restore, so n1 is back with the next heartbeat.
 sources:
   - etcd documentation, "etcd API guarantees" and "Failure modes"
 model:

@@ -4,7 +4,7 @@ about: >-
 duringPartition: >-
   A region server that is cut off cannot write to its log. The others cannot use its rows until its ZooKeeper session
   has expired. Then another server replays the log and takes the rows over. HBase asks for a session timeout of 90 s
-  by default, and 20 to 30 s are common.
+  by default.
 withoutPartition: >-
   All reads and writes of a row go to the one server that owns it, so a read sees the latest write. A write waits
   until HDFS has copied the log entry to three machines.

@@ -20,9 +20,14 @@ failure:
     4.2.8. The defaults of that time could lose confirmed writes.
   source: Kingsbury. Jepsen, MongoDB 4.2.6. jepsen.io/analyses/mongodb-4.2.6
 leftOut: >-
-  Raft stands in for MongoDB's own protocol, which is derived from it. There are no shards, arbiters, transactions
-  or rollback files. A secondary shows only committed writes here, while a real one can also show those that are
-  rolled back.
+  Raft stands in for MongoDB's own protocol, which is derived from it. There are no shards, arbiters, transactions or
+  rollback files. A secondary applies a write as soon as it arrives, and follows a new primary at once.
+comparedWith:
+  version: "8.3.7"
+  says: >-
+    Bob's majority write took 14 to 25 s, longer than in the model, because the other secondary first has to find its
+    new sync source. After the slowest failovers, his later read failed. Without a partition, his nearest read was
+    stale in 3 of 60 tries. All other answers matched.
 sources:
   - MongoDB manual, "Default Read Concerns/Write Concerns", "Replica Set Elections" and "Rollbacks During Replica Set Failover"
 model:
@@ -50,5 +55,5 @@ presets:
   - id: mongodb-nearest
     setting: nearest reads
     label: PC/EL
-    says: Any member answers a read, even when it is cut off.
-    set: { reads: local, forward: true }
+    says: Any member answers a read, even when it is cut off. So n1 keeps showing a write that will be rolled back.
+    set: { reads: nearest, forward: true }

@@ -20,6 +20,11 @@ leftOut: >-
   The failover is a naive script. It promotes n2 after 30 s of silence, asks nobody and does not stop n1. Patroni
   would demote n1, and in synchronous_mode it promotes only a synchronous standby. The model rewinds n1 by itself,
   where you would run pg_rewind. Standbys apply changes at once, and pass writes on like a proxy.
+comparedWith:
+  version: "18.6"
+  says: >-
+    All answers matched in all three settings. A script promoted the standby after 30 s. Bob sent his writes to the
+    primary, because a real standby refuses them.
 sources:
   - PostgreSQL manual, "High Availability, Load Balancing, and Replication"
   - Patroni documentation, "Replication modes"

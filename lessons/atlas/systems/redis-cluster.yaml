@@ -21,6 +21,11 @@ failure:
 leftOut: >-
   There is only one shard. Its three copies hold a Raft election, while in Redis the masters of the other shards
   vote. Redis only tries to promote the replica with the most data, so it can lose more than the model does.
+comparedWith:
+  version: "8.8.0"
+  says: >-
+    All answers matched, including the confirmed write that is lost. Bob's write took 17 to 19 s, a little longer than
+    in the model.
 sources:
   - Redis cluster specification, "Write safety" and "Availability"
 model:

@@ -9,15 +9,16 @@ withoutPartition: >-
 settings:
   kfactor: How many extra copies there are.
   partition-detection: Shuts the smaller side down. It is on by default.
-  heartbeat timeout: How long a machine may be silent.
+  heartbeat timeout: How long a machine may be silent, 90 s by default.
 failure:
   says: >-
     VoltDB 6.3 promised strict serializability. In 2016 Jepsen found stale reads, dirty reads and lost writes during
     partitions. One cause was that a replica answered reads from its own state. Version 6.4 fixed them.
   source: Kingsbury. Jepsen, VoltDB 6.3. jepsen.io/analyses/voltdb-6-3
 leftOut: >-
-  With detection, Raft stands in for VoltDB. So writes wait for two copies instead of all, and reads for two, not one. n1 stops answering and comes back by itself, while a real node shuts down and has to be rejoined. We chose
-  the timeout of 10 s.
+  With detection, Raft stands in for VoltDB. So writes wait for two copies instead of all, and reads for two, not one.
+  n1 stops answering and comes back by itself, while a real node shuts down and has to be rejoined. The heartbeat
+  timeout is set to 10 s here. With the default, Bob would wait 90 s.
 sources:
   - Using VoltDB, "Avoiding Network Partitions"
 model:

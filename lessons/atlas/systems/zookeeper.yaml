@@ -16,20 +16,27 @@ failure:
     connected to another server, and may still read 0.
   source: ZooKeeper Programmer's Guide, "Consistency Guarantees"
 leftOut: >-
-  Raft stands in for ZooKeeper's protocol Zab, with a timeout of 4 s. There are no sessions, watches or sync(). So
-  Bob can miss his own write for a moment here, which a real session prevents.
+  Raft stands in for ZooKeeper's protocol Zab. The timeout of 10 s is that of the sample configuration, with
+  syncLimit=5. There are no sessions, watches or sync(). So Bob can miss his own write for a moment here, which a real
+  session prevents.
+comparedWith:
+  version: "3.8.0"
+  says: >-
+    Two things differed. Alice's first read in the partition failed, because it waited behind her own write. Only
+    another session read $200. And after the network healed, she could not read $400 for about 30 s. Read-only mode
+    worked only with localSessionsEnabled.
 sources:
   - ZooKeeper Programmer's Guide and ZooKeeper Internals, "Consistency Guarantees"
   - ZooKeeper Administrator's Guide, "Configuration Parameters"
 model:
-  waitMs: 10000
+  waitMs: 20000
   roles:
     store:
       protocol: raft
       config:
         {
-          electionTimeoutMs: [4000, 5000],
-          heartbeatMs: 500,
+          electionTimeoutMs: [10000, 11000],
+          heartbeatMs: 1000,
           preVote: true,
           checkQuorum: true,
           reads: connected,
@@ -43,5 +50,5 @@ presets:
   - id: zookeeper-read-only
     setting: read-only mode
     label: PC/EL
-    says: n1 goes on answering the reads of clients that allow it.
-    set: { reads: local }
+    says: n1 goes on answering reads. Once it knows that it is alone, it even shows Alice's unconfirmed write.
+    set: { reads: read-only }

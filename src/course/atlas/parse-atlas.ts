@@ -42,6 +42,8 @@ const systemSchema = z.strictObject({
   settings: z.record(z.string(), z.string()),
   failure: z.strictObject({ says: z.string(), source: z.string() }),
   leftOut: z.string(),
+  /** The version of the product that went through the same experiments, and where it differed. */
+  comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
   model: modelSchema,
   presets: z.array(presetSchema).min(1).max(4),

@@ -24,6 +24,8 @@ export interface System {
   readonly failure: { readonly says: string; readonly source: string }
   /** Where the presets differ from the real system. */
   readonly leftOut: string
+  /** How real servers did in the same experiments; null if the model rests on the documentation alone. */
+  readonly comparedWith: { readonly version: string; readonly says: string } | null
   readonly sources: readonly string[]
   readonly presets: readonly Preset[]
 }

@@ -18,14 +18,31 @@ const clockDriftBound = 1.1
 /** A client's call, or one that another server passed on. */
 export const receiveCall = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
   const { memory } = state
-  const { reads } = memory.config
-  const readsAlone = reads === 'local' || (reads === 'connected' && memory.leaderId !== null)
-  if (isRead(call) && readsAlone) answerRead(state, out, from, call)
+  const machine = isRead(call) ? readableAtOnce(state) : null
+  if (machine !== null)
+    answerCall(memory.self, out, from, call, { outcome: 'ok', output: readValue(machine, call.key) })
   else if (memory.role !== 'leader') referToLeader(memory, memory.leaderId, from, call, out)
-  else if (isRead(call) && reads === 'uncommitted')
-    answerCall(memory.self, out, from, call, { outcome: 'ok', output: readValue(afterWholeLog(state), call.key) })
   else if (isRead(call)) read(state, from, call, now, out)
   else write(state, from, call, now, out)
+}
+
+/** The state from which this server answers a read without asking anybody, if its mode of reading allows that. */
+const readableAtOnce = (state: RaftState): MachineState | null => {
+  const { config, leaderId, machine, role } = state.memory
+  switch (config.reads) {
+    case 'local':
+      return machine
+    case 'connected':
+      return leaderId === null ? null : machine
+    case 'read-only':
+      return leaderId === null ? afterWholeLog(state) : machine
+    case 'uncommitted':
+      return role === 'leader' ? afterWholeLog(state) : null
+    case 'nearest':
+      return afterWholeLog(state)
+    default:
+      return null
+  }
 }
 
 /** What the state machine will hold if all of the log is committed. Raft shows this to nobody; MongoDB and Redis do. */

@@ -46,8 +46,8 @@ export const raftOptions = options({
     default: false,
     doc: 'A leader that hears from no majority for an election timeout steps down (dissertation, section 6.2).',
   }),
-  reads: choice(['read-index', 'lease', 'local', 'connected', 'uncommitted'], {
-    doc: 'Who answers a read: the leader after a majority has confirmed that it leads, the leader alone while its lease lasts, or any server at once, which may be stale (dissertation, section 6.4). Two more are not Raft: any server that knows a leader (ZooKeeper), or the leader alone from all of its log, committed or not (MongoDB).',
+  reads: choice(['read-index', 'lease', 'local', 'connected', 'uncommitted', 'nearest', 'read-only'], {
+    doc: 'Who answers a read: the leader after a majority has confirmed that it leads, the leader alone while its lease lasts, or any server at once, which may be stale (dissertation, section 6.4). The others are not Raft. With connected, any server that knows a leader answers (ZooKeeper). With uncommitted, the leader answers from its whole log, committed or not, and with nearest any server does (MongoDB). With read-only, any server answers, and one without a leader uses its whole log (ZooKeeper in read-only mode).',
   }),
   writes: choice(['committed', 'uncommitted'], {
     doc: 'When the leader confirms a write: once it is committed, or at once, so that a failover can lose it (not Raft, but MongoDB with w:1).',

@@ -12,12 +12,12 @@ const DOCUMENTED = `
   mongodb               ?      300   OK   10-13    -   400  400     400      nothing
   mongodb-w1            OK     300   OK   10-13    -   400  400     400      300
   mongodb-linearizable  ?      -     OK   10-13    -   400  400     400      nothing
-  mongodb-nearest       ?      200   OK   10-13    200 400  400     400      nothing
+  mongodb-nearest       ?      300   OK   10-13    300 400  400     400      nothing
   hbase                 ?      200   OK   20-30    -   400  400     400      nothing
   hbase-timeline        ?      200   OK   20-30    200 400  400     400      nothing
   redis-cluster         OK     300   OK   16-17    -   400  400     400      300
-  zookeeper             ?      200   OK   4-6      -   400  400     400      nothing
-  zookeeper-read-only   ?      200   OK   4-6      200 400  400     400      nothing
+  zookeeper             ?      200   OK   10-12    -   400  400     400      nothing
+  zookeeper-read-only   ?      200   OK   10-12    300 400  400     400      nothing
   etcd                  ?      -     OK   1-2      -   400  400     400      nothing
   etcd-serializable     ?      200   OK   1-2      200 400  400     400      nothing
   consul                ?      200   OK   5-10     -   400  400     400      nothing
@@ -108,6 +108,8 @@ test.each([
   ['etcd', 21, 21, '$300'],
   ['zookeeper', 21, 1, '$200, stale'],
   ['mongodb', 21, 1, '$300'],
+  ['mongodb-nearest', 21, 1, '$300'],
+  ['zookeeper-read-only', 21, 1, '$200, stale'],
   ['redis-cluster', 1, 1, '$300'],
   ['postgresql', 1, 1, '$200, stale'],
 ])('without a cut, %s writes in %i ms and reads in %i ms, and Bob then reads %s', (id, writeMs, readMs, gets) => {

@@ -41,7 +41,7 @@ const FAULTS: { readonly [fault: string]: readonly (readonly [string, string, st
   'a follower is cut off': [
     ['etcd', 'goes on without it', 'cut(n2)@0 w@2 s@2.5', 'OK ?'],
     ['etcd-serializable', 'still reads there', 'cut(n2)@0 w@2 s@2.5', 'OK 200'],
-    ['zookeeper', 'reads there until it notices', 'cut(n2)@0 w@1 s@2 s@6', 'OK 200 ?'],
+    ['zookeeper', 'reads there until it notices', 'cut(n2)@0 w@1 s@8 s@12', 'OK 200 ?'],
     ['consul-stale', 'reads there without a leader', 'cut(n2)@0 w@1 s@12', 'OK 200'],
     ['mongodb', 'does not let it take over', 'cut(n2)@0 w@15 h@20 s@25', 'OK 300'],
     ['redis-cluster', 'does not let it take over', 'cut(n2)@0 w@18 h@20 s@25', 'OK 300'],
