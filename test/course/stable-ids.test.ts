@@ -112,6 +112,10 @@ describe('a lesson that was reworded and got a page', () => {
   })
 })
 
+it('a node called __proto__ is refused with its place', () => {
+  expect(() => courseWith({ 'n1: {': '__proto__: {' })).toThrow(/lab.yaml:1.*reserved name/)
+})
+
 it('a folder of lessons reads the same with capitals, hidden files and spaces after ---', () => {
   const folder = scratch()
   cpSync('lessons/template', folder, { recursive: true })

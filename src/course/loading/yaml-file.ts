@@ -1,5 +1,6 @@
 import { isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
 import type { z } from 'zod'
+import { reservedName } from '../../lab/language/reserved-name.ts'
 import { ContentError } from './content-error.ts'
 import { controlCharacterAt } from './control-character.ts'
 
@@ -28,6 +29,8 @@ export const readYaml = (file: string, text: string, firstLine = 1): YamlFile =>
   // `{ do: cut(n1,n2) }` is two keys, and the second has no value.
   visit(document, {
     Pair: (_, { key, value }, path) => {
+      // The schemas would drop this key without a word.
+      if (isScalar(key) && key.value === '__proto__') throw new ContentError(at(key.range?.[0] ?? 0), reservedName())
       const map = path.at(-1)
       if (value === null && isMap(map) && map.flow && isScalar(key))
         throw new ContentError(
