@@ -3,17 +3,17 @@ import { hasComments, parseEditedJson } from '../files/edited-json.ts'
 import { readFile, textOf, UnreadableFile } from '../files/read-file.ts'
 
 /** What holds for every run of the program. `settings.json` has the same members and may be edited. */
-export interface Settings {
+export interface Preferences {
   /** How fast runs play, as a multiple of each lab's own pace. */
   readonly speed: number
   /** False for what the screen should do without, although the terminal can show it. */
   readonly theme: { readonly colour: boolean; readonly unicode: boolean }
 }
 
-export const usualSettings: Settings = { speed: 1, theme: { colour: true, unicode: true } }
+export const usualSettings: Preferences = { speed: 1, theme: { colour: true, unicode: true } }
 
 /** The saved settings, with the default for whatever is missing or invalid. `report` gets one sentence about what was ignored. */
-export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<Settings> => {
+export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<Preferences> => {
   const path = pathOf(directory)
   try {
     const { settings, mistakes } = interpret(membersOf(textIn(path)))
@@ -32,7 +32,7 @@ export const readSettings = async (directory: string, report?: (notice: string) 
  *
  * Call it only where progress has just been saved: conf writes synchronously, and without permission it tries for a whole second.
  */
-export const keepSettings = async (directory: string, settings: Settings): Promise<string | null> => {
+export const keepSettings = async (directory: string, settings: Preferences): Promise<string | null> => {
   const path = pathOf(directory)
   const { default: Conf } = await import('conf')
   try {
@@ -72,7 +72,7 @@ const membersOf = (text: string): Members => {
   return value
 }
 
-const interpret = (members: Members): { readonly settings: Settings; readonly mistakes: readonly string[] } => {
+const interpret = (members: Members): { readonly settings: Preferences; readonly mistakes: readonly string[] } => {
   const mistakes: string[] = []
   const valid = <T>(value: unknown, isValid: (value: unknown) => value is T, rule: string): T | undefined => {
     if (isValid(value)) return value
@@ -81,7 +81,7 @@ const interpret = (members: Members): { readonly settings: Settings; readonly mi
   }
   const speed = valid(members.speed, isSpeed, '"speed" must be a number above 0') ?? usualSettings.speed
   const theme = valid(members.theme, isRecord, '"theme" must be an object')
-  const flag = (name: keyof Settings['theme']): boolean =>
+  const flag = (name: keyof Preferences['theme']): boolean =>
     valid(theme?.[name], value => typeof value === 'boolean', `"${name}" must be true or false`) ??
     usualSettings.theme[name]
   return { settings: { speed, theme: { colour: flag('colour'), unicode: flag('unicode') } }, mistakes }

@@ -1,5 +1,3 @@
-import type { Screen } from './app/model.ts'
-
 /** What a key does, by name. `update` switches over these and never over key names. */
 export type Action =
   | 'help'
@@ -87,14 +85,6 @@ export const keymap: readonly Binding[] = [
   bind('sandbox', '*', 'nearest', 'the nearest run with a finding'),
 ]
 
-/** The scopes that are in force on a screen. Beside a question no lab runs. */
-export const scopesOf = (screen: Screen): readonly Scope[] => {
-  if (screen.kind === 'incident') return ['everywhere', 'incident']
-  if (screen.kind === 'sandbox') return ['everywhere', 'lab', 'sandbox']
-  if (screen.kind !== 'lesson') return ['everywhere']
-  return screen.state.task.kind === 'questions' ? ['everywhere', 'lesson'] : ['everywhere', 'lab', 'lesson']
-}
-
 /** What a key does where these scopes are in force. */
 export const actionOf = (key: string, scopes: readonly Scope[]): Action | undefined =>
   keymap.find(binding => scopes.includes(binding.scope) && binding.keys.includes(key))?.action
@@ -110,14 +100,6 @@ const SHOWN: { readonly [key: string]: string } = {
   down: '↓',
   left: '←',
   right: '→',
-  pageup: 'PgUp',
-  pagedown: 'PgDn',
-  home: 'Home',
-  end: 'End',
-  'shift+left': 'shift ←',
-  'shift+right': 'shift →',
-  'shift+up': 'shift ↑',
-  'shift+down': 'shift ↓',
 }
 
 /** A key as it is printed: arrows as arrows, `escape` as esc. */

@@ -2,12 +2,12 @@ import { join, parse } from 'node:path'
 import { errorCode } from '../files/read-file.ts'
 import { parseRunCode } from '../lab/session/run-code.ts'
 import { writeWhole } from '../progress/write-whole.ts'
-import type { Effect } from '../tui/app/message.ts'
+import type { AppEffect } from '../tui/screen/effect.ts'
 import { shareRun } from '../tui/share/share-run.ts'
 
 /** Saves a run in a new file, and returns a sentence that says where. A short text goes to the clipboard as well. */
 export const saveRun = async (
-  { lab, code, format }: Extract<Effect, { readonly type: 'share' }>,
+  { lab, code, format }: Extract<AppEffect, { readonly type: 'share' }>,
   copy: (text: string) => void,
   folder = '.',
 ): Promise<string> => {

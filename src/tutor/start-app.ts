@@ -13,16 +13,16 @@ import type { ProgressStore } from '../progress/progress-store.ts'
 import { readProgress } from '../progress/read-progress.ts'
 import { keepSettings, readSettings } from '../progress/settings.ts'
 import type { Message, Updated } from '../tui/app/message.ts'
-import { type LabEntry, type Model, startModel } from '../tui/app/model.ts'
+import { type Model, startModel, withRole } from '../tui/app/model.ts'
+import { openIncident } from '../tui/app/open.ts'
 import { type Ports, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { update } from '../tui/app/update.ts'
-import { nextLesson } from '../tui/home/menus.ts'
-import { openIncident } from '../tui/incident/incident-state.ts'
+import { nextLesson } from '../tui/home/next-lesson.ts'
 import { sanitizeLine } from '../tui/plain.ts'
-import { reschedule, startReview } from '../tui/review/review.ts'
+import { reschedule } from '../tui/review/review.ts'
+import type { LabEntry } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
-import { withRole } from '../tui/workshop/workshop.ts'
 import { lookBack, questionOf } from './question-of.ts'
 import { quizAbout } from './quiz-about.ts'
 import type { TutorStart } from './tutor-start.ts'
@@ -120,7 +120,7 @@ const startOf = (home: Model, start: AppStart): Updated => {
     case 'lab':
       return update(home, start.opened)
     case 'review':
-      return startReview(home)
+      return update(home, { type: 'chosen', value: 'review' })
     case 'quiz':
       return quizAbout(home, home.course, start.topic)
     case 'gallery': {

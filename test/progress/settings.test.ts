@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { keepSettings, readSettings, type Settings, usualSettings } from '../../src/progress/settings.ts'
+import { keepSettings, type Preferences, readSettings, usualSettings } from '../../src/progress/settings.ts'
 import { needsPosix } from '../files/needs-posix.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { freshHome } from './home.ts'
 
-const chosen: Settings = {
+const chosen: Preferences = {
   speed: 4,
   theme: { colour: true, unicode: false },
 }
@@ -20,7 +20,7 @@ test('what is kept comes back', async () => {
   expect(await readSettings(directory)).toEqual(chosen)
 })
 
-test.each<[string, string, Settings]>([
+test.each<[string, string, Preferences]>([
   ['empty', '', usualSettings],
   ['that makes no sense in part', '{"speed":"fast","theme":7}', usualSettings],
   ['edited by hand', '{"theme":{"colour":false}}', { ...usualSettings, theme: { colour: false, unicode: true } }],

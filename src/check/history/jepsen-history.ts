@@ -32,7 +32,7 @@ interface Context {
   readonly appended: ReadonlySet<string>
 }
 
-type Effect = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
+type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: Pair): boolean => kind === 'acquire' || kind === 'release'
 
@@ -41,7 +41,7 @@ const stateOf = (value: Edn, { values, hasElements }: Context): Json => {
   return hasElements && 'items' in bare ? jsonOf(bare, item => values.of(item)) : values.of(value)
 }
 
-const transactionOf = (pair: Pair, { file, convention, keys, values }: Context): Effect => {
+const transactionOf = (pair: Pair, { file, convention, keys, values }: Context): OperationFields => {
   const all = microOperationsOf(pair, file)
   const dropsNil = convention === 'knossos' && answerOf(pair) !== undefined
   const outer = pair.call.key
@@ -57,7 +57,7 @@ const transactionOf = (pair: Pair, { file, convention, keys, values }: Context):
 }
 
 /** What an operation asks for, and what it returns if it succeeds. */
-const effectOf = (pair: Pair, context: Context): Effect => {
+const effectOf = (pair: Pair, context: Context): OperationFields => {
   const { kind, call } = pair
   const { values, appended, file } = context
   if (kind === 'txn') return transactionOf(pair, context)

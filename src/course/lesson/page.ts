@@ -54,7 +54,7 @@ const HEADING = /^##\s/
 const MORE = /^###\s+More\s*$/
 const SETTING = /^([a-z]+): *(.*)$/
 
-type Settings = Map<string, { readonly value: string; readonly line: number }>
+type PageOptions = Map<string, { readonly value: string; readonly line: number }>
 
 /** The lines that may stand below the title of a page. docs/labs.md lists them. */
 export const PAGE_SETTINGS = {
@@ -138,7 +138,7 @@ const withNames = (drafts: readonly Draft[], file: string): Page[] => {
   return pages
 }
 
-const namesOf = (settings: Settings, file: string): Pick<Draft, 'id' | 'number'> => {
+const namesOf = (settings: PageOptions, file: string): Pick<Draft, 'id' | 'number'> => {
   const [id, number] = [settings.get('id'), settings.get('number')]
   if (id !== undefined && !STABLE_ID.test(id.value))
     throw new ContentError({ file, line: id.line }, '"id:" is followed by one word, such as one-room-left')
@@ -148,8 +148,8 @@ const namesOf = (settings: Settings, file: string): Pick<Draft, 'id' | 'number'>
 }
 
 /** The lines `name: value` right below the title. */
-const settingsOf = (lines: readonly string[], file: string, firstLine: number): Settings => {
-  const settings: Settings = new Map()
+const settingsOf = (lines: readonly string[], file: string, firstLine: number): PageOptions => {
+  const settings: PageOptions = new Map()
   for (const [index, text] of lines.entries()) {
     const [, name = '', value = ''] = SETTING.exec(text) ?? []
     if (text.trim() === '') break
@@ -166,7 +166,7 @@ const settingsOf = (lines: readonly string[], file: string, firstLine: number): 
 
 const words = (value: string): readonly string[] => value.split(/[\s,]+/).filter(word => word !== '')
 
-const taskOf = (settings: Settings, file: string): Task => {
+const taskOf = (settings: PageOptions, file: string): Task => {
   const [kind, second] = TASKS.filter(name => settings.has(name))
   if (kind === undefined) return { kind: 'read' }
   const { value, line } = settings.get(kind) ?? { value: '', line: 1 }
@@ -190,7 +190,7 @@ const taskOf = (settings: Settings, file: string): Task => {
 const USUAL_VIEWS: readonly ViewName[] = ['map', 'story']
 
 /** A page that does nothing to the run leaves the picture as it is. */
-const viewsOf = (settings: Settings, file: string, before: Draft | undefined): readonly ViewName[] => {
+const viewsOf = (settings: PageOptions, file: string, before: Draft | undefined): readonly ViewName[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isWordsOnly = [...settings.keys()].every(name => ['show', 'questions', 'id', 'number'].includes(name))
   const named = words(value)

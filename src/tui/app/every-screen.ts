@@ -1,51 +1,52 @@
+import { edit } from '../edit.ts'
 import { lessonRecorded } from '../lesson/lesson-keys.ts'
 import { type LessonState, withChanges } from '../lesson/lesson-state.ts'
 import { quizRecorded } from '../quiz/quiz-keys.ts'
 import { posed } from '../quiz/topic-quiz.ts'
-import { showFound } from '../sandbox/sandbox-state.ts'
+import { RUN, showFound } from '../sandbox/sandbox-state.ts'
 import type { Of } from './message.ts'
-import type { Model, Screen } from './model.ts'
+import type { Model, Screen, States } from './model.ts'
 
 // Messages that concern every screen, also those under the one that is shown.
 
-const withEvery = (model: Model, told: (screen: Screen) => Screen): Model => {
-  const [first, ...rest] = model.screens
-  return { ...model, screens: [told(first), ...rest.map(told)] }
+/** Changes the state of the screen of this kind, if one is open. */
+const tell = <Kind extends keyof States>(
+  model: Model,
+  kind: Kind,
+  told: (state: States[Kind]) => States[Kind],
+): Model => {
+  const [home, ...others] = model.screens
+  const change = (screen: Screen): Screen =>
+    'state' in screen && screen.kind === kind ? ({ kind, state: told(screen.state as States[Kind]) } as Screen) : screen
+  return { ...model, screens: [home, ...others.map(change)] }
 }
 
-/** Whatever waits for it is told, also under a screen that was opened meanwhile. */
 export const onRecorded = (model: Model, { happenings, progress, notice }: Of<'recorded'>): Model => {
-  const next = withEvery(model, screen => {
-    if (screen.kind === 'lesson') return { kind: 'lesson', state: lessonRecorded(screen.state, happenings) }
-    return screen.kind === 'quiz' ? { kind: 'quiz', state: quizRecorded(screen.state, happenings) } : screen
-  })
-  return { ...next, progress, notice: notice ?? model.notice }
+  const next = tell(model, 'lesson', state => lessonRecorded(state, happenings))
+  return { ...tell(next, 'quiz', state => quizRecorded(state, happenings)), progress, notice: notice ?? model.notice }
 }
 
 export const onPosed = (model: Model, { source, item }: Of<'question-posed'>): Model =>
-  withEvery(model, screen =>
-    screen.kind === 'quiz' ? { ...screen, state: posed(screen.state, source, item) } : screen,
-  )
+  tell(model, 'quiz', state => posed(state, source, item))
 
 export const onSwept = (model: Model, { runs }: Of<'swept'>): Model =>
-  withEvery(model, screen =>
-    screen.kind === 'sandbox' && screen.state.sweep !== null
-      ? { kind: 'sandbox', state: { ...screen.state, sweep: { ...screen.state.sweep, runs } } }
-      : screen,
+  tell(model, 'sandbox', state =>
+    edit(state, ({ mode }) => {
+      if (mode.kind === 'sweep') mode.runs = runs
+    }),
   )
 
 /** The run that was found takes the place of the one on the stage. */
-export const onNearer = (model: Model, { soFar }: Of<'nearer'>): Model => {
-  const { doing, run, why } = soFar
-  const next = withEvery(model, screen => {
-    if (screen.kind !== 'sandbox' || screen.state.nearest === null) return screen
-    const { state } = screen
-    if (run !== null) return { kind: 'sandbox', state: showFound(state, run) }
-    const nearest = why === null ? { ...screen.state.nearest, doing } : null
-    return { kind: 'sandbox', state: { ...state, nearest } }
-  })
+export const onNearer = (model: Model, { soFar: { doing, run, why } }: Of<'nearer'>): Model => {
   const notice = run === null ? why : 'Found. Press space to watch it, or u to go back to your run.'
-  return notice === null ? next : { ...next, notice }
+  return tell({ ...model, notice: notice ?? model.notice }, 'sandbox', state => {
+    if (state.mode.kind !== 'search') return state
+    if (run !== null) return showFound(state, run)
+    return edit(state, draft => {
+      if (why === null && draft.mode.kind === 'search') draft.mode.doing = doing
+      else draft.mode = RUN
+    })
+  })
 }
 
 /** A lesson that is no longer in the course stays open as it was. */
@@ -54,8 +55,5 @@ export const onCourseChanged = (model: Model, { course, labs, lessons }: Of<'cou
     const found = lessons.find(({ lesson }) => lesson.id === state.lesson.id)
     return found === undefined ? state : withChanges(state, found.lesson, found.lab, model.progress)
   }
-  const next = withEvery(model, screen =>
-    screen.kind === 'lesson' ? { kind: 'lesson', state: changed(screen.state) } : screen,
-  )
-  return { ...next, course, labs, notice: null, left: model.left === null ? null : changed(model.left) }
+  return { ...tell(model, 'lesson', changed), course, labs, notice: null, left: model.left && changed(model.left) }
 }

@@ -1,4 +1,4 @@
-import { isPlaying, type Model, shownScreen, sweepTask } from './model.ts'
+import { isPlaying, type Model, runOn, shownScreen } from './model.ts'
 
 /** What one looks at: another place begins with its words, also the same page once its goal is reached. */
 const placeOf = (model: Model): string => {
@@ -12,10 +12,10 @@ const placeOf = (model: Model): string => {
   return `${model.screens.length} ${kind} ${page} ${step}`
 }
 
-const sessionOf = (model: Model): unknown => {
-  const screen = shownScreen(model)
-  return screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running.session : null
-}
+const sessionOf = (model: Model): unknown => runOn(shownScreen(model))?.session
+
+const isSweeping = ({ screens }: Model): boolean =>
+  screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /** Where words and stage take turns, whoever does something to the run sees what becomes of it. */
 export const facing = (before: Model, next: Model, isTick: boolean): Model => {
@@ -24,6 +24,6 @@ export const facing = (before: Model, next: Model, isTick: boolean): Model => {
     !isTick &&
     (sessionOf(before) !== sessionOf(next) ||
       (isPlaying(next) && !isPlaying(before)) ||
-      sweepTask(before) !== sweepTask(next))
+      isSweeping(before) !== isSweeping(next))
   return acts ? { ...next, front: 'stage' } : next
 }

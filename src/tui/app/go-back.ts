@@ -1,47 +1,28 @@
-import { keepIncident } from '../incident/incident-state.ts'
+import { edit } from '../edit.ts'
 import { isLastPage } from '../lesson/lesson-state.ts'
-import { stopTopic } from '../quiz/topic-quiz.ts'
-import { closed, type Model, type Screen, withShown } from './model.ts'
+import { pause } from '../stage/running-lab.ts'
+import { closed, type Model, type Screen, shownScreen, withShown } from './model.ts'
 
-/** Escape first lets go of what lies on top: a selection, the timeline, an answer that was chosen. */
-export const holdsBack = (screen: Screen): boolean => {
+/** Whether escape goes to the screen, which may have a selection or a step to take back first. */
+export const takesEscape = (screen: Screen): boolean => {
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'
-  if (screen.kind === 'sandbox') {
-    const { selection, letters, without, view, sweep, nearest } = screen.state
-    return selection !== null || letters || without !== null || view !== 'page' || sweep !== null || nearest !== null
-  }
-  const quiz =
-    screen.kind === 'quiz'
-      ? screen.state.quiz
-      : screen.kind === 'lesson' && screen.state.task.kind === 'questions'
-        ? screen.state.task.quiz
-        : null
-  return quiz?.question.phase === 'certainty'
+  if (screen.kind !== 'lesson') return screen.kind === 'sandbox' || screen.kind === 'quiz'
+  return screen.state.task.kind === 'questions' && screen.state.task.quiz?.question.phase === 'certainty'
 }
 
-/** A sandbox that is left goes on where it stood when it is opened again. */
-export const onBack = (model: Model, screen: Screen): Model => {
+/** Leaves the screen that is shown. Lessons, incidents and sandboxes are kept, to go on where they stood. */
+export const goBack = (model: Model): Model => {
+  const screen = shownScreen(model)
   if (screen.kind === 'home')
     return screen.track === null ? model : withShown(model, { ...screen, track: null, at: `track ${screen.track}` })
   if (screen.kind === 'more' && screen.reads !== null) return withShown(model, { ...screen, reads: null })
-  // A quiz that is left says first how many were right.
-  if (screen.kind === 'quiz' && screen.state.source !== null) {
-    const state = stopTopic(screen.state, model.course, model.progress)
-    if (state.results.length > 0) return withShown(model, { kind: 'quiz', state })
-  }
-  const left = closed(model)
-  if (screen.kind === 'lesson' && isLastPage(screen.state)) return { ...left, left: null }
-  if (screen.kind === 'lesson')
-    return { ...left, left: { ...screen.state, running: { ...screen.state.running, playing: false } } }
-  if (screen.kind === 'incident') return keepIncident(left, screen.state)
-  if (screen.kind !== 'sandbox') return left
-  const { state } = screen
-  const isTouched = state.running.session.index > 0
-  return {
-    ...left,
-    notice: isTouched
-      ? 'This run is kept until you quit. It goes on when you open the same sandbox again.'
-      : left.notice,
-    sandboxes: { ...left.sandboxes, [state.name]: { ...state, running: { ...state.running, playing: false } } },
-  }
+  return edit(closed(model), draft => {
+    if (screen.kind === 'lesson')
+      draft.left = isLastPage(screen.state) ? null : { ...screen.state, running: pause(screen.state.running) }
+    if (screen.kind === 'incident') draft.leftIncidents[screen.state.outage.incident.id] = screen.state
+    if (screen.kind !== 'sandbox') return
+    draft.sandboxes[screen.state.name] = screen.state
+    if (screen.state.running.session.index > 0)
+      draft.notice = 'This run is kept until you quit. It goes on when you open the same sandbox again.'
+  })
 }

@@ -1,16 +1,16 @@
-import { actionOf, scopesOf } from '../keymap.ts'
+import { actionOf } from '../keymap.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
 import type { QuizState } from '../quiz/quiz-state.ts'
 import { lettered } from '../sandbox/sandbox-state.ts'
 import { missingCode } from '../workshop/workshop.ts'
-import { type Model, shownScreen } from './model.ts'
+import { type Model, scopesOf, shownScreen } from './model.ts'
 
 const isMinusSign = (quiz: QuizState | null, id: string): boolean => id === '-' && quiz?.question.form === 'number'
 
 /** Whether the keymap or the screen has a use for this letter or sign. A locked page takes only digits. */
 export const isBound = (model: Model, id: string): boolean => {
   const screen = shownScreen(model)
-  if (missingCode(model) !== null) return false
+  if (screen.kind === 'lesson' && missingCode(screen.state, model.workshop) !== null) return false
   if (actionOf(id, scopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz') return isMinusSign(screen.state.quiz, id)
   if (screen.kind === 'lesson') {
@@ -18,8 +18,8 @@ export const isBound = (model: Model, id: string): boolean => {
     return task.kind === 'questions' ? isMinusSign(task.quiz, id) : pageOf(screen.state).keys.includes(id)
   }
   if (screen.kind !== 'sandbox') return false
-  const { running, letters } = screen.state
+  const { running, mode } = screen.state
   const { keys, knobs } = running.session.lab
-  if (letters) return lettered(running).has(id)
+  if (mode.kind === 'letters') return lettered(running).has(id)
   return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
 }

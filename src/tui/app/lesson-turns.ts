@@ -1,28 +1,22 @@
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import { openIncident } from '../incident/incident-state.ts'
+import { followingLesson } from '../home/next-lesson.ts'
 import { expectedRun } from '../lesson/expected-run.ts'
 import type { LessonTurn } from '../lesson/lesson-keys.ts'
 import { pageLeft, pageOf, turnTo } from '../lesson/lesson-state.ts'
 import { trackEndedBy } from '../review/look-back.ts'
 import { withVotes } from '../workshop/vote.ts'
-import { followingLesson } from '../workshop/workshop.ts'
+import { applyTurn } from './apply-turn.ts'
 import type { Of, Updated } from './message.ts'
-import { closed, HOME, type Model, opened, withShown } from './model.ts'
+import { closed, HOME, type Model, opened, withWorkshop } from './model.ts'
+import { openIncident } from './open.ts'
 
-/** The lesson after a turn: what happened is recorded, and the screen goes on. */
-export const turned = (model: Model, turn: LessonTurn): Updated => {
-  const { state, happenings = [], notice, leaves, copies, incident } = turn
-  if (incident !== undefined) return [openIncident(model, incident), []]
-  const [shown, effects] = leaves
-    ? onward(model, state.lesson.id)
-    : copied(
-        {
-          ...withShown(model, { kind: 'lesson', state: withVotes(state, model) }),
-          notice: notice === undefined ? model.notice : notice,
-        },
-        copies,
-      )
-  return [shown, happenings.length === 0 ? effects : [{ type: 'record', happenings }, ...effects]]
+/** Like `applyTurn`, with what only a lesson can ask for. */
+export const applyLessonTurn = (model: Model, turn: LessonTurn): Updated => {
+  if (turn.incident !== undefined) return [openIncident(model, turn.incident), []]
+  const state = withVotes(turn.state, model)
+  const [next, effects] = applyTurn(withWorkshop(model, turn.workshop ?? {}), 'lesson', { ...turn, state })
+  const [shown, more] = turn.finishes ? onward(next, state.lesson.id) : [next, []]
+  return [shown, [...effects, ...more]]
 }
 
 /** From the end of a lesson to the next one, with a look back at the end of a track; home once there is none. */
@@ -34,10 +28,6 @@ const onward = (model: Model, lesson: string): Updated => {
   if (track !== undefined) return [over, [{ type: 'look-back', track, progress: model.progress, next: next ?? null }]]
   return next === undefined ? [closed(over), []] : [over, [{ type: 'open-lesson', id: next.id }]]
 }
-
-/** A run that is copied is shown as well, because not every terminal has a clipboard. */
-export const copied = (model: Model, code: string | undefined): Updated =>
-  code === undefined ? [model, []] : [{ ...model, code }, [{ type: 'copy', text: code }]]
 
 /** If a workshop leaves out the page with this number, the next one that it has takes its place, or else its last. */
 const chosenPage = ({ pages }: Lesson, number: number): number => {

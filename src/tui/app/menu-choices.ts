@@ -1,16 +1,13 @@
 import { dateOf } from '../../course/incidents/incident.ts'
-import { findTopic, type quizTopics } from '../../course/quiz/quiz-topic.ts'
-import { compareWith, openSystem } from '../atlas/atlas-keys.ts'
-import { nextLesson } from '../home/menus.ts'
-import { openIncident } from '../incident/incident-state.ts'
+import { findTopic } from '../../course/quiz/quiz-topic.ts'
+import { compare } from '../atlas/atlas-state.ts'
+import { nextLesson } from '../home/next-lesson.ts'
 import { pressLetter } from '../lesson/lesson-keys.ts'
-import { startTopic } from '../quiz/topic-quiz.ts'
-import { startReview } from '../review/review.ts'
 import { sandboxLetter } from '../sandbox/sandbox-keys.ts'
-import { openGoTo } from '../workshop/go-to.ts'
-import { turned } from './lesson-turns.ts'
-import type { Effect, Updated } from './message.ts'
+import { applyLessonTurn } from './lesson-turns.ts'
+import type { Updated } from './message.ts'
 import { closed, type Model, opened, type Shown, shownScreen, withShown } from './model.ts'
+import { openGoTo, openIncident, openQuiz, openSystem } from './open.ts'
 
 export const onHighlighted = (model: Model, value: string): Model => {
   const screen = shownScreen(model)
@@ -30,11 +27,13 @@ export const onChosen = (model: Model, value: string): Updated => {
     }
     case 'systems':
       return [openSystem(model, value), []]
-    case 'compare-with':
-      return [compareWith(model, screen.first, value), []]
+    case 'compare-with': {
+      const system = model.atlas.find(({ id }) => id === value)
+      return [system ? withShown(model, { kind: 'comparison', state: compare(screen.first, system) }) : model, []]
+    }
     case 'topics': {
       const topic = findTopic(model.course, value)
-      return topic === undefined ? [model, []] : startQuizAbout(model, topic)
+      return topic === undefined ? [model, []] : openQuiz(model, topic)
     }
     case 'search': {
       const [kind, id = ''] = value.split(' ')
@@ -49,13 +48,6 @@ export const onChosen = (model: Model, value: string): Updated => {
   }
 }
 
-/** Begins a quiz outside the lessons. */
-export const startQuizAbout = (model: Model, topic: ReturnType<typeof quizTopics>[number]): Updated => {
-  const state = startTopic(topic, model.progress)
-  const effects: readonly Effect[] = state.source === null ? [] : [{ type: 'pose-question', source: state.source }]
-  return [opened(model, { kind: 'quiz', state }), effects]
-}
-
 const fromHome = (model: Model, screen: Shown<'home'>, value: string): Updated => {
   const [kind, track = ''] = value.split(' ')
   if (kind === 'track')
@@ -63,7 +55,7 @@ const fromHome = (model: Model, screen: Shown<'home'>, value: string): Updated =
   const named = model.course.tracks.find(({ id }) => id === track)
   if (kind === 'look-back' && named !== undefined)
     return [model, [{ type: 'look-back', track: named, progress: model.progress, next: null }]]
-  if (value === 'review') return startReview(model)
+  if (value === 'review') return [model, [{ type: 'schedule-review', progress: model.progress, starts: true }]]
   if (value === 'today') return [openIncident(model, dateOf(model.nowMs)), []]
   if (value === 'sandbox') return [opened(model, { kind: 'labs', at: model.labs[0]?.name ?? '' }), []]
   if (value === 'gallery') return [opened(model, { kind: 'gallery', at: model.course.gallery[0]?.id ?? '' }), []]
@@ -85,7 +77,7 @@ const fromMore = (model: Model, screen: Shown<'more'>, value: string): Updated =
   const below = shownScreen(back)
   const [kind, name = ''] = value.split(' ')
   if (kind === 'system') return [openSystem(back, name), []]
-  if (kind === 'letter' && below.kind === 'lesson') return turned(back, pressLetter(below.state, name))
+  if (kind === 'letter' && below.kind === 'lesson') return applyLessonTurn(back, pressLetter(below.state, name))
   if (kind === 'letter' && below.kind === 'sandbox')
     return [withShown(back, { kind: 'sandbox', state: sandboxLetter(below.state, name).state }), []]
   return [model, []]

@@ -1,69 +1,39 @@
-import type { System } from '../../course/atlas/system.ts'
-import type { CourseIndex, LessonSummary, Track } from '../../course/catalogue/course.ts'
-import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
-import type { Progress } from '../../course/learner/progress.ts'
-import type { Belief } from '../../course/review/beliefs.ts'
-import type { Scheduled } from '../../course/review/due.ts'
 import type { ManyRuns } from '../../lab/sweep/lab-runs.ts'
-import type { Settings } from '../../progress/settings.ts'
-import type { AtlasScreen } from '../atlas/atlas-state.ts'
+import type { Preferences } from '../../progress/settings.ts'
+import type { Comparison, SystemState } from '../atlas/atlas-state.ts'
+import { edit } from '../edit.ts'
+import type { Covered, MenuState } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
+import type { Scope } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { TopicQuiz } from '../quiz/topic-quiz.ts'
+import type { LookBack } from '../review/look-back.ts'
 import type { NearestTask } from '../sandbox/nearest.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
-import type { Theme } from '../theme.ts'
-import type { Workshop } from '../workshop/workshop.ts'
-import { type Front, isTooSmall, type Size } from './layout.ts'
+import type { Context } from '../screen/context.ts'
+import { isTooSmall } from '../screen/layout.ts'
+import type { RunningLab } from '../stage/running-lab.ts'
+import type { Role, Workshop } from '../workshop/workshop.ts'
 
-/** A lab that can be opened in the sandbox. */
-export interface LabEntry {
-  readonly name: string
-  readonly title: string
-  readonly about: string
+/** The state of each screen that is not a menu. */
+export interface States {
+  readonly lesson: LessonState
+  readonly sandbox: SandboxState
+  readonly incident: IncidentState
+  readonly system: SystemState
+  readonly comparison: Comparison
+  readonly quiz: TopicQuiz
+  readonly 'look-back': LookBack
+  readonly 'go-to': string
 }
 
-/** What is on the screen. `at` is the entry of a menu that the cursor stands on. */
 export type Screen =
-  /** `track` is the one whose lessons are listed. */
-  | { readonly kind: 'home'; readonly at: string; readonly track: string | null }
-  | { readonly kind: 'lesson'; readonly state: LessonState }
-  | { readonly kind: 'sandbox'; readonly state: SandboxState }
-  | { readonly kind: 'incident'; readonly state: IncidentState }
-  | AtlasScreen
-  | { readonly kind: 'go-to'; readonly typed: string }
-  | { readonly kind: 'labs'; readonly at: string }
-  | { readonly kind: 'gallery'; readonly at: string }
-  | { readonly kind: 'topics'; readonly at: string }
-  | { readonly kind: 'quiz'; readonly state: TopicQuiz }
-  /** The end of a track. `shown` is the number of the belief on the stage, `next` the lesson that enter opens. */
-  | {
-      readonly kind: 'look-back'
-      readonly track: Track
-      readonly beliefs: readonly Belief[]
-      readonly shown: number
-      readonly next: LessonSummary | null
-    }
-  | { readonly kind: 'glossary'; readonly at: string }
-  | { readonly kind: 'search'; readonly query: string; readonly at: string }
-  /** Everything that can be done on the screen below, behind `?`. `reads` is a text of the page that was opened from here. */
-  | { readonly kind: 'more'; readonly at: string; readonly reads: 'about' | 'sources' | null }
+  | MenuState
+  | { [Kind in keyof States]: { readonly kind: Kind; readonly state: States[Kind] } }[keyof States]
 
 /** The whole state of the program on the screen. */
-export interface Model {
-  /** The wall clock when the latest message came, in milliseconds since 1970. */
-  readonly nowMs: number
-  readonly size: Size
-  readonly theme: Theme
-  readonly course: CourseIndex
-  readonly labs: readonly LabEntry[]
-  readonly glossary: readonly GlossaryEntry[]
-  /** The real systems. Empty until a screen needs them. */
-  readonly atlas: readonly System[]
-  readonly progress: Progress
-  /** When mistakes come back. It is worked out after the first picture, and after every answer. */
-  readonly schedule: readonly Scheduled[]
-  readonly settings: Settings
+export interface Model extends Context {
+  readonly settings: Preferences
   /** What is shown last, the screens to go back to before it. Never empty. */
   readonly screens: readonly [Screen, ...Screen[]]
   /** The lesson where the learner left off; home shows its stage. Null until it is loaded. */
@@ -71,13 +41,9 @@ export interface Model {
   /** Sandboxes that were left: each goes on where it stood. */
   readonly sandboxes: { readonly [name: string]: SandboxState }
   /** Incidents that were left, by their id. */
-  readonly leftIncidents?: { readonly [id: string]: IncidentState }
-  readonly front: Front
-  readonly workshop: Workshop
+  readonly leftIncidents: { readonly [id: string]: IncidentState }
   /** The code of a run that was copied; it covers the screen until the next key. */
   readonly code: string | null
-  /** A sentence above the keys; it stays until the next key. */
-  readonly notice: string | null
 }
 
 export type Shown<Kind extends Screen['kind']> = Extract<Screen, { readonly kind: Kind }>
@@ -87,7 +53,16 @@ export const HOME: Screen = { kind: 'home', at: 'continue', track: null }
 export const startModel = (
   start: Omit<
     Model,
-    'screens' | 'left' | 'sandboxes' | 'glossary' | 'atlas' | 'code' | 'front' | 'schedule' | 'workshop'
+    | 'screens'
+    | 'left'
+    | 'sandboxes'
+    | 'leftIncidents'
+    | 'glossary'
+    | 'atlas'
+    | 'code'
+    | 'front'
+    | 'schedule'
+    | 'workshop'
   >,
 ): Model => ({
   ...start,
@@ -96,6 +71,7 @@ export const startModel = (
   schedule: [],
   left: null,
   sandboxes: {},
+  leftIncidents: {},
   code: null,
   front: 'words',
   workshop: { role: 'alone', sign: null, codes: [], typed: '', votedAtMs: 0 },
@@ -123,16 +99,42 @@ export const closed = (model: Model): Model => {
   return { ...model, screens: [home, ...others.slice(0, -1)] }
 }
 
-/** The runs that are to be made now, also while another screen lies on top. */
-export const sweepTask = (model: Model): ManyRuns | null => {
-  const sandbox = model.screens.find(screen => screen.kind === 'sandbox')
-  return sandbox?.state.sweep?.task ?? null
+export const withWorkshop = (model: Model, change: Partial<Workshop>): Model => ({
+  ...model,
+  workshop: { ...model.workshop, ...change },
+})
+
+export const withRole = (model: Model, role: Role): Model =>
+  edit(model, ({ workshop, size }) => {
+    workshop.role = role
+    size.isProjected = role === 'leader'
+  })
+
+/** The scopes that are in force on a screen. Beside a question no lab runs. */
+export const scopesOf = (screen: Screen): readonly Scope[] => {
+  if (screen.kind === 'incident') return ['everywhere', 'incident']
+  if (screen.kind === 'sandbox') return ['everywhere', 'lab', 'sandbox']
+  if (screen.kind !== 'lesson') return ['everywhere']
+  return screen.state.task.kind === 'questions' ? ['everywhere', 'lesson'] : ['everywhere', 'lab', 'lesson']
 }
 
-/** The finding that is to be looked for now. */
-export const nearestTask = (model: Model): NearestTask | null => {
-  const sandbox = model.screens.find(screen => screen.kind === 'sandbox')
-  return sandbox?.state.nearest?.task ?? null
+/** What help and search need to know about the screen that they cover. */
+export const coveredBy = ({ screens }: Model): Covered => {
+  const screen = screens.at(-2) ?? HOME
+  return {
+    lesson: screen.kind === 'lesson' ? screen.state : null,
+    lab: runOn(screen)?.session.lab,
+    scopes: scopesOf(screen),
+  }
+}
+
+export const runOn = (screen: Screen): RunningLab | undefined =>
+  screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
+
+/** The sweep or search that the sandbox is waiting for, even while another screen covers it. */
+export const backgroundTask = (model: Model): ManyRuns | NearestTask | null => {
+  const mode = model.screens.find(screen => screen.kind === 'sandbox')?.state.mode
+  return mode !== undefined && 'task' in mode ? mode.task : null
 }
 
 /** Whether time has to flow: something on the screen plays. */
@@ -140,5 +142,5 @@ export const isPlaying = (model: Model): boolean => {
   const screen = shownScreen(model)
   if (isTooSmall(model.size) || model.code !== null || model.workshop.sign !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.outage.nowMs
-  return (screen.kind === 'lesson' || screen.kind === 'sandbox') && screen.state.running.playing
+  return runOn(screen)?.playing ?? false
 }

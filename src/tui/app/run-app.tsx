@@ -2,16 +2,18 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
 import type { LabRuns, ManyRuns } from '../../lab/sweep/lab-runs.ts'
-import type { Settings } from '../../progress/settings.ts'
+import type { Preferences } from '../../progress/settings.ts'
 import { actionOf } from '../keymap.ts'
 import type { NearestSoFar, NearestTask } from '../sandbox/nearest.ts'
+import type { AppEffect } from '../screen/effect.ts'
 import { InkInput } from '../terminal/ink-input.ts'
 import { inkRenderer } from '../terminal/ink-renderer.ts'
 import type { Key } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
-import type { Effect, Message } from './message.ts'
-import { isPlaying, type Model, nearestTask, shownScreen, sweepTask } from './model.ts'
+import { Curtain } from './curtain.ts'
+import type { Message } from './message.ts'
+import { backgroundTask, isPlaying, type Model, shownScreen } from './model.ts'
 import { isMenu, update } from './update.ts'
 
 // What happens when somebody presses `+` while a lab plays:
@@ -19,6 +21,7 @@ import { isMenu, update } from './update.ts'
 //   KeyReader       (terminal/key-reader.ts) makes a key of the bytes that the terminal sends
 //   RunningApp.key  hands it to `update`, or in a menu to Ink, which moves the cursor and sends a message about it
 //   update          (update.ts) makes the next model, and names the effects that are to be done at the edge: here, to keep the speed
+//                   (a key of one screen goes to that screen, and apply-turn.ts does what it asks for)
 //   App             (app.tsx) makes elements of the model; in them the picture of the run stands in rows that our own canvas has drawn
 //   FrameStream     (terminal/frame-stream.ts) takes the frame that Ink lays out, and writes the rows that changed
 //
@@ -28,17 +31,17 @@ import { isMenu, update } from './update.ts'
 export interface Ports {
   /** Makes it durable and returns the new progress; `notice` says when nothing can be saved. */
   record(happenings: readonly Happening[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
-  keepSettings(settings: Settings): Promise<void>
+  keepSettings(settings: Preferences): Promise<void>
   /** Puts a text on the clipboard. */
   copy(text: string): void
   /** Saves a run, and returns a sentence that says where. */
-  share(effect: Extract<Effect, { type: 'share' }>): Promise<string>
+  share(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Makes many runs without holding anybody up, and tells again and again what came of them so far. */
   sweep(task: ManyRuns, stop: AbortSignal): AsyncIterable<LabRuns>
   /** Looks for the nearest run with a finding, and tells again and again how far it is. */
   nearest(task: NearestTask, stop: AbortSignal): AsyncIterable<NearestSoFar>
   /** Answers the effects that open something. */
-  open(effect: Exclude<Effect, { type: 'record' | 'keep-settings' | 'copy' | 'share' | 'quit' }>): Promise<Message>
+  open(effect: Exclude<AppEffect, { type: 'record' | 'keep-settings' | 'copy' | 'share' | 'quit' }>): Promise<Message>
 }
 
 /** The app while it runs. */
@@ -55,7 +58,7 @@ export interface RunningApp {
 /** Frames a second while something plays. */
 const FRAMES_PER_S = 15
 
-const opensScreen = (effect: Effect): boolean =>
+const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-lab' ||
   (effect.type === 'schedule-review' && effect.starts) ||
   (effect.type === 'open-lesson' && effect.shows !== false)
@@ -65,63 +68,26 @@ const pageShown = (model: Model): number | null => {
   return screen.kind === 'lesson' ? screen.state.page : null
 }
 
-/** Long work that goes on for as long as the model has a task for it. */
-class Work<Task> {
-  stop = new AbortController()
-  private task: Task | null = null
-  private readonly taskOf: (model: Model) => Task | null
-  private readonly begin: (task: Task, stop: AbortSignal) => Promise<void>
-
-  constructor(taskOf: (model: Model) => Task | null, begin: (task: Task, stop: AbortSignal) => Promise<void>) {
-    this.taskOf = taskOf
-    this.begin = begin
-  }
-
-  keepUp(model: Model, onError: (error: unknown) => void): void {
-    const task = this.taskOf(model)
-    if (task === this.task) return
-    this.stop.abort()
-    this.stop = new AbortController()
-    this.task = task
-    if (task !== null) this.begin(task, this.stop.signal).catch(onError)
-  }
-}
-
 /** Runs the app on a terminal until it quits: messages in, frames out, effects done in order. */
-export const runApp = (terminal: Terminal, start: Model, first: readonly Effect[], ports: Ports): RunningApp => {
+export const runApp = (terminal: Terminal, start: Model, first: readonly AppEffect[], ports: Ports): RunningApp => {
   const renderer = inkRenderer(terminal)
   let model = start
   let clock: NodeJS.Timeout | undefined
   let lastTickMs = 0
-  const works = [
-    new Work(sweepTask, async (task, stop) => {
-      for await (const runs of ports.sweep(task, stop)) if (!stop.aborted) dispatch({ type: 'swept', runs })
-    }),
-    new Work(nearestTask, async (task, stop) => {
-      for await (const soFar of ports.nearest(task, stop)) if (!stop.aborted) dispatch({ type: 'nearer', soFar })
-    }),
-  ]
+  let work = { task: backgroundTask(start), stop: new AbortController() }
   let queue = Promise.resolve()
-  // What is asked for at the start is the first thing on the screen, without a glimpse of home.
-  let isComing = first.some(opensScreen)
-  // A key that was pressed before the first picture was meant for no screen, so it does nothing.
-  let isSeen = false
-  let tellSeen = (): void => {}
-  const firstPicture = new Promise<void>(resolve => {
-    tellSeen = resolve
-  })
-  // The same goes for enter and a new page, which would be turned unread.
-  let isUnread = false
+  const curtain = new Curtain()
+  const crash = (error: unknown): void => terminal.crash(error)
 
-  const perform = async (effect: Effect): Promise<void> => {
+  const perform = async (effect: AppEffect): Promise<void> => {
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') return ports.copy(effect.text)
     // The first picture does not wait for the scheduler to load.
-    if (effect.type === 'schedule-review' && !effect.starts) await firstPicture.then(() => nextTurn())
+    if (effect.type === 'schedule-review' && !effect.starts) await curtain.risen.then(() => nextTurn())
     try {
       if (effect.type === 'record') {
         const { happenings } = effect
-        await firstPicture
+        await curtain.risen
         dispatch({ type: 'recorded', happenings, ...(await ports.record(happenings)) })
       } else if (effect.type === 'keep-settings') {
         // Nothing else happens while the disk is written to, so the picture comes first.
@@ -136,11 +102,11 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly Effect[
       dispatch({ type: 'failed', sentence: error.message })
     }
   }
-  const enqueue = (effects: readonly Effect[]): void => {
+  const enqueue = (effects: readonly AppEffect[]): void => {
     for (const effect of effects) {
       // Quitting does not wait for a lesson that is being opened.
       if (effect.type === 'quit') void perform(effect)
-      else queue = queue.then(() => perform(effect)).catch(error => terminal.crash(error))
+      else queue = queue.then(() => perform(effect)).catch(crash)
     }
   }
   const dispatch = (message: Message): void => {
@@ -149,37 +115,26 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly Effect[
     const changed = next !== model
     const isTurned = pageShown(next) !== pageShown(model)
     model = next
-    isComing &&= message.type === 'resize'
-    if (isTurned) turnPage()
-    if (changed && !isComing) draw()
+    if (curtain.phase === 'down' ? message.type !== 'resize' : changed) draw(isTurned)
     keepTime()
-    for (const work of works) work.keepUp(model, error => terminal.crash(error))
+    keepWorking().catch(crash)
     // While a code is shown the terminal can select it.
     terminal.mouse(shownScreen(model).kind === 'sandbox' && model.code === null)
     enqueue(effects)
   }
-  /** Shows a new page two turns later, when the keys that wait in the terminal have been read. */
-  const turnPage = (): void => {
-    isUnread = true
-    setImmediate(() =>
-      setImmediate(() => {
-        isUnread = false
-        if (!isComing) draw()
-      }),
-    )
-  }
-  const draw = (): void => {
-    if (isUnread) return
-    if (isSeen) {
-      renderer.render(<App model={model} send={dispatch} />)
-      tellSeen()
-    }
-    // One turn later, when the keys that wait in the terminal have been read.
-    else
-      setImmediate(() => {
-        isSeen = true
-        draw()
-      })
+  const draw = (isNewPage: boolean): void =>
+    void curtain.show(() => renderer.render(<App model={model} send={dispatch} />), isNewPage).catch(crash)
+  /** A sweep or a search goes on for as long as the model asks for it. */
+  const keepWorking = async (): Promise<void> => {
+    const task = backgroundTask(model)
+    if (task === work.task) return
+    work.stop.abort()
+    work = { task, stop: new AbortController() }
+    if (task === null) return
+    const { signal } = work.stop
+    if ('finding' in task) {
+      for await (const soFar of ports.nearest(task, signal)) if (!signal.aborted) dispatch({ type: 'nearer', soFar })
+    } else for await (const runs of ports.sweep(task, signal)) if (!signal.aborted) dispatch({ type: 'swept', runs })
   }
   const keepTime = (): void => {
     if (!isPlaying(model)) {
@@ -200,15 +155,15 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly Effect[
 
   terminal.onClose(() => {
     clearInterval(clock)
-    for (const work of works) work.stop.abort()
+    work.stop.abort()
   })
-  if (!isComing) draw()
+  // What is asked for at the start is the first thing on the screen, without a glimpse of home.
+  if (!first.some(opensScreen)) draw(false)
   keepTime()
   enqueue(first)
   return {
     key: key => {
-      if (!isSeen && actionOf(key.id, ['everywhere']) !== 'quit') return
-      if (isUnread && actionOf(key.id, ['everywhere']) === 'next') return
+      if (!curtain.admits(actionOf(key.id, ['everywhere']))) return
       if (isMenu(model) && InkInput.takes(key.id)) renderer.press(key.id)
       else dispatch({ type: 'key', ...key })
     },

@@ -1,29 +1,40 @@
 import { comparisonKey, systemKey } from '../atlas/atlas-keys.ts'
-import { menuOf } from '../home/menus.ts'
 import { incidentKey, tickIncident } from '../incident/incident-keys.ts'
-import { actionOf, type Pressed, scopesOf } from '../keymap.ts'
+import { actionOf, type Pressed } from '../keymap.ts'
 import { lessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { areEqual } from '../lesson/lesson-state.ts'
 import { sanitize } from '../plain.ts'
 import { quizKey } from '../quiz/quiz-keys.ts'
 import { lookBackKey } from '../review/look-back.ts'
-import { onScheduled, reschedule } from '../review/review.ts'
+import { reschedule } from '../review/review.ts'
 import { sandboxClick, sandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
+import { isTooSmall, layoutOf, stageColumn } from '../screen/layout.ts'
 import { shareKey } from '../share/share-keys.ts'
 import type { Key } from '../terminal/key.ts'
 import { meantKey } from '../terminal/meant-key.ts'
-import { goToKey, openGoTo } from '../workshop/go-to.ts'
+import { goToKey, isPlace } from '../workshop/go-to.ts'
 import { pasteCode, workshopKey } from '../workshop/workshop-keys.ts'
+import { applyTurn } from './apply-turn.ts'
 import { onCourseChanged, onNearer, onPosed, onRecorded, onSwept } from './every-screen.ts'
 import { facing } from './facing.ts'
-import { holdsBack, onBack } from './go-back.ts'
+import { goBack, takesEscape } from './go-back.ts'
 import { isBound } from './is-bound.ts'
-import { isTooSmall, layoutOf, stageColumn } from './layout.ts'
-import { copied, onLessonOpened, turned } from './lesson-turns.ts'
+import { applyLessonTurn, onLessonOpened } from './lesson-turns.ts'
 import { onChosen, onHighlighted } from './menu-choices.ts'
 import type { Message, Of, Updated } from './message.ts'
-import { closed, type Model, opened, type Screen, type Shown, shownScreen, withShown } from './model.ts'
+import {
+  closed,
+  type Model,
+  opened,
+  runOn,
+  type Screen,
+  type Shown,
+  scopesOf,
+  shownScreen,
+  withShown,
+} from './model.ts'
+import { openGoTo, openReview } from './open.ts'
 import { onSpeed } from './speed.ts'
 
 /** The one transition function: pure, total, and the only thing that changes a model. */
@@ -53,10 +64,12 @@ const updated = (model: Model, message: Message): Updated => {
       const isAnswer = message.happenings.some(({ kind }) => kind === 'answered' || kind === 'observed')
       return [next, isAnswer ? reschedule(next) : []]
     }
-    case 'review-scheduled':
-      return onScheduled(model, message)
+    case 'review-scheduled': {
+      const next = { ...model, schedule: message.schedule }
+      return message.starts ? openReview(next) : [next, []]
+    }
     case 'looked-back':
-      return [opened({ ...model, screens: [model.screens[0]] }, message.screen), []]
+      return [opened({ ...model, screens: [model.screens[0]] }, { kind: 'look-back', state: message.state }), []]
     case 'lesson-opened':
       return onLessonOpened(model, message)
     case 'lab-opened': {
@@ -102,10 +115,13 @@ const onKey = (model: Model, screen: Screen, key: Key): Updated => {
   const closesSign = key.id === 'q' && model.workshop.sign !== null && !isTooSmall(model.size)
   if (action === 'quit' && !closesSign) return [model, [{ type: 'quit' }]]
   if (isTooSmall(model.size)) return [model, []]
-  if (model.code !== null) return shareKey(model, model.code, key.id)
+  if (model.code !== null) {
+    const { state: code, notice = null, effects = [] } = shareKey(model.code, key.id, runOn(screen)?.session.lab)
+    return [{ ...model, code, notice }, effects]
+  }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoTo(model), []]
-  const inWorkshop = screen.kind === 'lesson' ? workshopKey(model, screen.state, { ...key, action }) : null
-  return inWorkshop ?? onAction(model, screen, { ...key, action })
+  const inWorkshop = screen.kind === 'lesson' ? workshopKey(screen.state, { ...key, action }, model) : null
+  return inWorkshop ? applyLessonTurn(model, inWorkshop) : onAction(model, screen, { ...key, action })
 }
 
 const onAction = (model: Model, screen: Screen, key: Pressed): Updated => {
@@ -120,30 +136,28 @@ const onAction = (model: Model, screen: Screen, key: Pressed): Updated => {
   if (action === 'view' && !layoutOf(model.size).beside)
     return [{ ...model, front: model.front === 'words' ? 'stage' : 'words' }, []]
   if (action === 'faster' || action === 'slower') return onSpeed(model, action)
-  if (action === 'back' && !holdsBack(screen)) return [onBack(model, screen), []]
+  if (action === 'back' && !takesEscape(screen)) return [goBack(model), []]
   return onScreenKey(model, screen, key)
 }
 
 const onScreenKey = (model: Model, screen: Screen, key: Pressed): Updated => {
   switch (screen.kind) {
     case 'lesson':
-      return turned(model, lessonKey(screen.state, key, model.progress))
+      return applyLessonTurn(model, lessonKey(screen.state, key, model.progress))
     case 'incident':
-      return incidentKey(model, screen.state, key)
-    case 'sandbox': {
-      const { state, notice, copies } = sandboxKey(screen.state, key)
-      return copied({ ...withShown(model, { kind: 'sandbox', state }), notice: notice ?? null }, copies)
-    }
+      return applyTurn(model, screen.kind, incidentKey(screen.state, key, model))
+    case 'sandbox':
+      return applyTurn(model, screen.kind, sandboxKey(screen.state, key))
     case 'go-to':
-      return goToKey(model, screen, key)
+      return applyTurn(model, screen.kind, goToKey(screen.state, key, model))
     case 'look-back':
-      return lookBackKey(model, screen, key)
+      return applyTurn(model, screen.kind, lookBackKey(screen.state, key))
     case 'system':
-      return systemKey(model, screen, key)
+      return applyTurn(model, screen.kind, systemKey(screen.state, key, model))
     case 'comparison':
-      return [withShown(model, comparisonKey(screen, key)), []]
+      return applyTurn(model, screen.kind, comparisonKey(screen.state, key))
     case 'quiz':
-      return quizKey(model, screen, key)
+      return applyTurn(model, screen.kind, quizKey(screen.state, key, model))
     default:
       // The cursor of a menu is moved by Ink, which tells where it stands. On a small screen the list comes back first.
       return [{ ...model, front: 'words' }, []]
@@ -163,8 +177,8 @@ const onPaste = (model: Model, text: string): Updated => {
   const screen = shownScreen(model)
   if (screen.kind === 'search')
     return [onTyped(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
-  if (screen.kind === 'go-to') return goToKey(model, { ...screen, typed: '' }, { id: text.trim(), action: undefined })
-  return [pasteCode(model, text), []]
+  if (screen.kind === 'go-to' && isPlace(text.trim())) return applyTurn(model, screen.kind, { state: text.trim() })
+  return screen.kind === 'lesson' ? applyLessonTurn(model, pasteCode(screen.state, text, model)) : [model, []]
 }
 
 const onClick = (model: Model, { column, row }: Of<'click'>): Model => {
@@ -178,12 +192,15 @@ const onClick = (model: Model, { column, row }: Of<'click'>): Model => {
 const onTick = (model: Model, realMs: number): Updated => {
   const elapsedMs = realMs * model.settings.speed
   const screen = shownScreen(model)
-  if (screen.kind === 'lesson') return turned(model, tickLesson(screen.state, elapsedMs, model.progress))
-  if (screen.kind === 'incident') return [tickIncident(model, screen.state, elapsedMs), []]
+  if (screen.kind === 'lesson') return applyLessonTurn(model, tickLesson(screen.state, elapsedMs, model.progress))
+  if (screen.kind === 'incident') return applyTurn(model, screen.kind, tickIncident(screen.state, elapsedMs))
   if (screen.kind !== 'sandbox') return [model, []]
   return [withShown(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }
 
 /** Whether a list is shown whose cursor Ink moves. */
-export const isMenu = (model: Model): boolean =>
-  menuOf(model, shownScreen(model)) !== null && (model.front === 'words' || layoutOf(model.size).beside)
+export const isMenu = (model: Model): boolean => {
+  const screen = shownScreen(model)
+  if (!('at' in screen) || (screen.kind === 'more' && screen.reads !== null)) return false
+  return model.front === 'words' || layoutOf(model.size).beside
+}

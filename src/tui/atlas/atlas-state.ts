@@ -20,10 +20,16 @@ export const tryNext = ({ system, preset }: Tried): Tried => tryPreset(system, s
 /** The pages about a system, in order. */
 export const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut'] as const
 
-export type AtlasScreen =
-  | { readonly kind: 'systems'; readonly at: string }
-  | { readonly kind: 'system'; readonly tried: Tried; readonly page: number }
-  /** The list from which the second system of a comparison is chosen. */
-  | { readonly kind: 'compare-with'; readonly first: Tried; readonly at: string }
-  /** `row` is the request whose moment the maps show. */
-  | { readonly kind: 'comparison'; readonly sides: readonly [Tried, Tried]; readonly row: number }
+export type SystemState = { readonly tried: Tried; readonly page: number }
+
+/** `row` is the request whose moment the maps show. */
+export type Comparison = { readonly sides: readonly [Tried, Tried]; readonly row: number }
+
+/** The list from which the second system of a comparison is chosen. */
+export type CompareWith = { readonly kind: 'compare-with'; readonly first: Tried; readonly at: string }
+
+/** A system that is compared with itself gets its next setting. */
+export const compare = (first: Tried, system: System): Comparison => ({
+  sides: [first, system.id === first.system.id ? tryNext(first) : tryPreset(system, 0)],
+  row: 0,
+})

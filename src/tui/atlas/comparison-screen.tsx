@@ -1,15 +1,13 @@
 import type { ReactNode } from 'react'
 import { answerText, type Result } from '../../course/atlas/experiment.ts'
-import { layoutOf } from '../app/layout.ts'
-import type { Model, Shown } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { beside, blankLine, type Line, line, lineWidth, toWidth } from '../line.ts'
+import type { Context, ViewProps } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
-import type { Tried } from './atlas-state.ts'
+import type { Comparison, Tried } from './atlas-state.ts'
 import { answerCell, mapAt, REQUEST_COLUMNS, requestCell } from './results.ts'
-
-type Comparison = Shown<'comparison'>
 
 const centred = (text: Line, width: number): Line => [
   { text: ' '.repeat(Math.max(0, Math.floor((width - lineWidth(text)) / 2))) },
@@ -27,7 +25,7 @@ const readOut = ({ sides }: Comparison): readonly Line[] =>
 const GAP = 4
 
 /** Each system has one half, and the requests stand between their answers. A small screen has no room for the maps. */
-const drawn = ({ sides, row }: Comparison, { size, theme }: Model): readonly Line[] => {
+const drawn = ({ sides, row }: Comparison, { size, theme }: Context): readonly Line[] => {
   const layout = layoutOf(size)
   const width = size.columns - 2
   const half = Math.floor((width - GAP) / 2)
@@ -61,29 +59,19 @@ const drawn = ({ sides, row }: Comparison, { size, theme }: Model): readonly Lin
 }
 
 /** Two systems under the same cut. */
-export const ComparisonScreen = ({
-  model,
-  screen,
-}: {
-  readonly model: Model
-  readonly screen: Comparison
-}): ReactNode => (
+export const ComparisonScreen = ({ context, state }: ViewProps<Comparison>): ReactNode => (
   <Screen
-    size={model.size}
-    front={model.front}
+    context={context}
     title="The same cut"
     place={<Say style="old">The price is $200. Alice and n1 are cut off.</Say>}
-    notice={model.notice}
-    words={null}
-    stage={[]}
-    whole={model.theme.isRead ? readOut(screen) : drawn(screen, model)}
-    keys={screen.sides.flatMap(({ system }, at) =>
+    whole={context.theme.isRead ? readOut(state) : drawn(state, context)}
+    keys={state.sides.flatMap(({ system }, at) =>
       system.presets.length > 1
         ? [{ key: `${at + 1}`, label: `next setting on the ${at === 0 ? 'left' : 'right'}` }]
         : [],
     )}
     fixedKeys={[
-      ...(layoutOf(model.size).beside ? [{ key: '↑ ↓', label: 'show another moment' }] : []),
+      ...(layoutOf(context.size).beside ? [{ key: '↑ ↓', label: 'show another moment' }] : []),
       { key: 'esc', label: 'back' },
       { key: '?', label: 'more' },
     ]}

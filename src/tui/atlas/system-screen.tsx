@@ -1,14 +1,15 @@
 import type { ReactNode } from 'react'
 import { ABOUT_EVERY_MODEL, ABOUT_OVERLAP, aboutLabels, HEADINGS, type System } from '../../course/atlas/system.ts'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
-import { type Layout, layoutOf } from '../app/layout.ts'
-import type { Model, Shown } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { blankLine, type Line, line, spread } from '../line.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import type { Theme } from '../theme.ts'
 import { Prose } from '../words/prose.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
+import type { SystemState } from './atlas-state.ts'
 import { PAGES, type Tried } from './atlas-state.ts'
 import { answerCell, mapAt, requestCell } from './results.ts'
 
@@ -77,25 +78,17 @@ const stageOf = (tried: Tried, page: Page, layout: Layout, theme: Theme): readon
 }
 
 /** A real system: what its documentation says on the left, what its model does on the right. */
-export const SystemScreen = ({
-  model,
-  screen,
-}: {
-  readonly model: Model
-  readonly screen: Shown<'system'>
-}): ReactNode => {
-  const { system, preset } = screen.tried
-  const page = PAGES[screen.page] ?? PAGES[0]
+export const SystemScreen = ({ context, state }: ViewProps<SystemState>): ReactNode => {
+  const { system, preset } = state.tried
+  const page = PAGES[state.page] ?? PAGES[0]
   const count = system.presets.length
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={preset.lab.title}
-      place={<Say style="old">{`page ${screen.page + 1} of ${PAGES.length}`}</Say>}
-      notice={model.notice}
+      place={<Say style="old">{`page ${state.page + 1} of ${PAGES.length}`}</Say>}
       words={<Prose blocks={[paragraph({ text: HEADINGS[page], style: 'strong' }), ...wordsOf(system, page)]} />}
-      stage={stageOf(screen.tried, page, layoutOf(model.size), model.theme)}
+      stage={stageOf(state.tried, page, layoutOf(context.size), context.theme)}
       keys={[
         ...(count > 1 ? [{ key: `1-${count}`, label: 'choose a setting' }] : []),
         { key: 'space', label: 'run it' },

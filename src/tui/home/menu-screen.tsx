@@ -1,35 +1,36 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { layoutOf } from '../app/layout.ts'
-import { Menu } from '../app/menu.tsx'
-import type { Message } from '../app/message.ts'
-import type { Model, Screen as ShownScreen } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
-import { scopesOf } from '../keymap.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line } from '../line.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import type { MenuMessage } from '../screen/menu.tsx'
+import { Menu } from '../screen/menu.tsx'
+import { Screen } from '../screen/screen.tsx'
 import { drawStage, storyOf } from '../stage/stage.ts'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
-import { keyRows, type MenuView } from './menus.ts'
+import type { Covered, MenuState } from './menus.ts'
+import { keyRows, type MenuView, menuOf } from './menus.ts'
 
-interface MenuScreenProps {
-  readonly model: Model
-  readonly screen: Extract<ShownScreen, { readonly at: string }>
-  readonly menu: MenuView
-  readonly send: (message: Message) => void
+interface MenuScreenProps extends ViewProps<MenuState> {
+  readonly covered: Covered
+  /** The lesson to continue. */
+  readonly left: LessonState | null
+  readonly send: (message: MenuMessage) => void
 }
 
 /** What the cursor stands on, in words; or the lesson that was left, as it stands. */
-const stageOf = (model: Model, screen: MenuScreenProps['screen'], menu: MenuView): readonly Line[] => {
-  const { size, theme, left } = model
+const stageOf = ({ context, state, covered, left }: MenuScreenProps, menu: MenuView): readonly Line[] => {
+  const { size, theme } = context
   const layout = layoutOf(size)
   // The atlas is read after its list has opened, and the cursor then stands on the first system.
-  const first = screen.kind === 'systems' ? menu.entries[0] : undefined
-  const entry = menu.entries.find(({ value }) => value === screen.at) ?? first
+  const first = state.kind === 'systems' ? menu.entries[0] : undefined
+  const entry = menu.entries.find(({ value }) => value === state.at) ?? first
   // Read out loud, this line is what tells where the cursor stands.
   const cursor = theme.isRead && entry !== undefined ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []
-  if (screen.kind === 'home' && screen.at === 'continue' && left !== null) {
+  if (state.kind === 'home' && state.at === 'continue' && left !== null) {
     const { pages, minutes } = left.lesson
     const place = left.page === 0 ? `about ${minutes} minutes` : `page ${left.page + 1} of ${pages.length}`
     const rows = { ...layout, rows: layout.rows - 2 }
@@ -49,9 +50,9 @@ const stageOf = (model: Model, screen: MenuScreenProps['screen'], menu: MenuView
       ),
     ]
   }
-  if (screen.kind === 'more') {
+  if (state.kind === 'more') {
     const about = entry === undefined ? [] : [...wrap(entry.about, layout.stageColumns), blankLine]
-    const keys = layout.beside ? keyRows(scopesOf(model.screens.at(-2) ?? screen)) : []
+    const keys = layout.beside ? keyRows(covered.scopes) : []
     return [
       ...cursor,
       ...about,
@@ -64,27 +65,27 @@ const stageOf = (model: Model, screen: MenuScreenProps['screen'], menu: MenuView
 }
 
 /** A list on the left, what it is about on the right. */
-export const MenuScreen = ({ model, screen, menu, send }: MenuScreenProps): ReactNode => {
-  const layout = layoutOf(model.size)
-  const isSearch = screen.kind === 'search'
+export const MenuScreen = (props: MenuScreenProps): ReactNode => {
+  const { context, state, covered, send } = props
+  const menu = menuOf(context, state, covered)
+  const layout = layoutOf(context.size)
+  const isSearch = state.kind === 'search'
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={menu.title}
-      notice={model.notice}
       words={
         <Box flexDirection="column">
-          {isSearch ? <Say style="accent">{`/${screen.query}_`}</Say> : null}
+          {isSearch ? <Say style="accent">{`/${state.query}_`}</Say> : null}
           {menu.entries.length === 0 ? <Say style="old">Nothing found.</Say> : null}
-          <Menu entries={menu.entries} at={screen.at} rows={layout.rows + (isSearch ? 0 : 1)} send={send} />
+          <Menu entries={menu.entries} at={state.at} rows={layout.rows + (isSearch ? 0 : 1)} send={send} />
         </Box>
       }
-      stage={stageOf(model, screen, menu)}
+      stage={stageOf(props, menu)}
       fixedKeys={[
-        { key: 'enter', label: screen.kind === 'home' && screen.at === 'continue' ? 'go on' : 'open' },
+        { key: 'enter', label: state.kind === 'home' && state.at === 'continue' ? 'go on' : 'open' },
         { key: '↑ ↓', label: 'choose' },
-        ...(screen.kind === 'home' && screen.track === null ? [] : [{ key: 'esc', label: 'back' }]),
+        ...(state.kind === 'home' && state.track === null ? [] : [{ key: 'esc', label: 'back' }]),
         ...(isSearch
           ? []
           : [

@@ -1,24 +1,45 @@
-import { allLessons, type CourseIndex, type LessonSummary, type Track } from '../../course/catalogue/course.ts'
+import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
 import { dateOf } from '../../course/incidents/incident.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { linkedTerms } from '../../course/lesson/prose.ts'
 import { quizTopics } from '../../course/quiz/quiz-topic.ts'
-import { layoutOf } from '../app/layout.ts'
-import type { MenuEntry } from '../app/menu.tsx'
-import { type Model, type Screen, shownScreen } from '../app/model.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { CompareWith } from '../atlas/atlas-state.ts'
 import { glossaryRows } from '../glossary/glossary-rows.ts'
 import { savedResult } from '../incident/incident-state.ts'
-import { keymap, type Scope, scopesOf, shownKey } from '../keymap.ts'
+import { keymap, type Scope, shownKey } from '../keymap.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
 import { lookBackEntries } from '../review/look-back.ts'
 import { reviewEntries } from '../review/review.ts'
+import type { Context } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import type { Entries } from '../screen/menu.tsx'
 import type { Theme } from '../theme.ts'
+import { nextLesson } from './next-lesson.ts'
 import { type Hit, search, searchable } from './search.ts'
+
+/** The screens that are menus. `at` is the entry under the cursor. */
+export type MenuState =
+  /** `track` is the one whose lessons are listed. */
+  | { readonly kind: 'home'; readonly at: string; readonly track: string | null }
+  | { readonly kind: 'labs' | 'gallery' | 'topics' | 'glossary' | 'systems'; readonly at: string }
+  | CompareWith
+  | { readonly kind: 'search'; readonly query: string; readonly at: string }
+  /** Everything that can be done on the screen below, behind `?`. `reads` is a text of the page that was opened from here. */
+  | { readonly kind: 'more'; readonly at: string; readonly reads: 'about' | 'sources' | null }
+
+/** The screen from which help or search was opened. */
+export interface Covered {
+  readonly lesson: LessonState | null
+  readonly lab: Lab | undefined
+  readonly scopes: readonly Scope[]
+}
 
 /** A screen that is a list to choose from; what the cursor stands on is explained on the stage. */
 export interface MenuView {
   readonly title: string
-  readonly entries: readonly (MenuEntry & { readonly about: string })[]
+  readonly entries: Entries
 }
 
 const SIGNS = { finished: 'event', started: 'half', new: 'open' } as const
@@ -26,38 +47,20 @@ const SIGNS = { finished: 'event', started: 'half', new: 'open' } as const
 const signOf = (lesson: LessonSummary, progress: Progress, { glyph }: Theme): string =>
   glyph[SIGNS[lessonProgress(progress, lesson.id).status]]
 
-const isOpen = (progress: Progress, { id }: LessonSummary): boolean =>
-  lessonProgress(progress, id).status !== 'finished'
-
-/** The first lesson after this one that is not finished; from the end of the course it goes on at its beginning. */
-export const lessonAfter = (course: CourseIndex, progress: Progress, id: string): LessonSummary | undefined => {
-  const lessons = allLessons(course)
-  const at = lessons.findIndex(lesson => lesson.id === id)
-  return [...lessons.slice(at + 1), ...lessons.slice(0, Math.max(0, at))].find(lesson => isOpen(progress, lesson))
-}
-
-/** The lesson that comes next: the one that was left, otherwise the one after it. */
-export const nextLesson = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
-  const left = allLessons(course).find(({ id }) => id === progress.position?.lesson)
-  return left !== undefined && isOpen(progress, left) ? left : lessonAfter(course, progress, left?.id ?? '')
-}
-
 const aboutOf = ({ about, minutes }: LessonSummary): string => `${about} About ${minutes} minutes.`
 
-const lessonEntry = (lesson: LessonSummary, { progress, theme }: Model): MenuView['entries'][number] => ({
+const lessonEntry = (lesson: LessonSummary, { progress, theme }: Context): Entries[number] => ({
   value: lesson.id,
   label: `${signOf(lesson, progress, theme)} ${lesson.title}`,
   about: aboutOf(lesson),
 })
 
 /** The lesson to go on with, in one row of the list: a long title stands alone. */
-const continueLabel = (lesson: LessonSummary, { progress, theme, size }: Model): string => {
+const continueLabel = (lesson: LessonSummary, { progress, theme, size }: Context): string => {
   const isNew = lessonProgress(progress, lesson.id).status === 'new'
   const label = `${isNew ? 'Next:' : 'Continue'} ${lesson.title}`
   return label.length <= layoutOf(size).wordColumns - 2 ? label : `${signOf(lesson, progress, theme)} ${lesson.title}`
 }
-
-type Entries = MenuView['entries']
 
 /** The last group on home: what there is besides the course. */
 const PLACES: Entries = [
@@ -77,14 +80,14 @@ const PLACES: Entries = [
   { value: 'glossary', label: 'Words', about: 'The words of the field, each in a sentence or two.' },
 ]
 
-const trackEntry = ({ course, progress, theme }: Model, { id, title, lessons }: Track): Entries[number] => ({
+const trackEntry = ({ course, progress, theme }: Context, { id, title, lessons }: Track): Entries[number] => ({
   value: `track ${id}`,
   label: title.padEnd(Math.max(...course.tracks.map(track => track.title.length))),
   mark: lessons.map(lesson => signOf(lesson, progress, theme)).join(''),
   about: lessons.map(({ title, minutes }) => `${title} (${minutes} min)`).join(' · '),
 })
 
-const todayEntry = ({ progress, nowMs, theme }: Model): Entries[number] => {
+const todayEntry = ({ progress, nowMs, theme }: Context): Entries[number] => {
   const isSolved = savedResult(progress, dateOf(nowMs)) !== undefined
   return {
     value: 'today',
@@ -96,12 +99,12 @@ const todayEntry = ({ progress, nowMs, theme }: Model): Entries[number] => {
 }
 
 /** The first group on home: what there is to do today. */
-const dailyEntries = (model: Model): Entries => {
-  const next = nextLesson(model.course, model.progress)
+const dailyEntries = (context: Context): Entries => {
+  const next = nextLesson(context.course, context.progress)
   return [
-    ...(next === undefined ? [] : [{ value: 'continue', label: continueLabel(next, model), about: aboutOf(next) }]),
-    ...reviewEntries(model),
-    todayEntry(model),
+    ...(next === undefined ? [] : [{ value: 'continue', label: continueLabel(next, context), about: aboutOf(next) }]),
+    ...reviewEntries(context),
+    todayEntry(context),
   ]
 }
 
@@ -111,17 +114,17 @@ const grouped = (...groups: readonly Entries[]): Entries =>
   )
 
 /** Three groups. Where there is no room to unfold a track among them, the rest makes way for its lessons. */
-const homeEntries = (model: Model, unfolded: string | null): Entries => {
-  const { tracks } = model.course
-  const { rows, beside } = layoutOf(model.size)
+const homeEntries = (context: Context, unfolded: string | null): Entries => {
+  const { tracks } = context.course
+  const { rows, beside } = layoutOf(context.size)
   const entriesOf = (track: Track): Entries => [
-    trackEntry(model, track),
+    trackEntry(context, track),
     ...(track.id === unfolded
-      ? [...track.lessons.map(lesson => lessonEntry(lesson, model)), ...lookBackEntries(model, track)]
+      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...lookBackEntries(context, track)]
       : []),
   ]
-  const places = PLACES.filter(({ value }) => value !== 'gallery' || model.course.gallery.length > 0)
-  const daily = dailyEntries(model)
+  const places = PLACES.filter(({ value }) => value !== 'gallery' || context.course.gallery.length > 0)
+  const daily = dailyEntries(context)
   const all = grouped(daily, tracks.flatMap(entriesOf), places)
   const open = tracks.find(({ id }) => id === unfolded)
   // The glossary is behind `?` as well, so it can spare its row.
@@ -133,20 +136,15 @@ const homeEntries = (model: Model, unfolded: string | null): Entries => {
 }
 
 /** What the search finds: lessons, real systems and words. */
-export const hitsOf = (model: Model, query: string): readonly Hit[] => {
-  const below = model.screens.at(-2)
-  const blocks = below?.kind === 'lesson' ? pageOf(below.state).blocks : []
+const hitsOf = (context: Context, query: string, { lesson }: Covered): readonly Hit[] => {
+  const blocks = lesson === null ? [] : pageOf(lesson).blocks
   const near = [...linkedTerms(blocks), ...linkedTerms(blocks, 'system')]
-  return search(searchable(model.course, glossaryRows(model.glossary), model.atlas), query, near)
+  return search(searchable(context.course, glossaryRows(context.glossary), context.atlas), query, near)
 }
 
 /** Everything else that can be done on the screen below: its text, the lab's other keys, the fixed keys. */
-const moreMenu = (model: Model): MenuView => {
-  const below = model.screens.at(-2)
-  const lesson = below?.kind === 'lesson' ? below.state : null
-  const running = below?.kind === 'lesson' || below?.kind === 'sandbox' ? below.state.running : null
+const moreMenu = (context: Context, { lesson, lab, scopes }: Covered): MenuView => {
   const page = lesson === null ? null : pageOf(lesson)
-  const lab = running?.session.lab
   const offered = page?.keys ?? []
   // A question and a prediction are answered before anything is done to a run.
   const isAsked = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
@@ -168,10 +166,10 @@ const moreMenu = (model: Model): MenuView => {
             },
           ]
         : []),
-      ...(model.workshop.role === 'alone'
+      ...(context.workshop.role === 'alone'
         ? []
         : [{ value: 'go-to', label: '@ go to a lesson and page', about: 'Catch up with the group.' }]),
-      ...model.atlas
+      ...context.atlas
         .filter(({ id }) => named.includes(id))
         .map(({ id, name, about }) => ({ value: `system ${id}`, label: `About ${name}`, about })),
       ...letters.map(({ letter, label }) => ({
@@ -184,9 +182,9 @@ const moreMenu = (model: Model): MenuView => {
         : [{ value: 'sources', label: 'Sources', about: 'Where the facts of this lesson come from.' }]),
       { value: 'glossary', label: 'Words', about: 'The words of the field, each in a sentence or two.' },
       // Where there is no room for them beside the list, the fixed keys are part of it.
-      ...(layoutOf(model.size).beside
+      ...(layoutOf(context.size).beside
         ? []
-        : keyRows(scopesOf(below ?? shownScreen(model))).map(({ keys, says }) => ({
+        : keyRows(scopes).map(({ keys, says }) => ({
             value: `key ${keys}`,
             label: `${keys.padEnd(9)} ${says}`,
             about: '',
@@ -203,49 +201,46 @@ export const keyRows = (scopes: readonly Scope[]): readonly { readonly keys: str
   return [...rows].map(([says, keys]) => ({ keys: keys.join(' '), says }))
 }
 
-/** The list of a screen that is one, or null. */
-export const menuOf = (model: Model, screen: Screen): MenuView | null => {
+export const menuOf = (context: Context, screen: MenuState, covered: Covered): MenuView => {
   switch (screen.kind) {
     case 'home':
-      return { title: 'netsplit', entries: homeEntries(model, screen.track) }
+      return { title: 'netsplit', entries: homeEntries(context, screen.track) }
     case 'labs':
       return {
         title: 'Sandbox',
-        entries: model.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
+        entries: context.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
       }
     case 'gallery':
       return {
         title: 'Gallery',
-        entries: model.course.gallery.map(({ id, title, about }) => ({ value: id, label: title, about })),
+        entries: context.course.gallery.map(({ id, title, about }) => ({ value: id, label: title, about })),
       }
     case 'systems':
     case 'compare-with':
       return {
-        title: screen.kind === 'systems' ? 'Real systems' : `Compare ${screen.first.system.name} with`,
-        entries: model.atlas.map(({ id, name, about }) => ({ value: id, label: name, about })),
+        title: screen.kind === 'compare-with' ? `Compare ${screen.first.system.name} with` : 'Real systems',
+        entries: context.atlas.map(({ id, name, about }) => ({ value: id, label: name, about })),
       }
     case 'topics':
       return {
         title: 'Quiz',
-        entries: quizTopics(model.course).map(({ id, title, about }) => ({ value: id, label: title, about })),
+        entries: quizTopics(context.course).map(({ id, title, about }) => ({ value: id, label: title, about })),
       }
     case 'glossary':
       return {
         title: 'Words',
-        entries: glossaryRows(model.glossary).map(({ id, term, says }) => ({ value: id, label: term, about: says })),
+        entries: glossaryRows(context.glossary).map(({ id, term, says }) => ({ value: id, label: term, about: says })),
       }
     case 'search':
       return {
         title: 'Search',
-        entries: hitsOf(model, screen.query).map(hit => ({
+        entries: hitsOf(context, screen.query, covered).map(hit => ({
           value: `${hit.kind} ${'id' in hit ? hit.id : hit.title}`,
           label: hit.title,
           about: hit.says,
         })),
       }
     case 'more':
-      return screen.reads === null ? moreMenu(model) : null
-    default:
-      return null
+      return moreMenu(context, covered)
   }
 }

@@ -1,34 +1,33 @@
 import type { ReactNode } from 'react'
 import type { Block } from '../../course/lesson/prose.ts'
-import { layoutOf } from '../app/layout.ts'
-import { type Model, shownScreen } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import { drawStage } from '../stage/stage.ts'
 import { Prose, rowsOfProse } from '../words/prose.tsx'
 import { PROSE_COLUMNS } from '../wrap.ts'
 
+type ReadProps = ViewProps<LessonState> & { readonly reads: 'about' | 'sources' }
+
 /** More about a page, or the sources of its lesson. The stage stays, unless the words need its room. */
-export const ReadScreen = ({ model }: { readonly model: Model }): ReactNode => {
-  const screen = shownScreen(model)
-  const below = model.screens.at(-2)
-  if (screen.kind !== 'more' || below?.kind !== 'lesson') return null
-  const { lesson, running } = below.state
+export const ReadScreen = ({ context, state, reads }: ReadProps): ReactNode => {
+  const { lesson, running } = state
   const blocks =
-    screen.reads === 'about'
-      ? pageOf(below.state).more
+    reads === 'about'
+      ? pageOf(state).more
       : lesson.sources.map(({ cite }): Block => ({ kind: 'paragraph', text: [{ text: cite }] }))
-  const layout = layoutOf(model.size)
+  const layout = layoutOf(context.size)
   const fits = rowsOfProse(blocks, layout.wordColumns) <= layout.rows
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={lesson.title}
       notice={null}
       words={<Prose blocks={blocks} />}
-      wordColumns={fits ? layout.wordColumns : Math.min(PROSE_COLUMNS, model.size.columns - 2)}
-      stage={fits ? drawStage(running, layout, model.theme) : []}
+      wordColumns={fits ? layout.wordColumns : Math.min(PROSE_COLUMNS, context.size.columns - 2)}
+      stage={fits ? drawStage(running, layout, context.theme) : []}
       keys={[]}
       fixedKeys={[{ key: 'esc', label: 'back' }]}
     />

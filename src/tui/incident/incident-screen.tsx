@@ -6,12 +6,12 @@ import { alertOf, EVIDENCE } from '../../course/incidents/evidence.ts'
 import { isDate } from '../../course/incidents/incident.ts'
 import { firstAidOf, hasRecovered, type Outage, ROUND_MS, recent, remedyOf } from '../../course/incidents/outage.ts'
 import { about, REMEDIES, REMEDY_NAMES } from '../../course/incidents/shop.ts'
-import type { KeyHint } from '../app/keys.tsx'
-import { layoutOf } from '../app/layout.ts'
-import type { Model } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import type { Context, ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import { Choices } from '../words/choices.tsx'
 import { Flowing } from '../words/prose.tsx'
 import { Say } from '../words/say.tsx'
@@ -27,7 +27,7 @@ interface Words {
 
 const TIP = { key: 't', label: 'tip' }
 
-const debriefWords = ({ course }: Model, { outage, attempts, step }: IncidentState): Words => {
+const debriefWords = ({ course }: Context, { outage, attempts, step }: IncidentState): Words => {
   const { cause, db, falseLeads } = outage.incident
   const keys = [
     { key: 'enter', label: step.kind === 'chores' ? 'done' : 'next' },
@@ -77,7 +77,7 @@ const situationOf = (outage: Outage): Pick<Words, 'heading' | 'says'> => {
   return { heading: '✗ The shop is still in trouble', says: [`${alertOf(outage)} ${news} ${kept}`] }
 }
 
-const wordsOf = (model: Model, state: IncidentState): Words => {
+const wordsOf = (context: Context, state: IncidentState): Words => {
   const { outage, step } = state
   const { suspects, dbs } = outage.incident
   if (state.shownMs < outage.nowMs)
@@ -86,7 +86,7 @@ const wordsOf = (model: Model, state: IncidentState): Words => {
       says: [outage.changes.at(-1)?.say ?? ''],
       keys: [{ key: 'enter', label: 'to the end' }],
     }
-  if (isSolved(state)) return debriefWords(model, state)
+  if (isSolved(state)) return debriefWords(context, state)
   const keys = [{ key: 'esc', label: 'back to the evidence' }, TIP]
   switch (step.kind) {
     case 'aid':
@@ -113,7 +113,7 @@ const wordsOf = (model: Model, state: IncidentState): Words => {
   }
 }
 
-const stageOf = ({ size, theme, progress }: Model, state: IncidentState): readonly Line[] => {
+const stageOf = ({ size, theme, progress }: Context, state: IncidentState): readonly Line[] => {
   const { outage, shown, turn, shownMs } = state
   const layout = layoutOf(size)
   const dashboard = [...drawDashboard(outage, shownMs, theme), blankLine]
@@ -130,24 +130,16 @@ const stageOf = ({ size, theme, progress }: Model, state: IncidentState): readon
 }
 
 /** An incident: what to choose on the left, the evidence on the right. */
-export const IncidentScreen = ({
-  model,
-  state,
-}: {
-  readonly model: Model
-  readonly state: IncidentState
-}): ReactNode => {
-  const { heading, says, options = [], keys } = wordsOf(model, state)
+export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): ReactNode => {
+  const { heading, says, options = [], keys } = wordsOf(context, state)
   const { id } = state.outage.incident
-  const saved = savedResult(model.progress, id)
+  const saved = savedResult(context.progress, id)
   const isLooking = state.step.kind === 'evidence'
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={isDate(id) ? `The incident of ${id}` : `Game day: incident ${id}`}
       place={state.attempts.length > 0 || saved === undefined ? null : <Say style="old">solved; y copies result</Say>}
-      notice={model.notice}
       words={
         <Box flexDirection="column" rowGap={1} flexShrink={0}>
           <Say style={isSolved(state) ? ['ok', 'title'] : 'title'}>{heading}</Say>
@@ -159,7 +151,7 @@ export const IncidentScreen = ({
           <Choices options={options} chosen={isLooking && state.shown >= 0 ? [state.shown + 1] : []} close />
         </Box>
       }
-      stage={stageOf(model, state)}
+      stage={stageOf(context, state)}
       keys={options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose' }]}
       fixedKeys={[...keys, { key: '?', label: 'more' }]}
     />

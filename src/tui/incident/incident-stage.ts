@@ -1,9 +1,9 @@
 import type { Evidence } from '../../course/incidents/evidence.ts'
 import { type Outage, ROUND_MS } from '../../course/incidents/outage.ts'
 import { SLOW_MS, TROUBLES } from '../../course/incidents/telemetry.ts'
-import type { Layout } from '../app/layout.ts'
 import { bars } from '../glyphs.ts'
 import { blankLine, type Line, line, lineWidth, type Span } from '../line.ts'
+import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrap } from '../wrap.ts'
 

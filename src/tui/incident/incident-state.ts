@@ -4,7 +4,6 @@ import { commandOf, incidentOf } from '../../course/incidents/incident.ts'
 import { hasRecovered, type Outage, startOutage } from '../../course/incidents/outage.ts'
 import type { RemedyName } from '../../course/incidents/shop.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
-import { type Model, opened } from '../app/model.ts'
 
 /** The learner looks at evidence, names a cause, picks a remedy, and for some remedies a db. First aid needs no cause. The debrief has two more pages. */
 export type Step =
@@ -41,30 +40,10 @@ export const isMended = (outage: Outage): boolean => outage.drained === null && 
 
 export const isSolved = ({ outage, shownMs }: IncidentState): boolean => shownMs >= outage.nowMs && isMended(outage)
 
-export const keepIncident = (model: Model, state: IncidentState): Model => ({
-  ...model,
-  leftIncidents: { ...model.leftIncidents, [state.outage.incident.id]: state },
-})
-
-/** An incident that was left unsolved goes on where it stood. */
-export const openIncident = (model: Model, id: string): Model => {
-  const left = model.leftIncidents?.[id]
-  if (left !== undefined && !isSolved(left)) return opened(model, { kind: 'incident', state: left })
+export const startIncident = (id: string): IncidentState => {
   const outage = startOutage(incidentOf(id))
-  return opened(model, {
-    kind: 'incident',
-    state: {
-      outage,
-      troubled: outage,
-      shownMs: outage.nowMs,
-      step: { kind: 'evidence' },
-      shown: -1,
-      turn: 0,
-      seen: [],
-      tips: 0,
-      attempts: [],
-    },
-  })
+  const untouched = { shown: -1, turn: 0, seen: [], tips: 0, attempts: [] }
+  return { outage, troubled: outage, shownMs: outage.nowMs, step: { kind: 'evidence' }, ...untouched }
 }
 
 /** Three lines to share. They only count, so they do not even say where to look. */

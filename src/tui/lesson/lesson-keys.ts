@@ -3,33 +3,28 @@ import type { Happening } from '../../course/learner/progress-event.ts'
 import type { Certainty } from '../../course/quiz/grade.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { edit } from '../edit.ts'
 import type { Pressed } from '../keymap.ts'
 import { isUntouched } from '../quiz/question.ts'
 import { answerItem } from '../quiz/quiz-keys.ts'
 import { isAnswered, nextItem, showFeedback, startQuiz } from '../quiz/quiz-state.ts'
 import { wrongOnes } from '../quiz/result.tsx'
 import { areSame } from '../remember-last.ts'
+import type { Turn } from '../screen/turn.ts'
 import { type LabTurn, labAction, labLetter } from '../stage/lab-keys.ts'
-import { openLab, type RunningLab, tickLab } from '../stage/running-lab.ts'
+import { pause, play, type RunningLab, rests, stageLab, tickLab } from '../stage/running-lab.ts'
+import type { Workshop } from '../workshop/workshop.ts'
 import { expectedRun } from './expected-run.ts'
-import { isLastPage, type LessonState, pageOf, predictedRun, turnTo } from './lesson-state.ts'
+import { isLastPage, type LessonState, pageOf, predictedRun, turnTo, withTask } from './lesson-state.ts'
 import { stuckWords, tipOf } from './tips.ts'
 
-/** What became of a lesson: its state, what is to be recorded, a sentence that has to be said now, whether it is over. */
-export interface LessonTurn {
-  readonly state: LessonState
-  readonly happenings?: readonly Happening[]
-  readonly notice?: string | null
-  readonly leaves?: boolean
-  /** A text for the clipboard. */
-  readonly copies?: string
+export interface LessonTurn extends Turn<LessonState> {
+  /** The learner goes on from the last page. */
+  readonly finishes?: boolean
+  readonly workshop?: Partial<Workshop>
   /** An incident to open. */
   readonly incident?: string
 }
-
-const isReached = (state: LessonState): boolean =>
-  state.task.kind !== 'goal' ||
-  state.task.goals.every(({ id }) => state.task.kind === 'goal' && state.task.reached.includes(id))
 
 export const openGoal = ({ task }: LessonState): Goal | undefined =>
   task.kind === 'goal' ? task.goals.find(({ id }) => !task.reached.includes(id)) : undefined
@@ -39,7 +34,7 @@ const withHint = (state: LessonState): LessonState => {
   const { task, running } = state
   const goal = openGoal(state)
   if (task.kind !== 'goal' || task.tip === 0 || goal === undefined) return state
-  return { ...state, task: { ...task, hint: tipOf(goal, task.tip, running.session, pageOf(state).keys) } }
+  return withTask(state, task, { hint: tipOf(goal, task.tip, running.session, pageOf(state).keys) })
 }
 
 const isSameRun = ({ session }: RunningLab, { session: other }: RunningLab): boolean =>
@@ -58,7 +53,7 @@ const played = (state: LessonState, running: RunningLab, notice?: string): Lesso
   return {
     // What was said while the goal was open is over.
     notice: said.notice ?? null,
-    state: { ...next, task: { ...task, reached, tip: 0, hint: null }, running: { ...running, playing: false } },
+    state: withTask({ ...next, running: pause(running) }, task, { reached, tip: 0, hint: null }),
     happenings: fresh.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
@@ -74,14 +69,12 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   const isOver = state.task.kind === 'predict' && state.task.saved && !running.playing
   if (isOver) return turnPage({ ...state, running }, 1, progress)
   // Time alone does not take a warning back, or a page could not be left while its run goes on.
-  const turn = played(state, running)
-  const goal = running !== state.running && running.rests ? openGoal(turn.state) : undefined
-  if (goal === undefined) return { ...turn, state: { ...turn.state, warned: state.warned } }
-  return {
-    ...turn,
-    state: { ...withHint(turn.state), warned: state.warned },
-    notice: stuckWords(goal, running.session, pageOf(state).keys),
-  }
+  const turn = edit(played(state, running), draft => {
+    draft.state.warned = state.warned
+  })
+  const goal = running !== state.running && rests(running) ? openGoal(turn.state) : undefined
+  if (goal === undefined) return turn
+  return { ...turn, state: withHint(turn.state), notice: stuckWords(goal, running.session, pageOf(state).keys) }
 }
 
 /** How a prediction came out is recorded once, so that the review can tell a wrong one without making its run. */
@@ -97,7 +90,7 @@ const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTur
   const { lesson, lab } = state
   const read: Happening = { kind: 'page-read', lesson: lesson.id, page: pageOf(state).id }
   if (by === 1 && isLastPage(state))
-    return { state, happenings: [read, { kind: 'lesson-finished', lesson: lesson.id }], leaves: true }
+    return { state, happenings: [read, { kind: 'lesson-finished', lesson: lesson.id }], finishes: true }
   let to = state.page + by
   while (lesson.pages[to]?.skipped) to += by
   if (to < 0) return { state }
@@ -124,13 +117,13 @@ export const goOn = (state: LessonState, progress: Progress): LessonTurn => {
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
     const { results } = task.quiz
-    return { state: { ...state, task: { ...task, quiz: nextItem(task.quiz) ?? null, results } } }
+    return { state: withTask(state, task, { quiz: nextItem(task.quiz) ?? null, results }) }
   }
   // During the run of a prediction enter goes to its end, where the answer stands.
   if (task.kind === 'predict' && task.saved) return turnPage(state, 1, progress)
   if (task.kind === 'incidents' && !state.warned && task.incidents.some(id => !task.solved.includes(id)))
     return { state: { ...state, warned: true }, notice: OPEN_TASKS.incidents }
-  const isOpen = task.kind === 'predict' || !isReached(state)
+  const isOpen = task.kind === 'predict' || openGoal(state) !== undefined
   if (isOpen && !state.warned)
     return { state: { ...state, warned: true }, notice: OPEN_TASKS[task.kind === 'predict' ? 'predict' : 'goal'] }
   return turnPage(state, 1, progress)
@@ -154,7 +147,7 @@ export const predict = (state: LessonState, digit: number): LessonTurn => {
     certainty: FAIRLY_SURE,
     ...(task.votes !== undefined && { vote: task.votes }),
   }
-  return { state: { ...state, task: { ...task, chosen } }, happenings: [happening] }
+  return { state: withTask(state, task, { chosen }), happenings: [happening] }
 }
 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTurn => {
@@ -163,7 +156,7 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
   const { quiz, happenings } = answerItem(task.quiz, key, lesson.id, progress)
   const isMissing = key === 'enter' && quiz.question.phase === 'answer'
   return {
-    state: { ...state, task: { ...task, quiz } },
+    state: withTask(state, task, { quiz }),
     happenings,
     ...(isMissing ? { notice: 'Choose an answer first.' } : {}),
   }
@@ -179,7 +172,7 @@ const questionsKey = (state: LessonState, { id, action }: Pressed, progress: Pro
   if (isAsking) return answerQuestion(state, id, progress)
   if (action === 'next') return goOn(state, progress)
   const again = task.quiz === null && id === '!' ? startQuiz(wrongOnes(task.results)) : undefined
-  return again === undefined ? { state } : { state: { ...state, task: { ...task, quiz: again } } }
+  return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }
 }
 
 /** A tip, then a stronger one; after the last the run that reaches the goal is shown. */
@@ -195,11 +188,10 @@ const tip = (state: LessonState): LessonTurn => {
     goal: goal.id,
     level: Math.min(level, goal.tips.length + 1),
   }
-  if (level <= goal.tips.length)
-    return { state: withHint({ ...state, task: { ...task, tip: level } }), happenings: [used] }
+  if (level <= goal.tips.length) return { state: withHint(withTask(state, task, { tip: level })), happenings: [used] }
   const { settings, seed, commands } = goal.solution
-  const running = openLab(lab, { settings, seed, commands }, state.running.chatter)
-  return { state: { ...state, running: { ...running, playing: true } }, happenings: [used] }
+  const running = stageLab(lab, { settings, seed, commands }, state.running.chatter)
+  return { state: { ...state, running: play(running) }, happenings: [used] }
 }
 
 const fromLab = (state: LessonState, turn: LabTurn): LessonTurn => played(state, turn.running, turn.notice)
@@ -213,11 +205,8 @@ export const lessonKey = (state: LessonState, key: Pressed, progress: Progress):
   if (action === 'previous') return state.page > 0 ? turnPage(state, -1, progress) : { state }
   if (action === 'tip') return tip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
-  if (task.kind === 'predict') {
-    if (/^[1-9]$/.test(key.id)) return predict(state, Number(key.id))
-    return action === 'view' ? { state: otherView(state) } : { state }
-  }
-  if (action === 'view') return { state: otherView(state) }
+  if (action === 'view') return { state: { ...state, view: state.view === 'page' ? 'timeline' : 'page' } }
+  if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? predict(state, Number(key.id)) : { state }
   if (action === 'copy') return { state, copies: state.running.session.code() }
   if (action !== undefined) return fromLab(state, labAction(state.running, action))
   // Whoever has caps lock on, or has not, means the key that the page offers.
@@ -232,13 +221,11 @@ const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.to
 export const pressLetter = (state: LessonState, letter: string): LessonTurn =>
   fromLab(state, labLetter(state.running, letter))
 
-const otherView = (state: LessonState): LessonState => ({ ...state, view: state.view === 'page' ? 'timeline' : 'page' })
-
 export const runPrediction = (state: LessonState): LessonState => {
   const { task } = state
   if (task.kind !== 'predict') return state
   const running = predictedRun(state.lab, task.prediction, pageOf(state).chatter)
-  return { ...state, task: { ...task, saved: true }, running: { ...running, playing: true } }
+  return withTask({ ...state, running: play(running) }, task, { saved: true })
 }
 
 /** What was recorded is on disk: a prediction's run may start, an answer may be judged. */
@@ -246,13 +233,13 @@ export const lessonRecorded = (state: LessonState, happenings: readonly Happenin
   const { task } = state
   if (task.kind === 'incidents') {
     const solved = happenings.flatMap(one => (one.kind === 'incident-solved' ? [one.incident] : []))
-    return { ...state, task: { ...task, solved: [...task.solved, ...solved] } }
+    return withTask(state, task, { solved: [...task.solved, ...solved] })
   }
   if (task.kind === 'predict' && task.chosen !== null && !task.saved) {
     const isMine = happenings.some(one => one.kind === 'predicted' && one.prediction === task.prediction.id)
     return isMine && task.votes === undefined ? runPrediction(state) : state
   }
   if (task.kind === 'questions' && task.quiz !== null && isAnswered(task.quiz, happenings))
-    return { ...state, task: { ...task, quiz: showFeedback(task.quiz) } }
+    return withTask(state, task, { quiz: showFeedback(task.quiz) })
   return state
 }

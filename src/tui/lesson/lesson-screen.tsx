@@ -1,16 +1,20 @@
 import { Box, Text } from 'ink'
 import type { ReactNode } from 'react'
+import { allLessons } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { announced } from '../../lab/story/tell-run.ts'
-import type { KeyHint } from '../app/keys.tsx'
-import { type Front, layoutOf, type Size } from '../app/layout.ts'
-import { Screen } from '../app/screen.tsx'
+import { followingLesson } from '../home/next-lesson.ts'
 import type { Line } from '../line.ts'
 import { isUntouched } from '../quiz/question.ts'
 import { escapeHint, QuestionWords, questionKeys, questionStage } from '../quiz/question-screen.tsx'
 import { drawWrong, wrongOnes } from '../quiz/result.tsx'
+import { LOOK_BACK, trackEndedBy } from '../review/look-back.ts'
+import type { ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf, type Size } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { storyFor } from '../stage/logs.ts'
 import { drawStage, drawTimeline, storyOf } from '../stage/stage.ts'
@@ -156,36 +160,20 @@ export const PageWords = ({ state, beside }: { readonly state: LessonState; read
 }
 
 /** A page of a lesson. */
-export const LessonScreen = ({
-  state,
-  size,
-  front,
-  notice,
-  following,
-  number,
-  role,
-}: {
-  readonly state: LessonState
-  readonly size: Size
-  readonly front: Front
-  readonly notice: string | null
-  /** The title of the lesson that comes after this one. */
-  readonly following: string | null
-  /** Which lesson of the workshop this is, from 1. */
-  readonly number: number
-  readonly role: Role
-}): ReactNode => {
-  const theme = useTheme()
+export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+  const { size, front, notice, theme, course, workshop } = context
+  const { role } = workshop
   const page = pageOf(state)
   const { running, lesson, task } = state
   const layout = layoutOf(size)
+  const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
+  const following = trackEndedBy(context, lesson.id) ? LOOK_BACK : (followingLesson(context, lesson.id)?.title ?? null)
   // A tip stays in the place of the notices, so that the words and the goal can be read beside it.
   const tip = task.kind === 'goal' && task.hint !== null ? `Tip: ${task.hint}` : null
   const place = <Place at={state.page} lesson={lesson} role={role} />
   const vote = voteHints(task, role) ?? (role === 'leader' ? reasonHints(task) : null)
   const common = {
-    size,
-    front,
+    context,
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
     place,
     notice:
@@ -203,7 +191,7 @@ export const LessonScreen = ({
   }
   if (state.view === 'timeline' && layout.beside && !theme.isRead) {
     const rows = drawTimeline(storyOf(running), lanesOfRun(running), size.columns - 2, layout.rows, theme)
-    return <Screen {...common} whole={rows} words={null} stage={[]} />
+    return <Screen {...common} whole={rows} />
   }
   const words = <PageWords state={state} beside={layout.beside} />
   return <Screen {...common} words={words} stage={stageOf(state, page, size, theme)} />

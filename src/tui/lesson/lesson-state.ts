@@ -10,11 +10,12 @@ import { parseSetup } from '../../lab/language/script-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { predictionTruth } from '../../lab/tasks/prediction.ts'
+import { edit } from '../edit.ts'
 import { savedResult } from '../incident/incident-state.ts'
 import { filedItems } from '../quiz/filed-items.ts'
 import { type QuizState, type Result, startQuiz } from '../quiz/quiz-state.ts'
 import { areSame } from '../remember-last.ts'
-import { openingUs, openLab, type RunningLab, withSession } from '../stage/running-lab.ts'
+import { openingUs, pause, type RunningLab, stageLab, withSession } from '../stage/running-lab.ts'
 
 /** What a page asks of the learner, and how far that has come. */
 export type TaskState =
@@ -58,6 +59,12 @@ export interface LessonState {
   /** The questions as they were left by somebody who has gone back to read something again. */
   readonly asked: Extract<TaskState, { readonly kind: 'questions' }> | null
 }
+
+/** Changes the task of the page. `task` is `state.task`, narrowed to its kind. */
+export const withTask = <T extends TaskState>(state: LessonState, task: T, change: Partial<T>): LessonState =>
+  edit(state, draft => {
+    draft.task = { ...task, ...change }
+  })
 
 export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped }) => skipped)
@@ -119,7 +126,7 @@ export const stillToCome = (lab: Lab, { run }: Prediction): readonly ScheduledCo
 
 /** The run that a prediction is about, at its beginning. */
 export const predictedRun = (lab: Lab, { run }: Prediction, chatter: boolean): RunningLab =>
-  openLab(lab, { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs }, chatter)
+  stageLab(lab, { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs }, chatter)
 
 const MOST_EVENTS = 200_000
 
@@ -143,17 +150,17 @@ const stageOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | nul
     const { run } = task.prediction
     const later = stillToCome(lab, task.prediction)
     const commands = run.commands.filter(command => !later.includes(command))
-    return openLab(lab, { settings: run.settings, seed: run.seed, commands }, page.chatter)
+    return stageLab(lab, { settings: run.settings, seed: run.seed, commands }, page.chatter)
   }
   if (task.kind === 'answer' || task.kind === 'predict') {
     const { run } = task.prediction
     const isThere = before?.session.ended && areSame(before.session.commands, run.commands)
     const running = isThere ? before : predictedRun(lab, task.prediction, page.chatter)
     const over = withSession(running, running.session.advanceTo(run.untilUs))
-    return { ...withSession(over, atMoment(over.session, page.at)), playing: false }
+    return pause(withSession(over, atMoment(over.session, page.at)))
   }
-  if (page.start === null && before !== null) return { ...before, playing: false, chatter: page.chatter }
-  const running = openLab(lab, parseSetup(page.start ?? '', lab.names), page.chatter)
+  if (page.start === null && before !== null) return { ...pause(before), chatter: page.chatter }
+  const running = stageLab(lab, parseSetup(page.start ?? '', lab.names), page.chatter)
   if (page.at === null) return running
   const over = withSession(running, running.session.advanceTo(lab.untilUs))
   return withSession(over, atMoment(over.session, page.at))

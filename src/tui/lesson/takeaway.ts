@@ -1,7 +1,7 @@
 import type { Page } from '../../course/lesson/page.ts'
-import { layoutOf } from '../app/layout.ts'
 import type { Line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 import { proseLines } from '../words/prose-lines.ts'
 

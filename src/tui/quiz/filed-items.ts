@@ -3,15 +3,14 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuizItem } from '../../course/quiz/quiz-item.ts'
 import type { Lab, Prediction } from '../../lab/definition/lab.ts'
 import { predictionTruth } from '../../lab/tasks/prediction.ts'
-import type { LessonState } from '../lesson/lesson-state.ts'
 
 /** A quiz item that can be judged by its own options, perhaps with a figure above them. */
 export type FiledItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: Figure
   /** The prediction that it was made from, whose options are in the same order. */
   readonly predicts?: Prediction
-  /** The page of a prediction. Its stage is shown until the question is answered. */
-  readonly scene?: LessonState
+  /** Its options are too long for blank rows between them. */
+  readonly isCompact?: boolean
 }
 
 /** What a run will do is answered by making the run; the item then has that answer among its options. */

@@ -1,10 +1,10 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { type OptionFeedback, optionTexts, SURE } from '../../course/quiz/grade.ts'
-import type { KeyHint } from '../app/keys.tsx'
-import type { Layout } from '../app/layout.ts'
 import { blankLine, type Line, type Span } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { Choices, Chosen } from '../words/choices.tsx'
 import { Flowing, Hanging } from '../words/prose.tsx'
@@ -104,7 +104,7 @@ const Judged = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   const theme = useTheme()
   const { form, picked } = quiz.question
   return (
-    <Box flexDirection="column" rowGap={form === 'order' || currentItem(quiz).scene ? 0 : 1}>
+    <Box flexDirection="column" rowGap={form === 'order' || currentItem(quiz).isCompact ? 0 : 1}>
       {judgedOf(quiz).map((option, index) => {
         const { text, style = 'plain' } = signOf(option, quiz, theme)
         const place = picked.indexOf(index)
@@ -153,7 +153,7 @@ export const QuestionWords = ({ quiz, beside }: { readonly quiz: QuizState; read
           options={textsOf(question.shown)}
           chosen={isOrder ? [] : chosen}
           without={isOrder ? chosen : []}
-          close={item.scene !== undefined}
+          close={item.isCompact === true}
           marked={question.form === 'multiple'}
         />
       </>

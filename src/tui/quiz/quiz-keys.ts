@@ -1,11 +1,11 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
-import type { Updated } from '../app/message.ts'
-import { closed, type Model, type Screen, withShown } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'
+import type { Context } from '../screen/context.ts'
+import type { Turn } from '../screen/turn.ts'
 import { answerKey } from './question.ts'
 import { currentItem, isAnswered, type QuizState, showFeedback } from './quiz-state.ts'
-import { nextQuestion, savedUnder, type TopicQuiz } from './topic-quiz.ts'
+import { nextQuestion, pose, savedUnder, stopTopic, type TopicQuiz } from './topic-quiz.ts'
 
 /** A question after a key, and what is to be recorded once it is answered. */
 export const answerItem = (
@@ -28,18 +28,21 @@ export const answerItem = (
 }
 
 /** What a key does in a quiz outside the lessons. */
-export const quizKey = (model: Model, screen: Extract<Screen, { kind: 'quiz' }>, { id, action }: Pressed): Updated => {
-  const { state } = screen
-  const shown = (next: TopicQuiz): Model => withShown(model, { ...screen, state: next })
-  if (state.source === null) return action === 'next' ? [closed(model), []] : [model, []]
-  if (state.quiz === null) return [model, []]
-  if (state.quiz.feedback === null) {
-    const { quiz, happenings } = answerItem(state.quiz, id, savedUnder(state.source), model.progress)
-    return [shown({ ...state, quiz }), happenings.length === 0 ? [] : [{ type: 'record', happenings }]]
+export const quizKey = (state: TopicQuiz, { id, action }: Pressed, { course, progress }: Context): Turn<TopicQuiz> => {
+  if (state.source === null) return action === 'next' || action === 'back' ? { state, leaves: 'back' } : { state }
+  if (action === 'back' && state.quiz?.question.phase !== 'certainty') {
+    // A quiz that is left says first how many were right.
+    const stopped = stopTopic(state, course, progress)
+    return stopped.results.length > 0 ? { state: stopped } : { state, leaves: 'back' }
   }
-  if (action !== 'next') return [model, []]
-  const next = nextQuestion(state, model.course, model.progress)
-  return [shown(next), next.source === null ? [] : [{ type: 'pose-question', source: next.source }]]
+  if (state.quiz === null) return { state }
+  if (state.quiz.feedback === null) {
+    const { quiz, happenings } = answerItem(state.quiz, id, savedUnder(state.source), progress)
+    return { state: { ...state, quiz }, happenings }
+  }
+  if (action !== 'next') return { state }
+  const next = nextQuestion(state, course, progress)
+  return { state: next, effects: pose(next) }
 }
 
 /** The answer is on disk: the quiz says what it was worth. */

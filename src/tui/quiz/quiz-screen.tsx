@@ -2,19 +2,19 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import { outlookAt } from '../../course/review/due.ts'
-import { type Layout, layoutOf } from '../app/layout.ts'
-import type { Model } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { stageOf } from '../lesson/lesson-screen.tsx'
 import { pageOf } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import { REVIEW } from '../review/review.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import type { Style, Theme } from '../theme.ts'
 import { Say, useTheme } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
 import { escapeHint, QuestionWords, questionKeys, questionStage } from './question-screen.tsx'
-import { CERTAINTIES, currentItem } from './quiz-state.ts'
+import { CERTAINTIES } from './quiz-state.ts'
 import { metMisconceptions, resultRows, savedUnder, type TopicQuiz } from './topic-quiz.ts'
 
 /** Of the answers that were given so surely, how many were right. */
@@ -65,21 +65,20 @@ const resultStage = (state: TopicQuiz, course: CourseIndex, layout: Layout, them
 }
 
 /** A quiz outside the lessons. */
-export const QuizScreen = ({ model, state }: { readonly model: Model; readonly state: TopicQuiz }): ReactNode => {
+export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
   const { quiz, source, topic, results } = state
-  const layout = layoutOf(model.size)
+  const layout = layoutOf(context.size)
   const isAsking = quiz !== null && quiz.feedback === null
-  const scene = isAsking ? currentItem(quiz).scene : undefined
+  const scene = isAsking ? state.scene : undefined
   const isReview = topic === REVIEW
-  const lesson = isReview && source !== null && allLessons(model.course).find(({ id }) => id === savedUnder(source))
+  const lesson = isReview && source !== null && allLessons(context.course).find(({ id }) => id === savedUnder(source))
   const place = `question ${results.length + 1}${isReview ? ` of ${state.sources.length}` : ''}`
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={lesson ? `${topic.title}: ${lesson.title}` : topic.title}
       place={source === null ? null : <Say style="old">{place}</Say>}
-      notice={model.notice ?? (isReview && source === null ? outlookAt(model.schedule, model.nowMs) : null)}
+      notice={context.notice ?? (isReview && source === null ? outlookAt(context.schedule, context.nowMs) : null)}
       words={
         quiz !== null ? (
           <QuestionWords quiz={quiz} beside={layout.beside} />
@@ -91,10 +90,10 @@ export const QuizScreen = ({ model, state }: { readonly model: Model; readonly s
       }
       stage={
         quiz === null
-          ? resultStage(state, model.course, layout, model.theme)
+          ? resultStage(state, context.course, layout, context.theme)
           : scene
-            ? stageOf(scene, pageOf(scene), model.size, model.theme)
-            : questionStage(quiz, layout, model.theme)
+            ? stageOf(scene, pageOf(scene), context.size, context.theme)
+            : questionStage(quiz, layout, context.theme)
       }
       keys={quiz === null ? [] : questionKeys(quiz)}
       fixedKeys={[

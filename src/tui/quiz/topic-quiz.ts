@@ -8,8 +8,13 @@ import {
   type QuizTopic,
   topicItems,
 } from '../../course/quiz/quiz-topic.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import type { AppEffect } from '../screen/effect.ts'
 import type { FiledItem } from './filed-items.ts'
 import { currentItem, type QuizState, type Result, startQuiz } from './quiz-state.ts'
+
+/** A prediction comes with its page, whose stage is shown beside the question. */
+export type PosedItem = FiledItem & { readonly scene?: LessonState }
 
 /** A quiz outside the lessons, one question after the other. */
 export interface TopicQuiz {
@@ -21,6 +26,7 @@ export interface TopicQuiz {
   readonly source: ItemSource | null
   /** The question; null while it is being made, and once the quiz is over. */
   readonly quiz: QuizState | null
+  readonly scene?: LessonState | undefined
   readonly results: readonly TopicResult[]
 }
 
@@ -53,13 +59,16 @@ export const startTopic = (topic: QuizTopic, progress: Progress, sources = topic
   results: [],
 })
 
+export const pose = ({ source }: TopicQuiz): readonly AppEffect[] =>
+  source === null ? [] : [{ type: 'pose-question', source }]
+
 /** Whether this is the question that the quiz waits for. */
 const awaits = (state: TopicQuiz, source: ItemSource): boolean =>
   state.quiz === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
 
 /** The question is there. */
-export const posed = (state: TopicQuiz, source: ItemSource, item: FiledItem): TopicQuiz =>
-  awaits(state, source) ? { ...state, quiz: startQuiz([item]) ?? null } : state
+export const posed = (state: TopicQuiz, source: ItemSource, item: PosedItem): TopicQuiz =>
+  awaits(state, source) ? { ...state, quiz: startQuiz([item]) ?? null, scene: item.scene } : state
 
 /** On from an answered question to the next one, or to the result. */
 export const nextQuestion = (state: TopicQuiz, course: CourseIndex, progress: Progress): TopicQuiz => {

@@ -2,15 +2,16 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { type Answered, answeredIn } from '../../course/review/answered.ts'
 import type { Belief } from '../../course/review/beliefs.ts'
-import { type Layout, layoutOf } from '../app/layout.ts'
-import type { Model, Shown } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import type { Theme } from '../theme.ts'
 import { Flowing } from '../words/prose.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
+import type { LookBack } from './look-back.ts'
 import { LOOK_BACK } from './look-back.ts'
 
 const summaryOf = (answered: readonly Answered[]): readonly string[] => {
@@ -36,20 +37,14 @@ const drawBelief = (belief: Belief, { stageColumns, rows }: Layout, { glyph }: T
 }
 
 /** The end of a track: what the learner first believed and now knows, one surprise at a time. */
-export const LookBackScreen = ({
-  model,
-  screen,
-}: {
-  readonly model: Model
-  readonly screen: Shown<'look-back'>
-}): ReactNode => {
-  const { track, beliefs, shown, next } = screen
-  const layout = layoutOf(model.size)
+export const LookBackScreen = ({ context, state }: ViewProps<LookBack>): ReactNode => {
+  const { track, beliefs, shown, next } = state
+  const layout = layoutOf(context.size)
   const belief = beliefs[shown]
-  const stage = belief === undefined ? [] : drawBelief(belief, layout, model.theme)
+  const stage = belief === undefined ? [] : drawBelief(belief, layout, context.theme)
   const words = (
     <Box flexDirection="column" rowGap={1}>
-      {summaryOf(answeredIn(track.lessons, model.progress)).map(text => (
+      {summaryOf(answeredIn(track.lessons, context.progress)).map(text => (
         <Flowing key={text}>
           <Say>{text}</Say>
         </Flowing>
@@ -57,7 +52,7 @@ export const LookBackScreen = ({
       <Box flexDirection="column">
         {[...new Set(beliefs.map(({ lesson }) => lesson))].map(lesson => (
           <Say key={lesson} style={lesson === belief?.lesson ? 'strong' : 'old'}>
-            {`${lesson === belief?.lesson ? model.theme.glyph.pointer : ' '} ${sanitizeLine(lesson)}`}
+            {`${lesson === belief?.lesson ? context.theme.glyph.pointer : ' '} ${sanitizeLine(lesson)}`}
           </Say>
         ))}
       </Box>
@@ -65,11 +60,9 @@ export const LookBackScreen = ({
   )
   return (
     <Screen
-      size={model.size}
-      front={model.front}
+      context={context}
       title={`${LOOK_BACK}: ${track.title}`}
       place={belief === undefined ? null : <Say style="old">{`surprise ${shown + 1} of ${beliefs.length}`}</Say>}
-      notice={model.notice}
       words={words}
       // On a small screen the belief matters more than the score.
       {...(layout.beside || belief === undefined ? { stage } : { stage: [], whole: stage })}

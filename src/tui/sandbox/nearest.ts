@@ -31,26 +31,23 @@ export interface NearestSoFar {
   readonly why: string | null
 }
 
-/** A finding is being chosen (`task` is null then), or looked for. */
-export interface Nearest {
-  readonly part: number
-  readonly task: NearestTask | null
-  readonly doing: string
-}
+/** A finding is being chosen from one part of the list, or looked for. */
+export type Nearest =
+  | { readonly kind: 'findings'; readonly part: number }
+  | { readonly kind: 'search'; readonly task: NearestTask; readonly doing: string }
 
 const NAMES = Object.keys(FINDINGS_IN_GENERAL) as readonly PhenomenonName[]
 /** Runs with other seeds that are made before the search begins. */
 const RUNS_ALIKE = 300
 /** As many as there are digits; `0` shows the others. */
 const CHOICES = 9
-const shown = ({ part }: Nearest): readonly PhenomenonName[] => {
+const shown = (part: number): readonly PhenomenonName[] => {
   const from = (part * CHOICES) % (Math.ceil(NAMES.length / CHOICES) * CHOICES)
   return NAMES.slice(from, from + CHOICES)
 }
 
 /** What can be looked for, in words. */
-export const nearestChoices = (nearest: Nearest): readonly string[] =>
-  shown(nearest).map(name => FINDINGS_IN_GENERAL[name])
+export const nearestChoices = (part: number): readonly string[] => shown(part).map(name => FINDINGS_IN_GENERAL[name])
 
 /** Events that a run may go on for while somebody waits for a key. */
 const EVENTS_AHEAD = 3000
@@ -84,15 +81,12 @@ const runsAlike = (session: Session): Pick<NearestTask, 'alike' | 'isMadeUp'> =>
 }
 
 /** The search after a digit: another part of the list, or the finding that was chosen. */
-export const chooseNearest = (nearest: Nearest, digit: number, session: Session): Nearest => {
-  if (digit === 0) return { ...nearest, part: nearest.part + 1 }
-  const finding = shown(nearest)[digit - 1]
-  if (finding === undefined) return nearest
+export const chooseNearest = (part: number, digit: number, session: Session): Nearest => {
+  if (digit === 0) return { kind: 'findings', part: part + 1 }
+  const finding = shown(part)[digit - 1]
+  if (finding === undefined) return { kind: 'findings', part }
   const asked = session.commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>
     command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
   )
-  return {
-    ...nearest,
-    task: { ...runsAlike(session), settings: session.settings, asked, finding },
-  }
+  return { kind: 'search', doing: '', task: { ...runsAlike(session), settings: session.settings, asked, finding } }
 }

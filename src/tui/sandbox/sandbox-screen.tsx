@@ -6,13 +6,13 @@ import { possibleCommands, type Selection } from '../../lab/session/possible-com
 import type { Session } from '../../lab/session/session.ts'
 import { wordsOfCommand } from '../../lab/story/command-words.ts'
 import { FINDINGS_IN_GENERAL } from '../../lab/story/usual-sentences.ts'
-import type { KeyHint } from '../app/keys.tsx'
-import { type Layout, layoutOf } from '../app/layout.ts'
-import type { Model } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import { labKeys } from '../lesson/lesson-screen.tsx'
 import { type Line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import type { ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import { turnsSwitch } from '../stage/lab-keys.ts'
 import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { drawStage, drawTimeline, storyOf, useSeen } from '../stage/stage.ts'
@@ -172,12 +172,12 @@ const withCauses = (story: StoryView, session: Session): StoryView => {
 }
 
 const keysOf = (state: SandboxState): readonly KeyHint[] => {
-  const { running, selection, letters, without, sweep, nearest } = state
+  const { running, selection, mode, without } = state
   const { session } = running
-  if (nearest !== null)
-    return nearest.task === null ? [{ key: '0-9', label: 'choose' }] : [{ key: '*', label: 'stop looking' }]
-  if (sweep !== null) return [{ key: '%', label: 'back to this run' }]
-  if (letters) return [{ key: 'a-z', label: 'choose what has this letter' }]
+  if (mode.kind === 'findings') return [{ key: '0-9', label: 'choose' }]
+  if (mode.kind === 'search') return [{ key: '*', label: 'stop looking' }]
+  if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
+  if (mode.kind === 'letters') return [{ key: 'a-z', label: 'choose what has this letter' }]
   if (without !== null)
     return [
       { key: 'v', label: 'the whole run again' },
@@ -207,11 +207,11 @@ const moreKeys = ({ running, causes }: SandboxState): readonly KeyHint[] => [
 /** Which finding to look for, and how far the search is. */
 const Finding = ({ nearest }: { readonly nearest: Nearest }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
-    {nearest.task === null ? (
+    {nearest.kind === 'findings' ? (
       <>
         <Say style="strong">The nearest run in which</Say>
         <Box flexDirection="column">
-          <Choices options={nearestChoices(nearest)} chosen={[]} close />
+          <Choices options={nearestChoices(nearest.part)} chosen={[]} close />
           <Hanging sign={<Say style="key">{'0 '}</Say>}>
             <Say>more</Say>
           </Hanging>
@@ -227,13 +227,13 @@ const Finding = ({ nearest }: { readonly nearest: Nearest }): ReactNode => (
 )
 
 /** A cluster and every fault there is. */
-export const SandboxScreen = ({ model, state }: { readonly model: Model; readonly state: SandboxState }): ReactNode => {
-  const { running, selection, letters, without, causes, view, sweep } = state
+export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
+  const { running, selection, mode, without, causes, view } = state
   const { session } = running
-  const { size, theme, front } = model
+  const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
   const seen = useSeen(running)
-  const isFree = selection === null && !letters && state.nearest === null
+  const isFree = selection === null && (mode.kind === 'run' || mode.kind === 'sweep')
   const fixedKeys: readonly KeyHint[] = [
     ...(isFree
       ? [
@@ -247,32 +247,25 @@ export const SandboxScreen = ({ model, state }: { readonly model: Model; readonl
     ...(isFree && without === null ? moreKeys(state) : []),
     { key: '?', label: 'more' },
   ]
-  const common = {
-    size,
-    front,
-    title: `Sandbox  ${session.lab.title}`,
-    notice: model.notice,
-    keys: keysOf(state),
-    fixedKeys,
-  }
-  const isWhole = sweep === null && view === 'timeline' && layout.beside && !theme.isRead
+  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: keysOf(state), fixedKeys }
+  const isWhole = mode.kind !== 'sweep' && view === 'timeline' && layout.beside && !theme.isRead
   const rows = useMemo(() => {
-    if (sweep !== null) return drawSweep(sweep, layout, theme)
+    if (mode.kind === 'sweep') return drawSweep(mode, layout, theme)
     const told = storyOf(seen)
     const story = causes ? withCauses(told, session) : told
     if (isWhole) return drawTimeline(story, lanesOfRun(seen), size.columns - 2, layout.rows, theme)
-    const marks = { selection, letters: letters ? lettered(seen) : new Map() }
+    const marks = { selection, letters: mode.kind === 'letters' ? lettered(seen) : new Map() }
     return drawStage(seen, layout, theme, story, ['map', 'story'], marks)
-  }, [seen, session, layout, size, theme, selection, letters, causes, isWhole, sweep])
+  }, [seen, session, layout, size, theme, selection, mode, causes, isWhole])
   const { lab, log, settings } = session
   const done = useMemo(() => doneIn({ lab, log, settings }, layout), [lab, log, settings, layout])
-  if (isWhole) return <Screen {...common} words={null} stage={[]} whole={rows} />
+  if (isWhole) return <Screen {...common} whole={rows} />
   return (
     <Screen
       {...common}
       words={
-        state.nearest !== null ? (
-          <Finding nearest={state.nearest} />
+        mode.kind === 'findings' || mode.kind === 'search' ? (
+          <Finding nearest={mode} />
         ) : selection === null && state.exhibit !== undefined && !session.canUndo ? (
           <Exhibit entry={state.exhibit} />
         ) : selection === null ? (

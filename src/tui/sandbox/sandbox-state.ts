@@ -4,7 +4,16 @@ import type { RunChoice } from '../../lab/run/run-state.ts'
 import { type Choice, possibleCommands, type Selection } from '../../lab/session/possible-commands.ts'
 import { isChatter } from '../../lab/story/chatter.ts'
 import { actionOf } from '../keymap.ts'
-import { openLab, type RunningLab, type SeenLab, tickLab, withSession } from '../stage/running-lab.ts'
+import {
+  play,
+  playOn,
+  type RunningLab,
+  type SeenLab,
+  stageLab,
+  stop,
+  tickLab,
+  withSession,
+} from '../stage/running-lab.ts'
 import type { Nearest } from './nearest.ts'
 import type { Sweep } from './sweep.ts'
 
@@ -18,6 +27,11 @@ export interface Exhibited {
   readonly goal?: string
 }
 
+/** What has the keyboard: the run, the letters on everything that can be chosen, a sweep, or the search for a finding. */
+export type Mode = { readonly kind: 'run' } | { readonly kind: 'letters' } | Sweep | Nearest
+
+export const RUN: Mode = { kind: 'run' }
+
 /** A lab without a lesson: any fault on anything. */
 export interface SandboxState {
   /** The lab's name; a sandbox that was left is found by it. */
@@ -27,17 +41,12 @@ export interface SandboxState {
   readonly selection: Selection | null
   /** Which part of a long list is shown, from 0. */
   readonly part: number
-  /** Whether everything that can be chosen has a letter now. */
-  readonly letters: boolean
+  readonly mode: Mode
   /** The run without one of its commands, while that is on the stage: which one, and the run with all of them. */
   readonly without: { readonly at: number; readonly whole: RunningLab } | null
   /** Whether the story is dimmed but for what led to the moment at the cursor, and what it led to. */
   readonly causes: boolean
   readonly view: 'page' | 'timeline'
-  /** Many runs like this one, while they are on the stage. */
-  readonly sweep: Sweep | null
-  /** The search for the nearest run with a finding. */
-  readonly nearest: Nearest | null
   /** The runs whose place on the stage a found one took, the latest last. Undo brings them back. */
   readonly replaced: readonly RunningLab[]
   /** The prepared run that it opened with. */
@@ -51,22 +60,20 @@ const atMoment = (running: RunningLab, atUs: number | null): RunningLab =>
 export const openSandbox = (lab: Lab, run: RunChoice, atUs: number | null = null): SandboxState => ({
   name: lab.id,
   // Whoever starts a copied run again wants the lab as it is, without what somebody else did to it.
-  running: { ...atMoment(openLab(lab, run), atUs), script: [] },
+  running: { ...atMoment(stageLab(lab, run), atUs), script: [] },
   selection: null,
   part: 0,
-  letters: false,
+  mode: RUN,
   without: null,
   causes: false,
   view: 'page',
-  sweep: null,
-  nearest: null,
   replaced: [],
 })
 
 /** A prepared run plays at once. */
 export const openExhibit = (exhibit: Exhibited, lab: Lab, run: RunChoice): SandboxState => {
   const state = openSandbox(lab, run)
-  return { ...state, exhibit, running: { ...state.running, playing: true } }
+  return { ...state, exhibit, running: play(state.running) }
 }
 
 /** How many commands of the keys that were pressed are still to come. */
@@ -82,19 +89,16 @@ export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunChoice): 
 
 /** Lets time pass. A prepared run does not hurry, and stops when it has shown what it is about. */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
-  const {
-    exhibit,
-    running: { session },
-  } = state
-  const running = tickLab(state.running, elapsedMs)
-  if (exhibit === undefined || !state.running.playing) return { ...state, running }
-  if (exhibit.goal === undefined) {
-    const goesOn = stepsToCome(running) > 0 && !running.session.ended
-    return { ...state, running: goesOn ? { ...running, playing: true, rests: false, watchedMs: 0 } : running }
+  const { exhibit, running: before } = state
+  const running = tickLab(before, elapsedMs)
+  if (exhibit === undefined || !before.playing) return { ...state, running }
+  const { goal } = exhibit
+  if (goal === undefined) {
+    if (stepsToCome(running) === 0 || running.session.ended) return { ...state, running }
+    return { ...state, running: { ...(running.playing ? running : playOn(before, elapsedMs)), watchedMs: 0 } }
   }
-  if (session.canUndo || exhibit.goal in session.goals) return { ...state, running }
-  const playing = running.playing && !(exhibit.goal in running.session.goals)
-  return { ...state, running: { ...running, playing, watchedMs: 0 } }
+  if (!running.playing || before.session.canUndo || goal in before.session.goals) return { ...state, running }
+  return { ...state, running: goal in running.session.goals ? stop(running) : { ...running, watchedMs: 0 } }
 }
 
 /** Puts a run that was found on the stage, and keeps the one that stood there. */
@@ -138,10 +142,7 @@ export const choicesOf = ({
   running,
   selection,
   part,
-}: Pick<SandboxState, 'running' | 'selection' | 'part'>): {
-  readonly choices: readonly Choice[]
-  readonly parts: number
-} => {
+}: SandboxState): { choices: readonly Choice[]; parts: number } => {
   const all = selection === null ? [] : possibleCommands(running.session, selection)
   const parts = Math.ceil(all.length / CHOICES)
   const from = parts === 0 ? 0 : (part % parts) * CHOICES

@@ -1,13 +1,14 @@
 import type { Session } from '../../lab/session/session.ts'
 import { FINDINGS_IN_GENERAL } from '../../lab/story/usual-sentences.ts'
 import { findingShares, type LabRuns, latencyOf, type ManyRuns } from '../../lab/sweep/lab-runs.ts'
-import type { Layout } from '../app/layout.ts'
 import { type Line, line } from '../line.ts'
+import type { Layout } from '../screen/layout.ts'
 import { type Bar, type BarsView, drawBars, quantity } from '../stage/bars.ts'
 import type { Theme } from '../theme.ts'
 
 /** A sweep on the stage. */
 export interface Sweep {
+  readonly kind: 'sweep'
   readonly task: ManyRuns
   /** What came of the runs so far; null before the first ones are made. */
   readonly runs: LabRuns | null
@@ -17,6 +18,7 @@ const RUNS = 1000
 
 /** The run of this session a thousand times, with everything that was done to it. It ends where the lab says, or at the cursor where that is later. */
 export const sweepOf = ({ lab, seed, initialSettings: settings, commands, nowUs }: Session): Sweep => ({
+  kind: 'sweep',
   task: { lab, choice: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: RUNS },
   runs: null,
 })

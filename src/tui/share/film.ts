@@ -1,9 +1,9 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunChoice } from '../../lab/run/run-state.ts'
-import type { Layout } from '../app/layout.ts'
 import { blankLine, line, paintLines, spread } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
-import { openLab, type RunningLab, tickLab, withSession } from '../stage/running-lab.ts'
+import type { Layout } from '../screen/layout.ts'
+import { play, playOn, type RunningLab, stageLab, stop, withSession } from '../stage/running-lab.ts'
 import { drawStage } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 
@@ -40,15 +40,15 @@ export const filmOf = (lab: Lab, choice: RunChoice, untilUs: number): readonly F
     return Array.from({ length: FILM.rows }, (_, y) => rows[y]?.trimEnd() ?? '')
   }
   const frames: Frame[] = []
-  let running = openLab(lab, choice)
+  let running = play(stageLab(lab, choice))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < LONGEST_MS; atMs += FRAME_MS) {
-    running = { ...running, playing: true, watchedMs: Math.max(0, atMs - CALM_MS) }
+    running = { ...running, watchedMs: Math.max(0, atMs - CALM_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
-    running = tickLab(running, FRAME_MS)
+    running = playOn(running, FRAME_MS)
   }
   const last = withSession(running, running.session.advanceTo(untilUs))
-  return [...frames, { atMs, rows: rowsOf({ ...last, playing: false }) }]
+  return [...frames, { atMs, rows: rowsOf(stop(last)) }]
 }
 
 /** A recording for asciinema, in version 2 of its format: a line about the terminal, then a line for each piece of output. */

@@ -1,5 +1,5 @@
-import type { Updated } from '../app/message.ts'
-import { type Model, shownScreen } from '../app/model.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { Turn } from '../screen/turn.ts'
 
 export const OFFERS = [
   { format: 'svg', label: 'picture', say: 'Save a moving picture of it (SVG)' },
@@ -7,12 +7,10 @@ export const OFFERS = [
   { format: 'summary', label: 'text', say: 'Copy a short text that tells what happened' },
 ] as const
 
-/** While the code of a run is shown, a digit takes an offer and any other key goes back. */
-export const shareKey = (model: Model, code: string, key: string): Updated => {
+/** While the code of a run is shown, a digit takes an offer and any other key puts the code away. */
+export const shareKey = (code: string, key: string, lab: Lab | undefined): Turn<string | null> => {
   const offer = OFFERS[Number(key) - 1]
-  const screen = shownScreen(model)
-  if (offer === undefined || (screen.kind !== 'lesson' && screen.kind !== 'sandbox'))
-    return [{ ...model, code: null }, []]
-  const { lab } = screen.state.running.session
-  return [{ ...model, notice: `Making the ${offer.label}.` }, [{ type: 'share', lab, code, format: offer.format }]]
+  if (offer === undefined || lab === undefined) return { state: null }
+  const { label, format } = offer
+  return { state: code, notice: `Making the ${label}.`, effects: [{ type: 'share', lab, code, format }] }
 }

@@ -2,15 +2,13 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { keyWorks } from '../../lab/session/key-works.ts'
 import type { Action } from '../keymap.ts'
-import { currentLine, goToLine, justPressed, type RunningLab, restartLab, stepLab, withSession } from './running-lab.ts'
+import { currentLine, goToLine, play, type RunningLab, restartLab, stepLab, stop, withSession } from './running-lab.ts'
 
 /** A lab after a key, and what has to be said of it. */
 export interface LabTurn {
   readonly running: RunningLab
   readonly notice?: string
 }
-
-const still = (running: RunningLab): RunningLab => ({ ...running, playing: false, rests: false })
 
 /** To the sentence before or after. Several can tell of one event, and that is one moment. */
 const toMoment = (running: RunningLab, by: 1 | -1): LabTurn => {
@@ -27,7 +25,7 @@ export const labAction = (running: RunningLab, action: Action): LabTurn => {
     case 'run':
       return session.ended
         ? { running, notice: 'This run is over. Step back with ←, or start it again with !.' }
-        : { running: { ...running, playing: !running.playing || running.goesOn, ...justPressed } }
+        : { running: !running.playing || running.goesOn ? play(running) : stop(running) }
     case 'right':
       return { running: stepLab(running, 1) }
     case 'left':
@@ -38,11 +36,11 @@ export const labAction = (running: RunningLab, action: Action): LabTurn => {
       return toMoment(running, 1)
     case 'undo':
       return session.canUndo
-        ? { running: still(withSession(running, session.undo())) }
+        ? { running: stop(withSession(running, session.undo())) }
         : { running, notice: 'There is nothing to undo.' }
     case 'redo':
       return session.canRedo
-        ? { running: still(withSession(running, session.redo())) }
+        ? { running: stop(withSession(running, session.redo())) }
         : { running, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
       return {
@@ -88,8 +86,8 @@ export const labLetter = (running: RunningLab, letter: string): LabTurn => {
     return { running, notice: `"${key.label}" is for another setting of the switches.` }
   const next = session.advanceTo(session.nowUs + 1).press(letter)
   const entry = next.log.at(-1)
-  const playing = running.playing || running.rests
-  const pressed = { ...withSession(running, next), ...justPressed, playing, goesOn: playing }
+  const moved = withSession(running, next)
+  const pressed = running.playing || running.rests ? play(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null
     ? { running: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
     : { running: pressed }

@@ -8,22 +8,22 @@ import { isChatter, isSeen } from '../../lab/story/chatter.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areSame } from '../remember-last.ts'
 
-/** A lab on the stage: a run, and how it is watched. */
-export interface RunningLab {
+interface StagedRun {
   readonly session: Session
   /** What the run does by itself whenever it starts: the experiment of a page. */
   readonly script: readonly ScheduledCommand[]
-  readonly playing: boolean
   /** Whether heartbeats and other background messages are shown. */
   readonly chatter: boolean
   /** The story of this run as far as it has been seen; what lies behind the cursor of the session is shown faintly. */
   readonly story: readonly StoryLine[]
+}
+
+/** The counters of a run that plays. Every key resets them. */
+interface Playback {
   /** For how long nothing has been seen, milliseconds of the watcher's time: quiet stretches pass ever faster. */
   readonly quietMs: number
   /** For how long the run has played without a key; nobody waits for long. */
   readonly watchedMs: number
-  /** The run has stopped by itself, so whatever is done next lets it go on. */
-  readonly rests: boolean
   /** A letter was pressed while the run went on. Whoever presses `space` next wants to see what comes of it, not to stop. */
   readonly goesOn: boolean
   /** Time to read the latest sentence, before the run goes on. */
@@ -32,11 +32,29 @@ export interface RunningLab {
   readonly sameMs: number
 }
 
+type Playing = StagedRun & Playback & { readonly playing: true }
+
+/** A run that `rests` has stopped by itself, so whatever is done next lets it go on. */
+type Stopped = StagedRun & { readonly playing: false; readonly rests: boolean }
+
+/** A lab on the stage: a run, and how it is watched. */
+export type RunningLab = Playing | Stopped
+
 /** The part of a running lab that can be seen. */
 export type SeenLab = Pick<RunningLab, 'session' | 'playing' | 'chatter' | 'story'>
 
-/** What counts from the latest key on. */
-export const justPressed = { quietMs: 0, watchedMs: 0, readMs: 0, sameMs: 0, rests: false, goesOn: false }
+const runOf = ({ session, script, chatter, story }: StagedRun): StagedRun => ({ session, script, chatter, story })
+
+const RESET = { quietMs: 0, watchedMs: 0, readMs: 0, sameMs: 0 }
+
+export const play = (lab: StagedRun, goesOn = false): Playing => ({ ...runOf(lab), ...RESET, goesOn, playing: true })
+
+export const stop = (lab: StagedRun, rests = false): Stopped => ({ ...runOf(lab), playing: false, rests })
+
+/** Unlike `stop`, this lets a resting run go on with the next letter. */
+export const pause = (lab: RunningLab): Stopped => (lab.playing ? stop(lab) : lab)
+
+export const rests = (lab: RunningLab): boolean => !lab.playing && lab.rests
 
 /** When the learner comes: every machine has started, and what the lab wants settled is settled. Microseconds. */
 export const openingUs = (lab: Lab): number => lab.openAtMs * 1000
@@ -48,7 +66,7 @@ const seenStory = ({ lab, story }: Session): readonly StoryLine[] => {
 }
 
 /** A lab as it opens, at rest. */
-export const openLab = (lab: Lab, choice: RunChoice = {}, chatter = false): RunningLab =>
+export const stageLab = (lab: Lab, choice: RunChoice = {}, chatter = false): RunningLab =>
   opened(Session.create(lab, choice), choice.commands ?? [], chatter)
 
 /** The same lab from its beginning, with these switches. What the run itself has switched, no letter does, and it switches that again. */
@@ -59,11 +77,11 @@ export const restartLab = ({ session, script, chatter }: RunningLab, settings: S
 
 const opened = (start: Session, script: RunningLab['script'], chatter: boolean): RunningLab => {
   const session = start.advanceTo(openingUs(start.lab))
-  return { session, script, playing: false, chatter, story: seenStory(session), ...justPressed }
+  return stop({ session, script, chatter, story: seenStory(session) })
 }
 
 /** The lab with another moment of the same run, or with another run. */
-export const withSession = (lab: RunningLab, session: Session): RunningLab => {
+export const withSession = <Run extends StagedRun>(lab: Run, session: Session): Run => {
   const story = seenStory(session)
   const isBefore = lab.story.length > story.length && areSame(lab.session.commands, session.commands)
   return { ...lab, session, story: isBefore || areSame(lab.story, story) ? lab.story : story }
@@ -88,7 +106,7 @@ const REAL_TIME_US_PER_S = 1_000_000
  * Simulated microseconds to a second of watching: messages travel slowly enough to be followed, whatever their latency. More of the same
  * takes no longer than it really would, so a loop of half a second feels short and one of minutes long.
  */
-const paceUsPerS = ({ session, chatter, sameMs }: RunningLab): number | null => {
+const paceUsPerS = ({ session, chatter, sameMs }: Playing): number | null => {
   const { nowUs } = session
   const loaded = loadedUsPerS(session)
   if (loaded > 0) return loaded
@@ -122,7 +140,7 @@ const WAITING_MS = 2 * RESTING_MS
  * Whether nothing more happens by itself. Then time waits for the learner: what is kept for a minute must not grow old meanwhile, and nobody
  * needs to watch heartbeats.
  */
-const isResting = ({ session, quietMs }: RunningLab): boolean => {
+const isResting = ({ session, quietMs }: Playing): boolean => {
   const isWaiting = session.log.some(({ state }) => state === 'waiting')
   // A frozen client waits for the learner, and not for an answer.
   const isAsking = (op: Operation): boolean => isOpen(op) && session.status(op.client) !== 'paused'
@@ -133,20 +151,19 @@ const isResting = ({ session, quietMs }: RunningLab): boolean => {
 const GOES_ON_MS = 1500
 
 /** Lets time pass, in milliseconds at the usual speed. Where nothing is to be seen the run hurries to the next thing that is. */
-export const tickLab = (lab: RunningLab, elapsedMs: number): RunningLab => {
-  if (!lab.playing) return lab
+export const playOn = (lab: Playing, elapsedMs: number): Playing => {
   const watchedMs = lab.watchedMs + elapsedMs
-  if (lab.goesOn && watchedMs > GOES_ON_MS) return tickLab({ ...lab, goesOn: false }, elapsedMs)
+  if (lab.goesOn && watchedMs > GOES_ON_MS) return playOn({ ...lab, goesOn: false }, elapsedMs)
   const passingMs =
     elapsedMs *
     2 ** Math.min(lab.chatter ? MOST_STEPS_OF_CHATTER : MOST_STEPS, Math.max(0, (watchedMs - PATIENCE_MS) / STEP_MS))
   if (lab.readMs > 0) return { ...lab, watchedMs, readMs: lab.readMs - passingMs }
   const next = { ...passed(lab, passingMs), watchedMs }
   const isNew = next.story.length > lab.story.length && loadedUsPerS(lab.session) === 0
-  return rested({ ...next, ...(isNew ? { readMs: READING_MS, sameMs: 0 } : { readMs: 0 }) })
+  return isNew ? { ...next, readMs: READING_MS, sameMs: 0 } : { ...next, readMs: 0 }
 }
 
-const passed = (lab: RunningLab, elapsedMs: number): RunningLab => {
+const passed = (lab: Playing, elapsedMs: number): Playing => {
   const { session, chatter } = lab
   const pace = paceUsPerS(lab)
   if (pace !== null) {
@@ -164,10 +181,14 @@ const passed = (lab: RunningLab, elapsedMs: number): RunningLab => {
 /** Watched for so long, a run stops once nothing new is told any more: it goes round in circles. */
 const MOST_WATCHED_MS = PATIENCE_MS + MOST_STEPS * STEP_MS
 
-const rested = (lab: RunningLab): RunningLab =>
-  lab.session.ended || isResting(lab) || (lab.watchedMs > MOST_WATCHED_MS && lab.sameMs > SAME_MS)
-    ? { ...lab, playing: false, rests: true }
-    : lab
+/** Plays on, and comes to rest once there is nothing more to see or read. */
+export const tickLab = (before: RunningLab, elapsedMs: number): RunningLab => {
+  if (!before.playing) return before
+  const lab = playOn(before, elapsedMs)
+  if (before.readMs > 0) return lab
+  const circles = lab.watchedMs > MOST_WATCHED_MS && lab.sameMs > SAME_MS
+  return lab.session.ended || isResting(lab) || circles ? stop(lab, true) : lab
+}
 
 /** How many events a step may pass over on the way to one that can be seen. */
 const STEP_EVENTS = 5000
@@ -178,26 +199,19 @@ export const stepLab = (lab: RunningLab, direction: 1 | -1): RunningLab => {
   if (direction === 1) {
     const next = lab.session.advanceTo(Number.POSITIVE_INFINITY, { events: STEP_EVENTS, isAt })
     const isThere = next.ended || (next.event !== null && isAt(next.event))
-    return { ...(isThere ? withSession(lab, next) : lab), playing: false, rests: false }
+    return stop(isThere ? withSession(lab, next) : lab)
   }
   // What is on the map now, and what was there before: another event, or another sentence.
   const [, before] = [...lab.session.trace.filter(isAt), ...lab.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
     .sort((a, b) => b - a)
-  return {
-    ...withSession(lab, lab.session.seek({ index: before === undefined ? 0 : before + 1 })),
-    playing: false,
-    rests: false,
-  }
+  return stop(withSession(lab, lab.session.seek({ index: before === undefined ? 0 : before + 1 })))
 }
 
 /** Takes the stage to the moment that a sentence tells of. */
-export const goToLine = (lab: RunningLab, line: StoryLine): RunningLab => ({
-  ...withSession(lab, lab.session.seek({ index: line.index + 1 })),
-  playing: false,
-  rests: false,
-})
+export const goToLine = (lab: RunningLab, line: StoryLine): RunningLab =>
+  stop(withSession(lab, lab.session.seek({ index: line.index + 1 })))
 
 /**
  * The sentence at the cursor: the last one that has happened; -1 before the first. A switch that was turned is no event, so its sentence has

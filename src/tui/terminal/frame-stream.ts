@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events'
-import type { Size } from '../app/layout.ts'
+import type { Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 
 /** Where frames go: the part of a tty.WriteStream that is used. */

@@ -1,4 +1,4 @@
-import type { Size } from '../app/layout.ts'
+import type { Size } from '../screen/layout.ts'
 import { AlternateScreen } from './alternate-screen.ts'
 import type { Capabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'

@@ -1,5 +1,5 @@
-import type { Size } from '../app/layout.ts'
 import { blankLine, type Line, line } from '../line.ts'
+import type { Size } from '../screen/layout.ts'
 import type { Theme, Tone } from '../theme.ts'
 
 /** Five rows of dots for each sign. */

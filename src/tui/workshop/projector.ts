@@ -1,12 +1,12 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
-import type { Front } from '../app/layout.ts'
 import type { Pressed } from '../keymap.ts'
 import { FAIRLY_SURE, goOn, type LessonTurn, lessonKey, openGoal } from '../lesson/lesson-keys.ts'
 import { type LessonState, pageOf, type TaskState } from '../lesson/lesson-state.ts'
 import { nextStep } from '../lesson/tips.ts'
 import { sanitizeLine } from '../plain.ts'
 import { answerKey, isUntouched } from '../quiz/question.ts'
+import type { Front } from '../screen/layout.ts'
 
 /** The leader need not answer a question to get past it. */
 const isUnanswered = ({ task }: LessonState): boolean =>

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import type { KeyHint } from '../app/keys.tsx'
-import { layoutOf } from '../app/layout.ts'
-import type { Model } from '../app/model.ts'
-import { Screen } from '../app/screen.tsx'
 import type { LessonState } from '../lesson/lesson-state.ts'
+import type { Context, ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
 import type { Tone } from '../theme.ts'
 import { Say } from '../words/say.tsx'
 import { drawLarge } from './large.ts'
@@ -22,8 +22,9 @@ const SHAPES = '■◣◆×+='
 
 const BACK: KeyHint = { key: 'enter', label: 'back to the page' }
 
-const posterOf = (model: Model, { task }: LessonState): Poster => {
-  const { sign, role, typed } = model.workshop
+const posterOf = ({ workshop }: Context, state: LessonState): Poster => {
+  const { task } = state
+  const { sign, role, typed } = workshop
   if (sign === 'done')
     return { large: 'DONE', tone: 'ok', says: 'I am done.', keys: [{ key: '#', label: 'I need help' }, BACK] }
   if (sign === 'help') return { large: 'HELP', tone: 'bad', says: 'I need help.', keys: [BACK] }
@@ -39,7 +40,7 @@ const posterOf = (model: Model, { task }: LessonState): Poster => {
           : [BACK],
     }
   }
-  const code = missingCode(model) ?? ''
+  const code = missingCode(state, workshop) ?? ''
   if (role === 'leader')
     return {
       large: code,
@@ -60,18 +61,15 @@ const posterOf = (model: Model, { task }: LessonState): Poster => {
 }
 
 /** What covers a page and can be read from far away: a vote, "done", "help", or the code of a locked page. */
-export const SignScreen = ({ model, state }: { readonly model: Model; readonly state: LessonState }): ReactNode => {
-  const { size, theme, notice } = model
-  const { large, tone, says, keys } = posterOf(model, state)
+export const SignScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+  const { size, theme, notice } = context
+  const { large, tone, says, keys } = posterOf(context, state)
   return (
     <Screen
-      size={size}
+      context={context}
       title={state.lesson.title}
       place={<Say>{`page ${state.page + 1}`}</Say>}
-      words={null}
-      stage={[]}
       whole={drawLarge(large, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
-      front="stage"
       notice={notice ?? says}
       fixedKeys={keys}
     />

@@ -1,9 +1,9 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
-import type { KeyHint } from '../app/keys.tsx'
-import type { Model } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'
 import { type LessonTurn, predict, runPrediction } from '../lesson/lesson-keys.ts'
-import { type LessonState, saidBefore, type TaskState } from '../lesson/lesson-state.ts'
+import { type LessonState, saidBefore, type TaskState, withTask } from '../lesson/lesson-state.ts'
+import type { Context } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
 import type { Role } from './workshop.ts'
 
 // Peer instruction (Mazur, 1997): answer alone, talk to a neighbour, answer again, and only then see the run.
@@ -13,18 +13,18 @@ const votesSoFar = (task: TaskState, role: Role): number | null =>
   task.kind !== 'predict' || task.saved ? null : (task.votes ?? (role === 'alone' ? null : 0))
 
 /** Somebody who comes back to a vote finds it as they left it. */
-export const withVotes = (state: LessonState, { progress, workshop }: Model): LessonState => {
+export const withVotes = (state: LessonState, { progress, workshop }: Context): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'predict' || votesSoFar(task, workshop.role) !== 0) return state
   const votes = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.votes
   const chosen = saidBefore(task.prediction, lesson.id, progress)
-  return votes === undefined || chosen < 0 ? state : { ...state, task: { ...task, votes, chosen } }
+  return votes === undefined || chosen < 0 ? state : withTask(state, task, { votes, chosen })
 }
 
 const vote = (state: LessonState, digit: number, votes: number): LessonTurn => {
   const { task } = state
   if (task.kind !== 'predict') return { state }
-  const turn = predict({ ...state, task: { ...task, chosen: null, votes } }, digit)
+  const turn = predict(withTask(state, task, { chosen: null, votes }), digit)
   return turn.happenings === undefined ? { state } : turn
 }
 

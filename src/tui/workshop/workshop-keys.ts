@@ -1,67 +1,67 @@
-import { turned } from '../app/lesson-turns.ts'
-import type { Updated } from '../app/message.ts'
-import type { Model } from '../app/model.ts'
 import type { Pressed } from '../keymap.ts'
+import type { LessonTurn } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
+import { withTask } from '../lesson/lesson-state.ts'
+import type { Context } from '../screen/context.ts'
 import { questionKey } from './projector.ts'
 import { voteKey } from './vote.ts'
-import { missingCode, withWorkshop } from './workshop.ts'
+import type { Workshop } from './workshop.ts'
+import { missingCode } from './workshop.ts'
 
-const lockKey = (model: Model, code: string, { id, action }: Pressed): Updated | null => {
-  const { role, codes, typed } = model.workshop
+const lockKey = (state: LessonState, { id, action }: Pressed, code: string, workshop: Workshop): LessonTurn | null => {
+  const { role, codes, typed } = workshop
   if (action === 'back') return null
-  if (action === 'previous') return typed === '' ? null : [withWorkshop(model, { typed: typed.slice(0, -1) }), []]
+  if (action === 'previous') return typed === '' ? null : { state, workshop: { typed: typed.slice(0, -1) } }
   const digits = /^\d$/.test(id) ? typed + id : typed
   if (digits === code || (role === 'leader' && action === 'next'))
-    return [withWorkshop(model, { codes: [...codes, code], typed: '' }), []]
-  if (digits.length < code.length) return [withWorkshop(model, { typed: digits }), []]
-  return [{ ...withWorkshop(model, { typed: '' }), notice: `${digits} is not the code. Try again.` }, []]
+    return { state, workshop: { codes: [...codes, code], typed: '' } }
+  if (digits.length < code.length) return { state, workshop: { typed: digits } }
+  return { state, workshop: { typed: '' }, notice: `${digits} is not the code. Try again.` }
 }
 
 /** Opens a locked page with a code that was pasted, perhaps with the words around it. */
-export const pasteCode = (model: Model, text: string): Model => {
-  const code = missingCode(model)
-  if (code === null) return model
+export const pasteCode = (state: LessonState, text: string, { workshop }: Context): LessonTurn => {
+  const code = missingCode(state, workshop)
+  if (code === null) return { state }
   return text.replace(/\D/g, '') === code
-    ? { ...withWorkshop(model, { codes: [...model.workshop.codes, code], typed: '' }), notice: null }
-    : { ...model, notice: 'What you pasted is not the code. Try again.' }
+    ? { state, workshop: { codes: [...workshop.codes, code], typed: '' }, notice: null }
+    : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
 /** Shows the answer. Before there is one, it makes the run wait for two votes. */
-const holdUp = (model: Model, state: LessonState): Updated => {
+const holdUp = (state: LessonState): LessonTurn => {
   const { task } = state
-  if (task.kind !== 'predict') return [{ ...model, notice: 'This page has no prediction to vote on.' }, []]
-  if (task.chosen === null) return turned(model, { state: { ...state, task: { ...task, votes: 0 } } })
+  if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
+  if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
   const sign = { digit: task.order.indexOf(task.chosen) + 1, say: task.prediction.options[task.chosen]?.say ?? '' }
-  return [withWorkshop(model, { sign, votedAtMs: 0 }), []]
+  return { state, workshop: { sign, votedAtMs: 0 } }
 }
 
 const DOUBLE_TAP_MS = 2000
 
-const onVoteKey = (model: Model, state: LessonState, key: Pressed): Updated | null => {
-  const turn = voteKey(state, key, model.workshop.role)
+const onVoteKey = (state: LessonState, key: Pressed, { workshop, nowMs }: Context): LessonTurn | null => {
+  const turn = voteKey(state, key, workshop.role)
   if (turn === null) return null
   const vote = turn.happenings?.find(one => one.kind === 'predicted')?.vote
-  if (vote === 2 && Math.abs(model.nowMs - model.workshop.votedAtMs) < DOUBLE_TAP_MS) return [model, []]
-  return turned(vote === 1 ? withWorkshop(model, { votedAtMs: model.nowMs }) : model, turn)
+  if (vote === 2 && Math.abs(nowMs - workshop.votedAtMs) < DOUBLE_TAP_MS) return { state }
+  return vote === 1 ? { ...turn, workshop: { votedAtMs: nowMs } } : turn
 }
 
 /** Any key closes a sign. On the sign of a vote, a digit also votes again. */
-const signKey = (model: Model, state: LessonState, key: Pressed): Updated => {
-  const { sign } = model.workshop
-  const next = withWorkshop(model, { sign: sign === 'done' && key.action === 'sign' ? 'help' : null })
-  const isVote = typeof sign === 'object' && /^\d$/.test(key.id)
-  return (isVote ? onVoteKey(next, state, key) : null) ?? [next, []]
+const signKey = (state: LessonState, key: Pressed, context: Context): LessonTurn => {
+  const { sign } = context.workshop
+  if (sign === 'done' && key.action === 'sign') return { state, workshop: { sign: 'help' } }
+  const turn = typeof sign === 'object' && /^\d$/.test(key.id) ? onVoteKey(state, key, context) : null
+  return { state, ...turn, workshop: { ...turn?.workshop, sign: null } }
 }
 
 /** The keys of signs, locks and votes. Null leaves the key to the lesson. */
-export const workshopKey = (model: Model, state: LessonState, key: Pressed): Updated | null => {
-  const { sign, role } = model.workshop
-  if (sign !== null) return signKey(model, state, key)
-  if (key.action === 'sign') return [withWorkshop(model, { sign: 'done' }), []]
-  const code = missingCode(model)
-  if (code !== null) return lockKey(model, code, key)
-  if (key.action === 'vote' || (key.id === 'v' && state.task.kind === 'predict')) return holdUp(model, state)
-  const turn = role === 'leader' ? questionKey(state, key, model.progress) : null
-  return turn ? turned(model, turn) : onVoteKey(model, state, key)
+export const workshopKey = (state: LessonState, key: Pressed, context: Context): LessonTurn | null => {
+  const { workshop, progress } = context
+  if (workshop.sign !== null) return signKey(state, key, context)
+  if (key.action === 'sign') return { state, workshop: { sign: 'done' } }
+  const code = missingCode(state, workshop)
+  if (code !== null) return lockKey(state, key, code, workshop)
+  if (key.action === 'vote' || (key.id === 'v' && state.task.kind === 'predict')) return holdUp(state)
+  return (workshop.role === 'leader' ? questionKey(state, key, progress) : null) ?? onVoteKey(state, key, context)
 }

@@ -1,6 +1,4 @@
-import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
-import { type Model, shownScreen } from '../app/model.ts'
-import { lessonAfter } from '../home/menus.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
 
 /** A participant votes twice on every prediction. The leader's screen is on the projector. */
@@ -20,26 +18,8 @@ export interface Workshop {
   readonly votedAtMs: number
 }
 
-export const withWorkshop = (model: Model, change: Partial<Workshop>): Model => ({
-  ...model,
-  workshop: { ...model.workshop, ...change },
-})
-
-export const withRole = (model: Model, role: Role): Model => ({
-  ...withWorkshop(model, { role }),
-  size: { ...model.size, isProjected: role === 'leader' },
-})
-
-/** The lesson that enter opens at the end of this one. A group stays together, so nobody skips a lesson that they have finished before. */
-export const followingLesson = ({ course, progress, workshop }: Model, id: string): LessonSummary | undefined => {
-  if (workshop.role === 'alone') return lessonAfter(course, progress, id)
-  const lessons = allLessons(course)
-  return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]
-}
-
-/** The code that the page on the screen is waiting for. */
-export const missingCode = (model: Model): string | null => {
-  const screen = shownScreen(model)
-  const code = screen.kind === 'lesson' ? pageOf(screen.state).code : undefined
-  return code === undefined || model.workshop.codes.includes(code) ? null : code
+/** The code that a page is waiting for. */
+export const missingCode = (state: LessonState, { codes }: Workshop): string | null => {
+  const { code } = pageOf(state)
+  return code === undefined || codes.includes(code) ? null : code
 }

@@ -6,12 +6,12 @@ import { detectors } from '../../../src/check/phenomena/detectors.ts'
 import { parseLab } from '../../../src/course/lesson/parse-lesson.ts'
 import { createLaboratory, labOf } from '../../../src/course/loading/laboratory.ts'
 import { countMs, newHistogram } from '../../../src/lab/staleness/histogram.ts'
-import type { Size } from '../../../src/tui/app/layout.ts'
-import { openIncident } from '../../../src/tui/incident/incident-state.ts'
+import { openIncident } from '../../../src/tui/app/open.ts'
 import { plainText } from '../../../src/tui/line.ts'
+import type { Size } from '../../../src/tui/screen/layout.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { openLab } from '../../../src/tui/stage/running-lab.ts'
+import { stageLab } from '../../../src/tui/stage/running-lab.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { stringWidth } from '../../../src/tui/width.ts'
 import { Choices } from '../../support/choices.ts'
@@ -135,12 +135,13 @@ describe.each(Object.keys(SCREENS))('%s', name => {
     expect(misfits(show(name, { columns, rows }))).toEqual([])
   })
 
-  it.skipIf(LISTS.includes(name))('says the same on a small screen, where words and stage take turns', () => {
-    const large = wordsIn(plainRows(show(name)).slice(0, -3))
-    const small = show(name, { columns: 60, rows: 18 })
-    const both = wordsIn([...plainRows(small), ...plainRows(small.press('tab'))])
-    expect(large.filter(word => !both.includes(word))).toEqual([])
-  })
+  if (!LISTS.includes(name))
+    it('says the same on a small screen, where words and stage take turns', () => {
+      const large = wordsIn(plainRows(show(name)).slice(0, -3))
+      const small = show(name, { columns: 60, rows: 18 })
+      const both = wordsIn([...plainRows(small), ...plainRows(small.press('tab'))])
+      expect(large.filter(word => !both.includes(word))).toEqual([])
+    })
 
   it('needs neither colours nor Unicode', () => {
     const rows = screenFrame(show(name, undefined, createTheme({ colour: false, unicode: false })).model)
@@ -192,7 +193,7 @@ test('seven machines stand whole beside the words at 80x24', () => {
   const file = join('test', 'trial-course', 'labs', 'raft.yaml')
   const text = readFileSync(file, 'utf8').replaceAll('n1..n5', 'n1..n7')
   const lab = labOf(parseLab({ file, text }, { id: 'seven', title: 'Seven' }, createLaboratory()))
-  const map = drawMap(mapOfRun(openLab(lab)), 46, 11, plainTheme)
+  const map = drawMap(mapOfRun(stageLab(lab)), 46, 11, plainTheme)
     .map(plainText)
     .join('\n')
   for (const part of ['╭ n', '╯', 'empty']) expect(map.split(part).length - 1, `${part}\n${map}`).toBe(7)

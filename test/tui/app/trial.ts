@@ -6,13 +6,14 @@ import { labOf } from '../../../src/course/loading/laboratory.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { scheduleOf } from '../../../src/course/review/schedule.ts'
 import { parseRunCode } from '../../../src/lab/session/run-code.ts'
-import { type Settings, usualSettings } from '../../../src/progress/settings.ts'
-import type { Size } from '../../../src/tui/app/layout.ts'
-import type { Effect, Message } from '../../../src/tui/app/message.ts'
+import { type Preferences, usualSettings } from '../../../src/progress/settings.ts'
+import type { Message } from '../../../src/tui/app/message.ts'
 import { isPlaying, type Model, type Screen, shownScreen, startModel } from '../../../src/tui/app/model.ts'
 import { update } from '../../../src/tui/app/update.ts'
 import type { LessonState } from '../../../src/tui/lesson/lesson-state.ts'
 import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
+import type { AppEffect } from '../../../src/tui/screen/effect.ts'
+import type { Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { lookBack, questionOf } from '../../../src/tutor/question-of.ts'
 import { screenText } from './screen-text.ts'
@@ -32,7 +33,7 @@ export class Trial {
   /** All that was recorded, in order. */
   readonly happenings: Happening[] = []
   copied: string | null = null
-  kept: Settings | null = null
+  kept: Preferences | null = null
   quit = false
   #events: ProgressEvent[] = []
   #shown: { readonly model: Model; readonly rows: readonly string[] } | undefined
@@ -113,7 +114,7 @@ export class Trial {
     return this.#shown.rows
   }
 
-  #perform(effect: Effect): void {
+  #perform(effect: AppEffect): void {
     switch (effect.type) {
       case 'quit':
         this.quit = true

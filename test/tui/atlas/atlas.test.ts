@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import { linkedTerms } from '../../../src/course/lesson/prose.ts'
-import { layoutOf } from '../../../src/tui/app/layout.ts'
+import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { wrap } from '../../../src/tui/wrap.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { LEAST, layoutOf } from '../../../src/tui/app/layout.ts'
+import { LEAST, layoutOf } from '../../../src/tui/screen/layout.ts'
 import { rowsOfProse } from '../../../src/tui/words/prose.tsx'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { parseSetup } from '../../../src/lab/language/script-text.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { openLab, withSession } from '../../../src/tui/stage/running-lab.ts'
+import { stageLab, withSession } from '../../../src/tui/stage/running-lab.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('the queue on the card of a frozen machine grows as calls arrive', () => {
   const lab = labOf(bundledCourse.lesson('fallacies/reliable').lab)
-  const start = openLab(lab, parseSetup('who=crowd x@100', lab.names))
+  const start = stageLab(lab, parseSetup('who=crowd x@100', lab.names))
   const queueAt = (us: number): number => {
     const { cards } = mapOfRun(withSession(start, start.session.advanceTo(us)))
     return Number(cards.find(({ id }) => id === 'bank')?.lines[1]?.replace('queue ', ''))

@@ -4,13 +4,13 @@ import { parseSetup } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { orderOfRun } from '../../../src/tui/stage/lanes-of-run.ts'
 import { drawOrder } from '../../../src/tui/stage/order.ts'
-import { openLab } from '../../../src/tui/stage/running-lab.ts'
+import { stageLab } from '../../../src/tui/stage/running-lab.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { plainTheme } from '../app/trial.ts'
 
 const lab = labOf(bundledCourse.lesson('challenges/logical-clocks').lab)
 const run = 'clock=lamport a@1000 A@2000 cut(bob|carol)@2400 B@2500 C@9500'
-const view = orderOfRun(openLab(lab, parseSetup(run, lab.names)))
+const view = orderOfRun(stageLab(lab, parseSetup(run, lab.names)))
 
 const picture = (height: number, theme = plainTheme): string =>
   ['', ...drawOrder(view, 46, height, theme).map(row => plainText(row).trimEnd()), ''].join('\n')

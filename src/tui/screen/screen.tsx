@@ -2,39 +2,40 @@ import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { type Line, paintLines, plainText } from '../line.ts'
 import { Rows } from '../terminal/rows.tsx'
-import { Say, useTheme } from '../words/say.tsx'
+import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
+import type { Context } from './context.ts'
 import { fittingKeys, type KeyHint, KeyRow, linesOfKeys } from './keys.tsx'
-import { type Front, layoutOf, type Size } from './layout.ts'
+import { layoutOf } from './layout.ts'
 
 interface ScreenProps {
-  readonly size: Size
+  readonly context: Context
   readonly title: string
   /** At the right end of the title's row: how far one has come. */
   readonly place?: ReactNode
-  readonly words: ReactNode
+  readonly words?: ReactNode
   /** For words that need the room of the stage, too. */
   readonly wordColumns?: number
   /** The rows of the stage; none for a screen of words only. */
-  readonly stage: readonly Line[]
+  readonly stage?: readonly Line[]
   /** Rows over the full width, in the place of both. */
   readonly whole?: readonly Line[]
   /** Without a margin. */
   readonly edge?: boolean
-  /** On a small screen, where words and stage take turns: which of them is shown. */
-  readonly front: Front
-  /** What has to be said now, in a row of its own above the keys. */
-  readonly notice: string | null
+  /** What has to be said now, in a row of its own above the keys (default: the context's notice). */
+  readonly notice?: string | null
   /** What this page can do to the run. A menu has none, and their row is its own. */
   readonly keys?: readonly KeyHint[]
   /** The keys that mean the same everywhere. */
   readonly fixedKeys: readonly KeyHint[]
 }
 
+const NO_STAGE: readonly Line[] = []
+
 /** The one layout of every screen: words on the left, the stage on the right, keys at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {
-  const { size, title, place, words, stage, whole, edge = false, front, notice, keys } = props
-  const theme = useTheme()
+  const { context, title, place, words, stage = NO_STAGE, whole, edge = false, notice = context.notice, keys } = props
+  const { size, theme, front } = context
   const layout = layoutOf(size)
   const noticeLines = wrap(notice ?? '', size.columns - 2, size.columns)
   const keyLines = keys === undefined ? [] : linesOfKeys(keys, size.columns)

@@ -2,7 +2,6 @@ import { Box } from 'ink'
 import SelectInput from 'ink-select-input'
 import type { ReactNode } from 'react'
 import { Say, useTheme } from '../words/say.tsx'
-import type { Message } from './message.ts'
 
 /** An entry of a menu. */
 export interface MenuEntry {
@@ -14,11 +13,16 @@ export interface MenuEntry {
   readonly last?: boolean
 }
 
+/** An entry with the explanation that the stage shows while the cursor is on it. */
+export type Entries = readonly (MenuEntry & { readonly about: string })[]
+
+export type MenuMessage = { readonly type: 'highlighted' | 'chosen'; readonly value: string }
+
 interface MenuProps {
   readonly entries: readonly MenuEntry[]
   readonly at: string
   readonly rows: number
-  readonly send: (message: Message) => void
+  readonly send: (message: MenuMessage) => void
 }
 
 const Pointer = ({ isSelected = false }: { readonly isSelected?: boolean }): ReactNode => {
@@ -53,7 +57,7 @@ const fitting = (entries: readonly MenuEntry[], rows: number): readonly MenuEntr
 export const Menu = ({ entries, at, rows, send }: MenuProps): ReactNode => {
   // In an empty list the cursor stands on nothing, whatever the types say.
   const tell =
-    (type: 'highlighted' | 'chosen') =>
+    (type: MenuMessage['type']) =>
     (entry: MenuEntry | undefined): void => {
       if (entry !== undefined) send({ type, value: entry.value })
     }

@@ -1,0 +1,33 @@
+import type { GalleryEntry, LessonSummary, Track } from '../../course/catalogue/course.ts'
+import type { Progress } from '../../course/learner/progress.ts'
+import type { Happening } from '../../course/learner/progress-event.ts'
+import type { ItemSource } from '../../course/quiz/quiz-topic.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { Preferences } from '../../progress/settings.ts'
+import type { ShareFormat } from '../share/share-run.ts'
+
+/** What `update` wants done at the edge. Each is answered by a message, except for quitting and copying. */
+export type AppEffect =
+  | { readonly type: 'record'; readonly happenings: readonly Happening[] }
+  | { readonly type: 'keep-settings'; readonly settings: Preferences }
+  | { readonly type: 'open-lesson'; readonly id: string; readonly shows?: boolean; readonly page?: number | undefined }
+  | { readonly type: 'open-lab'; readonly name: string }
+  | { readonly type: 'open-glossary' }
+  | { readonly type: 'open-atlas' }
+  /** Looks a question up, or makes the run that it is about. */
+  | { readonly type: 'pose-question'; readonly source: ItemSource }
+  /** Works out when mistakes come back. `starts`: the review then begins. */
+  | { readonly type: 'schedule-review'; readonly progress: Progress; readonly starts: boolean }
+  /** Looks up what the learner first believed in the lessons of a track. */
+  | {
+      readonly type: 'look-back'
+      readonly track: Track
+      readonly progress: Progress
+      readonly next: LessonSummary | null
+    }
+  /** Puts a text on the clipboard of the terminal. */
+  | { readonly type: 'copy'; readonly text: string }
+  /** Saves the run of this code in a file. */
+  | { readonly type: 'share'; readonly lab: Lab; readonly code: string; readonly format: ShareFormat }
+  | { readonly type: 'open-gallery-run'; readonly entry: GalleryEntry }
+  | { readonly type: 'quit' }

@@ -1,0 +1,18 @@
+import type { Happening } from '../../course/learner/progress-event.ts'
+import type { AppEffect } from './effect.ts'
+import type { Front } from './layout.ts'
+
+/** What a screen returns for a key or a tick: its next state, and what it wants the app to do. */
+export interface Turn<State, Other = never> {
+  readonly state: State
+  readonly notice?: string | null
+  readonly front?: Front
+  /** Events to record in the learner's progress. */
+  readonly happenings?: readonly Happening[]
+  readonly effects?: readonly AppEffect[]
+  /** A run code to copy and show. */
+  readonly copies?: string
+  /** A screen to open on top of this one. */
+  readonly opens?: Other
+  readonly leaves?: 'back' | 'home'
+}
