@@ -10,6 +10,7 @@ import { labCommand } from './commands/lab.ts'
 import { learnCommand } from './commands/learn.ts'
 import { lessonCommand } from './commands/lesson.ts'
 import { listCommand } from './commands/list.ts'
+import { notesCommand } from './commands/notes.ts'
 import { progressCommand } from './commands/progress.ts'
 import { quizCommand } from './commands/quiz.ts'
 import { reviewCommand } from './commands/review.ts'
@@ -29,6 +30,7 @@ export const commands: readonly Command[] = [
   exploreCommand,
   checkCommand,
   atlasCommand,
+  notesCommand,
   quizCommand,
   reviewCommand,
   todayCommand,

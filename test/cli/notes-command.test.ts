@@ -1,0 +1,64 @@
+import { marked } from 'marked'
+import { expect, test } from 'vitest'
+import { cheatSheet } from '../../src/cli/commands/notes/cheat-sheet.ts'
+import { printBlocks, printHeading } from '../../src/cli/commands/notes/print-markdown.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
+import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
+import { builtCourse } from '../compatibility/built-course.ts'
+import { takeawayCode } from '../course/takeaways/takeaway.ts'
+import { netsplit } from './session.ts'
+
+const parse = (text: string) => parseMarkdown(text, 'lesson.md', 1)
+
+test.each(['', 'fallacies', 'cap/cp-or-ap'])('notes %s has each chosen lesson, with the tested code', async chosen => {
+  const { exit, out } = await netsplit(['notes', chosen].filter(Boolean))
+  const lessons = allLessons(builtCourse.index).filter(({ id }) => id.startsWith(chosen))
+  expect(exit).toBe(0)
+  expect(out.match(/^## .*/gm)).toEqual(lessons.map(({ title }) => printHeading(2, title)))
+  for (const { id } of lessons) expect(out.split('\n')).toEqual(expect.arrayContaining(takeawayCode(id).split('\n')))
+})
+
+test('an unknown track is refused', async () => {
+  expect(await netsplit(['notes', 'fallacy'])).toMatchObject({
+    exit: 2,
+    out: '',
+    err: expect.stringContaining('no track'),
+  })
+})
+
+test('a lesson without a takeaway has its recap, and each linked term once', () => {
+  const lesson = builtCourse.lesson('cap/cp-or-ap')
+  const pages = [{ ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl)'), more: [] }]
+  const course = {
+    ...builtCourse,
+    lesson: () => ({ ...lesson, title: 'Caches', recap: 'They expire.', pages }),
+    glossary: () => ['ttl', 'cdn'].map(id => ({ id, term: id.toUpperCase(), says: 'A <b>.', see: [] })),
+  }
+  expect(cheatSheet(course, lesson.id).split('\n## ')[1]).toBe(
+    'Caches\n\nThey expire.\n\n### Terms\n\n- **TTL**: A \\<b\\>.\n',
+  )
+})
+
+test.each([
+  'a **b** *c* `d` `` `e` ``',
+  '3. a\n\n   b\n\n4. c',
+  '> - a',
+  '````ts\n```\n<b>\n````',
+  '|  | **a** |\n| --- | --- |\n| `b\\|c` | d\\|e |',
+])('%j is printed as it was written', markdown => {
+  expect(printBlocks(parse(markdown))).toBe(markdown)
+})
+
+test.each([
+  '<img src=x> &lt;',
+  '![a](b) *c* _d_ `e` ~f~ \\',
+  'https://example.org www.example.org a@example.org',
+  '# a',
+  '1. a',
+  '---',
+  '> a',
+])('%j stays text', text => {
+  const html = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+  expect(marked(printBlocks([{ kind: 'paragraph', text: [{ text }] }]))).toBe(`<p>${html}</p>\n`)
+  expect(marked(printHeading(2, `\x1b[2J\n${text}`))).toBe(`<h2>${html}</h2>\n`)
+})
