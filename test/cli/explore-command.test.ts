@@ -41,3 +41,18 @@ test('explore --count says when there are too many orders', async () => {
   expect((await explore(...many)).out).toMatch(/^There are too many orders to count\.\n\nNo run shows/)
   expect(JSON.parse((await explore(...many, '--format', 'json')).out)).toMatchObject({ orders: null, showing: null })
 })
+
+test.each([
+  ['stale-read', 'w b', 'nobody reads'],
+  ['acked-write-lost', 'r', 'nobody writes'],
+  ['new-then-old', 'w r', 'it takes 2 reads and there is only 1'],
+])('explore rules %s out without a search if the requests are "%s"', async (finding, requests, missing) => {
+  const args = ['raft', '--do', requests, '--find', finding]
+  expect(await explore(...args)).toMatchObject({ exit: 0, out: expect.stringContaining(`because ${missing}.`) })
+  expect(JSON.parse((await explore(...args, '--format', 'json')).out)).toMatchObject({ states: 0, missing })
+})
+
+test("the requests of a lab's own script count", async () => {
+  const { out } = await explore('atlas/etcd', '--do', 'r', '--find', 'stale-read', '--seconds', '0.001')
+  expect(out).toMatch(/^Undecided/)
+})

@@ -71,9 +71,9 @@ const ordersText = ({ orders, finding }: ExploreReport): string =>
     : `${count(orders.orders, 'order')}, ${orders.showing} of which show ${finding}.\n\n`
 
 /** The members in this order, on one line. The orders are null where there are too many to count. */
-const exploreJson = ({ states, depth, complete, found, orders }: ExploreReport, counts: boolean): string => {
+const exploreJson = ({ states, depth, complete, found, orders, missing }: ExploreReport, counts: boolean): string => {
   const { code = null, trace = [] } = found ?? {}
-  return `${JSON.stringify({ states, depth, complete, found: found !== null, code, trace, ...(counts ? (orders ?? TOO_MANY) : {}) })}\n`
+  return `${JSON.stringify({ states, depth, complete, found: found !== null, code, trace, ...(counts ? (orders ?? TOO_MANY) : {}), ...(missing !== null && { missing }) })}\n`
 }
 
 const boundsText = ({ depth, faults, mostFaults, prompt }: ExploreRequest): string =>
@@ -84,7 +84,9 @@ const boundsText = ({ depth, faults, mostFaults, prompt }: ExploreRequest): stri
   ].join('; ')
 
 const exploreText = (report: ExploreReport, request: ExploreRequest, unicode: boolean): string => {
-  const { finding, states, depth, complete, why, found } = report
+  const { finding, states, depth, complete, why, found, missing } = report
+  if (missing !== null)
+    return `No run shows ${finding}, because ${missing}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
   const bounds = `Bounds: ${boundsText(request)}.`
   const looked = `${count(states, 'situation')} looked at`
   if (found === null)

@@ -3,7 +3,8 @@ import type { Command, ScheduledCommand } from '../language/command.ts'
 
 export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 
-const partsOf = (lab: Lab, { do: command }: ScheduledCommand): readonly ScheduledCommand[] => {
+/** The commands of a key, or else the command itself. */
+export const partsOf = (lab: Lab, { do: command }: ScheduledCommand): readonly ScheduledCommand[] => {
   const key = command.verb === 'key' ? lab.keys.find(({ letter }) => letter === command.key) : undefined
   return key?.commands ?? [{ do: command, when: { type: 'soon' } }]
 }

@@ -4,6 +4,7 @@ import type { Slices } from '../../../check/slices.ts'
 import { suggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import { type Exploration, explore, ordersOf, shorten } from '../../../lab/explore/explore.ts'
+import { missingRequests } from '../../../lab/explore/missing-requests.ts'
 import { beginningOf, requestsIn } from '../../../lab/explore/requests.ts'
 import { FAULTS, type Fault } from '../../../lab/explore/steps.ts'
 import { printScript } from '../../../lab/language/script-text.ts'
@@ -41,6 +42,8 @@ export interface ExploreReport {
   readonly orders: { readonly orders: number; readonly showing: number } | null
   /** Why it is not complete. */
   readonly why: string | null
+  /** The lack of requests that rules the finding out without a search, such as "nobody reads". */
+  readonly missing: string | null
   readonly found: {
     readonly code: string
     readonly commands: string
@@ -83,7 +86,7 @@ export const exploreLab = (chosen: ChosenRun, request: ExploreRequest): Slices<E
   const faults = request.faults.map(fault => named<Fault>(fault, FAULTS, 'kind of fault'))
   const report = (exploration: Exploration): ExploreReport => {
     const { states, depth, complete, found, why } = exploration
-    const result = { lab: lab.id, finding, states, depth, complete, why, orders: null }
+    const result = { lab: lab.id, finding, states, depth, complete, why, orders: null, missing: null }
     if (found === null) return { ...result, found: null }
     const { seed = lab.seed, settings = {}, commands = [], untilUs = null } = found
     const run = runLab(lab, found, { phenomena: [finding], trace: true, telling: true, judging: false })
@@ -112,7 +115,15 @@ export const exploreLab = (chosen: ChosenRun, request: ExploreRequest): Slices<E
     reach: { depth: request.depth, states: MOST_STATES },
   }
   const orders = request.counts ? ordersOf(wanted) : null
-  return mapped(explore(wanted), exploration => ({ ...report(exploration), orders }))
+  const missing = missingRequests(wanted)
+  const work = missing === null ? explore(wanted) : noSearch()
+  return mapped(work, exploration => ({ ...report(exploration), orders, missing }))
+}
+
+function* noSearch(): Slices<Exploration> {
+  const result = { states: 0, depth: 0, isRetelling: false, complete: true, found: null, why: null, bytes: 0 }
+  yield () => result
+  return result
 }
 
 function* mapped<From, To>(work: Slices<From>, change: (value: From) => To): Slices<To> {
