@@ -82,9 +82,33 @@ describe('netsplit sweep LAB', () => {
     await expect(out).toMatchFileSnapshot('golden/sweep-raft.txt')
   })
 
+  it('finds no broken promise in a healthy Raft whose requests overlap', async () => {
+    const { out } = await netsplit(['sweep', 'raft', '--do', 'b@100 b@150', '--trials', '10'])
+    expect(out).toMatch(/Broken promises.*\n {2}none\n\nAllowed.*\n.*out-of-order/)
+    expect(out).toContain('Not linearizable: 0 of 10.')
+  })
+
+  it('counts the runs that are not linearizable', async () => {
+    const args = ['sweep', 'quorum', '--set', 'quorum=n3r1w1', '--do', 'w@1000 s@when(alice ok)+1', '--trials', '40']
+    const { findings, notLinearizable } = JSON.parse((await netsplit([...args, '--format', 'json'])).out)
+    const [{ finding, breaksPromise, ...stale }] = findings
+    expect([finding, breaksPromise, stale.runs > 0]).toEqual(['stale-read', true, true])
+    // With one write and one read, a stale read is the only possible violation.
+    expect(notLinearizable).toEqual({ ...stale, undecided: 0 })
+  })
+
   it('prints JSON and CSV for programs', async () => {
     const report = JSON.parse((await sweep('--format', 'json')).out)
-    expect(Object.keys(report)).toEqual(['lab', 'seed', 'trials', 'findings', 'readMs', 'writeMs', 'skipped'])
+    expect(Object.keys(report)).toEqual([
+      'lab',
+      'seed',
+      'trials',
+      'findings',
+      'readMs',
+      'writeMs',
+      'skipped',
+      'notLinearizable',
+    ])
     const [head, first] = (await sweep('--format', 'csv')).out.split('\n')
     expect(head).toBe('finding,trials,runs,p,lo,hi,seed')
     expect(first).toMatch(/^stale-read,6,0,0,0,0\.\d+,$/)

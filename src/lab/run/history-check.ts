@@ -19,14 +19,20 @@ const modelOf = ({ model: name, initial }: Lab): Model => {
 
 const fits = (model: Model, history: History): boolean => history.every(op => model.kinds.includes(op.kind))
 
-/** Asks a checker about a whole history, with at most `budget` steps where it counts them. */
-export const checkHistory = (consistency: Consistency, history: History, lab: Lab, budget: number): Verdict => {
+/** Asks a checker about a whole history, with at most `budget` steps where it counts them. Without `evidence` it may be quicker. */
+export const checkHistory = (
+  consistency: Consistency,
+  history: History,
+  lab: Lab,
+  budget: number,
+  evidence = true,
+): Verdict => {
   const own = models[lab.model]
   const model = fits(own, history) ? own : (modelFor(history) ?? own)
   const start = lab.initial === null ? {} : { initial: lab.initial }
   switch (consistency) {
     case 'linearizable':
-      return checkLinearizable(history, model, { ...start, budget })
+      return checkLinearizable(history, model, { ...start, budget, evidence })
     case 'sequential':
       return checkSequential(history, model, { ...start, budget })
     case 'causal':

@@ -62,7 +62,7 @@ export const FINDINGS_IN_GENERAL: { readonly [name in PhenomenonName]: string } 
   converged: 'all hold the same again',
   'refused-at-live-node': 'a live machine does not serve',
   'duplicate-applied': 'the same work is done twice',
-  'out-of-order': 'work is done in the wrong order',
+  'out-of-order': 'a request overtakes another',
   'false-suspicion': 'a live machine seems dead',
   disagreement: 'machines decide differently',
 }

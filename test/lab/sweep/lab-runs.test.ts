@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { addRuns, findingShares, latencyOf, makeRuns } from '../../../src/lab/sweep/lab-runs.ts'
+import { addRuns, findingShares, latencyOf, makeRuns, notLinearizable } from '../../../src/lab/sweep/lab-runs.ts'
 import { raftLab } from '../mini-labs.ts'
 
 // The cut leaves Alice with the smaller half, which has the leader in some runs.
@@ -27,7 +27,12 @@ describe('many runs of a lab', () => {
     const parts = addRuns(makeRuns(raftLab, choice, 4, 5), makeRuns(raftLab, choice, 0, 4))
     expect(findingShares(parts)).toEqual(findingShares(whole))
     expect(latencyOf(parts.readMs)).toEqual(latencyOf(whole.readMs))
+    expect(parts.verdicts).toEqual(whole.verdicts)
     expect(parts.skipped).toEqual(whole.skipped)
+  })
+
+  it('have no verdict if the lab asks for none', () => {
+    expect(notLinearizable(makeRuns({ ...raftLab, verdicts: [] }, choice, 0, 1))).toBeNull()
   })
 
   it('have no latency where nobody had an answer', () => {

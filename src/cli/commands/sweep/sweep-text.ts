@@ -1,7 +1,7 @@
 import type { PublishedLatency } from '../../../lab/staleness/published-latencies.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDINGS_IN_GENERAL } from '../../../lab/story/usual-sentences.ts'
-import type { FindingShare, Latency } from '../../../lab/sweep/lab-runs.ts'
+import type { FindingShare, Latency, Share, ViolationShare } from '../../../lab/sweep/lab-runs.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/plain.ts'
 import { barText } from '../../../tui/stage/bars.ts'
@@ -19,6 +19,8 @@ export interface RunsReport {
   readonly writeMs: Latency | null
   /** Commands that some runs did not carry out, and why one of them did not. */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
+  /** Null if the lab does not ask for that verdict. */
+  readonly notLinearizable: ViolationShare | null
 }
 
 export type StoreChoice = Readonly<{ latency: PublishedLatency; n: number; r: number; w: number }>
@@ -52,19 +54,44 @@ const latencyRow = (name: string, latency: Latency | null): readonly string[] =>
     ? [name, 'none']
     : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${many(ms)} ms`)]
 
+const verdictText = ({ runs, undecided }: ViolationShare, trials: number): string =>
+  `Not linearizable: ${many(runs)} of ${many(trials)}.${undecided > 0 ? ` The checker could not decide ${many(undecided)}.` : ''}`
+
+const findingLines = ({ findings, notLinearizable, trials }: RunsReport, unicode: boolean): readonly string[] => {
+  const row = (share: Share, name: string, means: string): readonly string[] => [
+    percent(share.p, 1),
+    bar(share.p, unicode),
+    name,
+    means,
+    interval(share, 1),
+    `--seed ${share.seed}`,
+  ]
+  const seen = findings.filter(({ runs }) => runs > 0).sort((a, b) => b.runs - a.runs)
+  const rowsOf = (breaks: boolean): readonly (readonly string[])[] =>
+    seen.filter(one => one.breaksPromise === breaks).map(one => row(one, one.finding, FINDINGS_IN_GENERAL[one.finding]))
+  const broken = [
+    ...(notLinearizable?.runs ? [row(notLinearizable, 'not linearizable', 'no order explains the answers')] : []),
+    ...rowsOf(true),
+  ]
+  const table = tableText([...broken, ...rowsOf(false)], ['right', 'left', 'left', 'left', 'right', 'left'])
+  const section = (heading: string, rows: readonly string[]): readonly string[] => [
+    heading,
+    ...(rows.length > 0 ? rows : ['  none']),
+    '',
+  ]
+  const most = findings.find(({ runs }) => runs === 0)?.hi ?? 0
+  return [
+    ...section('Broken promises: what a strongly consistent database never does', table.slice(0, broken.length)),
+    ...section('Allowed: what can happen even with such a database', table.slice(broken.length)),
+    ...(table.length > 0 ? ['A row gives the share of runs, its 95 % interval, and the first such run.'] : []),
+    `No run showed any ${seen.length === 0 ? '' : 'other '}finding, so each is in less than ${percent(most, 1)} of all runs.`,
+    ...(notLinearizable === null ? [] : [verdictText(notLinearizable, trials)]),
+  ]
+}
+
 /** In how many runs each finding was seen, and how long clients waited. */
 export const runsText = (report: RunsReport, unicode: boolean): string => {
-  const { lab, seed, trials, findings, readMs, writeMs, skipped } = report
-  const seen = findings.filter(({ runs }) => runs > 0).sort((a, b) => b.runs - a.runs)
-  const most = findings.find(({ runs }) => runs === 0)?.hi ?? 0
-  const rows = seen.map(({ finding, p, seed: first, ...found }) => [
-    percent(p, 1),
-    bar(p, unicode),
-    finding,
-    FINDINGS_IN_GENERAL[finding],
-    interval(found, 1),
-    `--seed ${first}`,
-  ])
+  const { lab, seed, trials, readMs, writeMs, skipped } = report
   const notDone = skipped.map(({ command, runs, why }) => [
     `in ${many(runs)} ${runs === 1 ? 'run' : 'runs'}`,
     sanitizeLine(command),
@@ -73,9 +100,7 @@ export const runsText = (report: RunsReport, unicode: boolean): string => {
   return [
     `${sanitizeLine(lab)}: ${many(trials)} ${trials === 1 ? 'run' : 'runs'} with seeds from ${seed} to ${seed + trials - 1}`,
     '',
-    'How many runs show it, the 95 % interval, and the first that does',
-    ...tableText(rows, ['right', 'left', 'left', 'left', 'right', 'left']),
-    `  ${seen.length === 0 ? 'No run showed any finding' : 'No run showed any other'}, so each is in less than ${percent(most, 1)} of all runs.`,
+    ...findingLines(report, unicode),
     '',
     'How long successful requests took',
     ...tableText(

@@ -1,6 +1,6 @@
 import { publishedStore } from '../../../lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
-import { findingShares, latencyOf } from '../../../lab/sweep/lab-runs.ts'
+import { findingShares, latencyOf, notLinearizable } from '../../../lab/sweep/lab-runs.ts'
 import { sweepRuns, sweepTrials } from '../../../tutor/all-cores.ts'
 import { chosenRun, type RunArguments } from '../../chosen-run.ts'
 import type { Context } from '../../context.ts'
@@ -73,6 +73,7 @@ export const sweepLab = async (args: RunArguments, trials: number, context: Cont
     skipped: Object.entries(last.skipped)
       .map(([command, { runs, why }]) => ({ command, runs, why }))
       .sort((a, b) => (a.command < b.command ? -1 : 1)),
+    notLinearizable: notLinearizable(last),
   }
   return { text: runsText(report, context.unicode), json: `${JSON.stringify(report)}\n`, csv: runsCsv(report) }
 }
