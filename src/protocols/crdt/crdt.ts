@@ -250,7 +250,11 @@ const view = ({ disk, memory }: CrdtState): NodeView => {
       op: lookup(disk.latest, key) ?? null,
     }
   const changes = Object.values(disk.items).reduce((sum, { versions }) => sum + versions.length, 0)
-  return { role: 'replica', values, facts: [{ label: 'changes', value: String(changes) }] }
+  const stored = Object.entries(disk.items).flatMap(([key, item]) => {
+    const described = dataTypes[type].describe?.(changesOf(item, type))
+    return described === undefined ? [] : [{ label: `${key} changes`, value: described.join(' ') }]
+  })
+  return { role: 'replica', values, facts: [{ label: 'changes', value: String(changes) }, ...stored] }
 }
 
 const describe = (m: CrdtMessage): MessageInfo => {

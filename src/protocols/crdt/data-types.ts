@@ -30,6 +30,8 @@ interface DataType {
    * what differs from what its client had `read`, so it takes nothing away that the client has not seen. `here` is all that the replica has.
    */
   changeFor(asked: Asked, read: readonly Change[], here: readonly Change[]): Json | undefined
+  /** The changes in a few characters each, such as `+TV` and `-TV`. */
+  describe?(changes: readonly Change[]): readonly string[]
 }
 
 export const isWrite = ({ kind }: Asked): boolean => kind === 'write' || kind === 'put'
@@ -43,6 +45,7 @@ const register: DataType = {
 /** A sum of numbers of either sign, as the PN-counter (section 3.1.3), which keeps two sums for each replica and not each number. */
 const counter: DataType = {
   valueOf: changes => changes.reduce((sum, { does }) => sum + (does as number), 0),
+  describe: changes => changes.map(({ does }) => `${(does as number) < 0 ? '' : '+'}${does}`),
   changeFor: ({ kind, input }, read) => {
     const number = kind === 'add' ? (input ?? 1) : input
     if (typeof number !== 'number') return undefined
@@ -61,11 +64,12 @@ interface Element {
   readonly value: Json
 }
 
+const addedBy = (change: Change): readonly Element[] =>
+  (change.does as SetChange).add.map((value, place) => ({ name: nameOf(change, place), value }))
+
 const elementsOf = (changes: readonly Change[]): readonly Element[] => {
   const removed = new Set(changes.flatMap(({ does }) => (does as SetChange).remove))
-  return changes
-    .flatMap(change => (change.does as SetChange).add.map((value, place) => ({ name: nameOf(change, place), value })))
-    .filter(({ name }) => !removed.has(name))
+  return changes.flatMap(addedBy).filter(({ name }) => !removed.has(name))
 }
 
 /**
@@ -76,6 +80,14 @@ const set: DataType = {
   valueOf: changes => [
     ...new Map(elementsOf(changes).map(({ value }) => [canonicalJson(value), value] as const)).values(),
   ],
+  describe: changes => {
+    const added = new Map(changes.flatMap(addedBy).map(({ name, value }) => [name, value]))
+    const shown = (value: Json = '?'): string => (typeof value === 'string' ? value : canonicalJson(value))
+    return changes.flatMap(({ does }) => {
+      const { add, remove } = does as SetChange
+      return [...remove.map(name => `-${shown(added.get(name))}`), ...add.map(value => `+${shown(value)}`)]
+    })
+  },
   changeFor: (asked, read) => {
     const { kind, input } = asked
     if (kind === 'add') return { add: [input], remove: [] }
