@@ -1,4 +1,4 @@
-# Alice and Bob sell the same bike in two cities. Four kinds of stores keep its price, and go through the same day.
+# Alice and Bob sell the same bike in two cities. Four kinds of database keep its price, and go through the same day.
 nodes:
   n1..n3: { role: store }
   alice: { role: seller, at: n1 }
@@ -6,7 +6,7 @@ nodes:
 roles:
   # Each asks the machine in the own city.
   seller: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1200, retries: 1 } }
-  # Cassandra at consistency level ONE: whichever copy is asked answers alone.
+  # Cassandra at consistency level ONE: whichever replica is asked answers alone.
   store:
     protocol: quorum
     config: { n: 3, r: 1, w: 1, readRepair: off, antiEntropyMs: 500, replicaTimeoutMs: 400, minorityAnswer: error }
@@ -40,7 +40,7 @@ story:
   completes the majority: ""
   asks again: ""
   cannot reach: ""
-  stale-read: That is the old price
+  stale-read: That is a stale read
   acked-write-lost: "{by}'s confirmed price is gone"
   false-suspicion: ""
   two-leaders: ""
@@ -49,32 +49,32 @@ story:
   converged: ""
   refused-at-live-node: ""
 keys:
-  s: { do: "write(alice price 300) read(bob price)@when(alice.write#2 ok)+20", label: new price and a sale }
-  w: { do: write(alice price 300), label: Alice asks $300 }
-  a: { do: write(alice price 350), label: Alice asks $350 }
-  b: { do: write(bob price 400), label: Bob asks $400 }
+  s: { do: "write(alice price 300) read(bob price)@when(alice.write#2 ok)+20", label: "$300, then a sale" }
+  w: { do: write(alice price 300), label: Alice sets $300 }
+  a: { do: write(alice price 350), label: she sets $350 }
+  b: { do: write(bob price 400), label: Bob sets $400 }
   r: { do: read(bob price), label: Bob sells one }
-  p: { do: "cut(n1|n2,n3)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: "cut(n1|n2,n3)", label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   store:
     key: m
-    label: who answers
+    label: ask
     values:
-      nearest: { label: the nearest copy }
-      # PNUTS: each record has one master, and every copy answers reads.
+      nearest: { label: nearest }
+      # PNUTS: each record has one master, and every replica answers reads.
       owner:
-        label: the nearest, but n1 for changes
+        label: nearest for reads
         roles:
           store: { protocol: primary-backup, config: { reads: local, forward: true } }
       # MongoDB with w:1 and reads at the primary.
       leader:
-        label: whoever is in charge
+        label: leader
         roles:
           store: { protocol: primary-backup, config: { forward: true, failover: automatic, electMs: 500 } }
       # etcd with linearizable reads, its default.
       majority:
-        label: a majority
+        label: majority
         roles:
           store:
             protocol: raft
@@ -82,55 +82,63 @@ knobs:
         set: { "n1.electionTimeoutMs": [300, 300] } # the least patient, so the first to lead
   level:
     key: i
-    label: copies that must answer
+    label: level
     values:
-      one: { label: "1" }
-      quorum: { label: "2", set: { seller.r: 2, seller.w: 2 } }
+      one: { label: ONE }
+      quorum: { label: QUORUM, set: { seller.r: 2, seller.w: 2 } }
 
 predictions:
   - id: both-in-the-cut
-    ask: n1 in Frankfurt is in charge of the price, and everybody asks n1. If the others hear nothing from it, one of them takes over. The cable to Sydney is cut. Alice in Frankfurt and Bob in Sydney both change the price. Who gets an OK?
-    run: { knobs: { store: leader }, do: "p@2000 w@2300 b@3300 h@5000", untilMs: 7500 }
+    ask: The leader, n1 in Frankfurt, confirms writes on its own. If it falls silent, n2 in Sydney takes over. A partition separates the cities. Alice in Frankfurt and Bob in Sydney both change the price. Who gets an OK?
+    run: { knobs: { store: leader }, do: "p@1400 w@2300 b@3300 h@5000", untilMs: 7500 }
     options:
       - say: Both
         why: n2 hears nothing from n1 and takes over. n1 does not know that.
         truth: alice.write#2 ok and bob.write ok
-      - say: Only Alice. n1 is in charge.
-        why: n2 cannot tell a cut cable from a dead n1. So it takes over, and Bob is served, too.
+      - id: only-alice-n1-is-in-charge
+        say: Only Alice
+        why: n2 cannot tell a partition from a dead n1. So it takes over, and Bob is served, too.
         truth: alice.write#2 ok and not bob.write ok
         misconceptions: [products-have-one-class]
-      - say: Only Bob. He has two machines.
-        why: This store does not count machines, so n1 goes on alone.
+      - id: only-bob-he-has-two-machines
+        say: Only Bob
+        why: This database does not count machines, so n1 goes on alone.
         truth: bob.write ok and not alice.write#2 ok
-      - say: Nobody. It is always up to date.
-        why: It is up to date while the cable is whole. What it does in a cut is another choice.
+      - id: nobody-it-is-always-up-to-date
+        say: Neither
+        why: Neither leader waits for another replica, so both say OK. Fresh reads on a normal day promise nothing about a partition.
         truth: not alice.write#2 ok and not bob.write ok
         misconceptions: [products-have-one-class]
   - id: only-the-owner
-    ask: Every machine shows the price from its own copy, but only n1 in Frankfurt may change it. The cable to Sydney is cut, and Alice in Frankfurt raises the price from $200 to $300. What can Bob do in Sydney?
-    run: { knobs: { store: owner }, do: "p@2000 w@2300 r@3300 b@3800", untilMs: 7000 }
+    ask: Any replica answers reads, but only n1 in Frankfurt accepts writes. A partition separates the cities, and Alice in Frankfurt raises the price from $200 to $300. What can Bob do in Sydney?
+    run: { knobs: { store: owner }, do: "p@1400 w@2300 r@3300 b@3800", untilMs: 7000 }
     options:
-      - say: Sell for $300
-        why: The new price cannot get through the cut.
+      - id: sell-for-300
+        say: Read $300, but not write
+        why: The new price cannot get through the partition.
         truth: bob.read ok =300
-      - say: Sell for $200, and change nothing
-        why: His copy still answers. But nobody in Sydney may change the price.
+      - id: sell-for-200-and-change-nothing
+        say: Read $200, but not write
+        why: His replica still answers. But nobody in Sydney may change the price.
         truth: bob.read ok =200 and not bob.write ok
-      - say: Sell for $200, and change the price
+      - id: sell-for-200-and-change-the-price
+        say: Read $200, and write
         why: Only n1 may change it, and Sydney cannot reach n1.
         truth: bob.read ok =200 and bob.write ok
-      - say: Nothing. His copy may be old.
-        why: It refuses changes so that there are never two prices. An old price is what it shows on other days, too.
+      - id: nothing-his-copy-may-be-old
+        say: Neither read nor write
+        why: Only writes need n1. Reads can be stale on any day, so they carry on.
         truth: not bob.read ok and not bob.write ok
         misconceptions: [consistent-in-a-cut-means-up-to-date]
   - id: only-two-of-three
-    ask: A store asks a majority of its three machines before every answer. One of them stands beside Alice in Frankfurt, and two beside Bob in Sydney. The cable between the cities is cut, and both change the price. Who gets an OK?
-    run: { knobs: { store: majority }, do: "p@2000 w@2300 b@3300", untilMs: 5000 }
+    ask: A database asks a majority of its three machines before every answer. One of them stands beside Alice in Frankfurt, and two beside Bob in Sydney. A partition separates the cities, and both change the price. Who gets an OK?
+    run: { knobs: { store: majority }, do: "p@1400 w@2300 b@3300", untilMs: 5000 }
     options:
       - say: Both
         why: Alice reaches one machine of three, and that is no majority.
         truth: alice.write#2 ok and bob.write ok
-      - say: Only Alice. n1 leads.
+      - id: only-alice-n1-leads
+        say: Only Alice
         why: n1 reaches no other machine, so it cannot get a majority. n2 and n3 can.
         truth: alice.write#2 ok and not bob.write ok
       - say: Only Bob
@@ -140,40 +148,65 @@ predictions:
         why: The two machines in Sydney are a majority, so Bob is served.
         truth: not alice.write#2 ok and not bob.write ok
         misconceptions: [consistent-stores-stop]
+  - id: after-healing
+    ask: A database needs a majority for every write. In a partition, Alice's $300 times out and Bob's $400 is confirmed. What is the price after it heals?
+    run: { knobs: { store: majority }, do: "p@1400 w@2300 b@3300 h@6500" }
+    options:
+      - say: $400 on all three replicas
+        why: A majority has Bob's write, so it stays. n1 drops Alice's, which was never confirmed.
+        truth: servers has price=400 and not see acked-write-lost
+      - say: $300 on all three replicas
+        why: Only n1 had Alice's write, and it cannot overrule what a majority confirmed.
+        truth: servers has price=300
+      - say: $300 on one, $400 on two
+        why: n1 learns of the new leader and takes over its log.
+        truth: n1 has price=300 and n2 has price=400
 
 goals:
   - id: new-price
-    say: Bob never sells at the old price
+    say: Bob charges the new price
     steps:
       - { say: Bob sold one for $300, when: bob.read ok =300 }
-      - { say: and never for the old price, when: bob.read ok =300 and not see stale-read }
+      - { say: no read was stale, when: bob.read ok =300 and not see stale-read }
     tips:
-      - Bob's own copy may be out of date. Who knows the price for certain?
-      - Choose somebody else to answer with m, and sell again with s.
-      - Press m until it says "whoever is in charge". Then press s and space.
+      - Which replica hears of the new price first?
+      - Bob's read has to go where Alice's write went.
+      - Press m until it says "leader". Then press s and space.
     solution: { knobs: { store: leader }, do: s@1600, untilMs: 4000 }
     wrong:
-      - { do: s@1600, because: The nearest copy has not heard of the new price. }
+      - { do: s@1600, because: The nearest replica has not heard of the new price. }
       - { do: s@1600 s@3000, because: "The second time he charges $300, but the first bike went for $200." }
-      - { knobs: { store: owner }, do: s@1600, because: "Only changes go to n1. Bob still reads his own copy." }
-  - id: yes-and-no
-    say: One store, a yes and a no
+      - { knobs: { store: owner }, do: s@1600, because: "Only changes go to n1. Bob still reads his own replica." }
+  - id: stale-from-a-leader
+    say: Get a stale read
     steps:
-      - { say: the cable is cut, when: faulty }
-      - { say: Alice gets a price through, when: alice.write ok after cut }
-      - { say: Alice is refused, when: alice.write fail after cut or alice.write unknown after cut }
+      - { say: Alice's $300 is confirmed, when: alice.write#2 ok }
+      - { say: then Bob sells for $200, when: see stale-read by bob }
     tips:
-      - Alice reaches only n1. How many copies have to answer her?
-      - One copy is enough for her $300. Then let two copies have to answer.
-      - Press w and space. When she has her OK, press i, a and space.
+      - Bob always asks a leader. Can a leader have missed a write?
+      - n2 takes over with the last price that reached it.
+      - Press p, w and space. Once n2 has taken over, press r.
+    solution: { knobs: { store: leader }, do: p@1600 w@1600 r@3000 }
+    wrong:
+      - { knobs: { store: leader }, do: w@1600 r@1650, because: "Bob's read went to n1, which had the new price." }
+      - { knobs: { store: leader }, do: w@1600 p@2000 r@3500, because: The new price reached n2 before the partition. }
+  - id: yes-and-no
+    say: During a partition, n1
+    steps:
+      - { say: accepts one write, when: alice.write ok after cut }
+      - { say: refuses another, when: alice.write fail after cut or alice.write unknown after cut }
+    tips:
+      - How many replicas can Alice reach in a partition?
+      - She reaches only n1. That is enough for ONE, but not for QUORUM.
+      - Press p, w and space. After the OK, press i, a and space.
     solution: p@1600 w@2000 i@3000 a@3100
     wrong:
-      - { do: p@1600 w@2000 a@3000, because: "One copy is enough both times, and n1 has one." }
-      - { do: w@2000 i@3000 w@3100, because: "Without a cut two copies answer, too. It only takes longer." }
+      - { do: p@1600 w@2000 a@3000, because: "One replica is enough both times, and n1 has one." }
+      - { do: w@2000 i@3000 w@3100, because: "Without a partition two replicas answer, too. It only takes longer." }
 
 claims:
   - id: old-at-once
-    say: The nearest copy sells at the old price, at once.
+    say: The nearest replica sells at the old price, at once.
     run: { over: { store: [nearest, owner] }, do: s@1600, untilMs: 4000 }
     seeds: 20
     expect: see stale-read by bob and measure latency of bob <= 3
@@ -183,7 +216,7 @@ claims:
     seeds: 20
     expect: bob.read ok =300 and not see stale-read and measure latency of bob >= 200
   - id: two-prices
-    say: Where anybody may take over, or every copy says yes, both get an OK in the cut, and one price is lost.
+    say: Where anybody may take over, or every replica says yes, both get an OK in the partition, and one price is lost.
     run: { over: { store: [leader, nearest] }, do: "p@2000 w@2300 b@3300 h@5000" }
     seeds: 20
     expect: alice.write#2 ok and bob.write ok and see acked-write-lost by alice
@@ -192,3 +225,13 @@ claims:
     run: { over: { store: [owner, majority] }, do: "p@2000 w@2300 b@3300 h@6500" }
     seeds: 20
     expect: (alice.write#2 ok or bob.write ok) and not (alice.write#2 ok and bob.write ok) and not see acked-write-lost
+  - id: failed-write-spreads
+    say: A write that misses its quorum can still be read after the partition heals.
+    run: { knobs: { level: quorum }, do: p@1600 w@1700 h@5000 r@8000 }
+    seeds: 5
+    expect: not alice.write#2 ok and bob.read ok =300
+  - id: clocks-order-writes
+    say: With quorums, a fast clock lets an older write win.
+    run: { knobs: { level: quorum }, do: clock(n1 stepMs=5000)@1600 w@1700 b@3000 r@5000 }
+    seeds: 5
+    expect: bob.write ok and bob.read ok =300

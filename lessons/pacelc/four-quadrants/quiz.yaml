@@ -1,72 +1,75 @@
 items:
   - id: profile-picture
     kind: single
-    stem: An app shows your picture from the nearest copy. You can change it only while its home data centre can be reached. What is that?
+    stem: An app shows your picture from the nearest replica. You can change it only while its home data centre can be reached. Which PACELC quadrant is that?
     misconceptions: [consistent-in-a-cut-means-up-to-date]
     options:
-      - say: PA/EL, because the picture may be old
-        why: Old pictures on a quiet day are the EL. But changes have to wait in a cut, and that is PC.
+      - say: PA/EL
+        why: Old pictures on a normal day are the EL. But changes have to wait in a partition, and that is PC.
       - say: PC/EL
         right: true
-        why: Changes wait during a cut (PC). On other days the nearest copy answers at once (EL).
-      - say: PC/EC, because it refuses changes in a cut
-        why: The nearest copy may be old on a quiet day, so this is not EC.
+        why: Changes wait during a partition (PC). On other days the nearest replica answers at once (EL).
+      - say: PC/EC
+        why: The nearest replica may be old on a normal day, so this is not EC.
         misconception: consistent-in-a-cut-means-up-to-date
-      - say: That depends on which database the app uses.
+      - say: It depends on the product
         why: The labels say what a request gets. You know that here, whatever the product is called.
         misconception: products-have-one-class
   - id: both-levels
     kind: single
-    stem: "In Cassandra, likes ask for one copy, and payments ask for two of three. What is Cassandra here?"
+    stem: "In Cassandra, likes use level ONE and posts use QUORUM. Which PACELC quadrants come closest?"
     misconceptions: [products-have-one-class]
     options:
-      - say: PA/EL, because that is its class
-        why: That is true of the likes. Payments are refused on the side with one copy.
+      - say: PA/EL for likes and for posts
+        why: That is true of the likes. Posts are refused on the side with one replica.
         misconception: products-have-one-class
-      - say: PC/EC, because one request needs it
-        why: That is about the payments. The likes still get an answer from any copy.
+      - say: PC/EC for likes and for posts
+        why: That is about the posts. The likes still get an answer from any replica.
         misconception: products-have-one-class
-      - say: PA/EL for likes, PC/EC for payments
+      - say: PA/EL for likes, PC/EC for posts
         right: true
-        why: Each request says how many copies it needs, so each has its own place.
-      - say: PC/EL for likes, PA/EC for payments
-        why: It is the other way round in a cut. Any copy answers for likes (PA), and payments can be refused (PC).
+        why: Each request says how many replicas it needs, so each has its own quadrant. QUORUM is only close to PC/EC, because clocks order its writes.
+      - say: PC/EL for likes, PA/EC for posts
+        why: It is the other way round in a partition. Any replica answers for likes (PA), and posts can be refused (PC).
   - id: which-line
     kind: line
-    stem: No cable is cut. A customer changes her address, and the next page shows the old one. Which line does it?
+    stem: The network is healthy. A customer changes her address, and the next page shows the old one. Which line does it?
     language: yaml
     misconceptions: [consistency-costs-nothing-without-a-cut]
     code: |
       addresses:
-        copies: 3
-        write:
-          wait_for: majority
-          timeout: 2s
+        replicas: 3
         read:
           from: nearest
           timeout: 1s
-        if_cut_off: refuse
+        write:
+          wait_for: majority
+          timeout: 2s
+        on_partition: refuse
     options:
       - line: 2
-        why: Three copies do no harm if a read asks the right ones.
-      - line: 5
+        why: Three replicas do no harm if a read asks the right ones.
+      - line: 8
         why: This says when a change gives up. Hers was confirmed.
-      - line: 7
+      - line: 4
         right: true
-        why: The nearest copy may be the one that has not heard of the change. It answers all the same.
+        why: The nearest replica may be the one that has not heard of the change. It answers all the same.
       - line: 9
-        why: This line matters only during a cut, and there was none.
+        why: This line matters only during a partition, and there was none.
         misconception: consistent-in-a-cut-means-up-to-date
   - id: quiet-day
     kind: single
-    stem: A store asks a majority before every answer. The network has not failed for a year. What did that cost?
+    stem: A database asks a majority before every answer. The network has not failed for a year. What did that cost?
     misconceptions: [consistency-costs-nothing-without-a-cut]
     options:
-      - say: Nothing, because there was no cut
+      - say: Nothing without a partition
         why: Every request waited for other machines, on every day of the year.
         misconception: consistency-costs-nothing-without-a-cut
-      - say: A trip to other machines for every request
+      - say: Latency on every request
         right: true
-        why: This is the E in PACELC. The price is paid on quiet days, too.
-      - say: Some requests were refused.
-        why: Without a cut a majority could always be reached, so nobody was refused.
+        why: This is the E in PACELC. The price is paid on normal days, too.
+      - say: Some refused requests
+        why: Without a partition a majority could always be reached, so nobody was refused.
+  - id: after-healing
+    kind: run
+    prediction: after-healing

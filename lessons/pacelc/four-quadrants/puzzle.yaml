@@ -1,0 +1,84 @@
+# A read at the leader is both fast and fresh, as long as nobody else can become the leader.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: user, at: n1 }
+  carol: { role: user, at: n2 }
+  bob: { role: user, at: n3 }
+roles:
+  user: { protocol: client, kind: client, config: { stick: true, timeoutMs: 600 } }
+  store: { protocol: primary-backup, config: { forward: true, electMs: 500 } }
+network: { latencyMs: 100, fifo: true }
+script: write(alice price 200)@300
+openAtMs: 1000
+untilMs: 4000
+map:
+  - "  n1        n2        n3 "
+  - "alice     carol      bob "
+titles: [Frankfurt, Tokyo, Sydney]
+cards:
+  store: ["{price}"]
+words: { nothing: "?", "200": $200, "300": $300, reads: got }
+story:
+  asks write: "{client} sets the price to ${value}"
+  asks read: ""
+  answered read: "{client} reads ${value}"
+  unanswered: "{client} gets no answer"
+  stale-read: "{by}'s read is stale"
+  two-leaders: "{nodes} both lead"
+  cannot reach: ""
+  false-suspicion: ""
+  split-brain: ""
+  diverged: ""
+  converged: ""
+  refused-at-live-node: ""
+keys:
+  s:
+    do: >-
+      write(alice price 300)
+      read(bob price)@when(alice.write#2 returned or alice.write#2 unknown)+5
+      read(carol price)@when(alice.write#2 returned or alice.write#2 unknown)+10
+    label: a new price
+    tells: The shop opens
+  p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Sydney }
+knobs:
+  leader:
+    key: l
+    label: leader
+    values:
+      n1: {}
+      n2: { set: { store.primary: n2 } }
+      n3: { set: { store.primary: n3 } }
+  reads:
+    key: r
+    label: reads
+    values:
+      leader: {}
+      nearest: { set: { store.reads: local } }
+  failover:
+    key: f
+    label: failover
+    initial: "on"
+    values:
+      "off": {}
+      "on": { set: { store.failover: automatic } }
+
+puzzle:
+  say: Be fast and fresh
+  days:
+    normal: { say: a normal day, do: s@1100 }
+    partition: { say: Sydney is isolated, do: p@1100 s@2600 }
+  steps:
+    - say: Bob and Carol read in 5 ms
+      when: measure ok of bob,carol = 2 and measure latency of bob,carol max <= 5
+      now: "{ok of bob,carol} of 2, in {latency of bob,carol max} ms"
+    - { say: Bob's read is never stale, when: not see stale-read by bob, now: "{stale-reads of bob} stale" }
+  tips:
+    - Which replica is never behind, and who needs it nearby?
+    - Put the leader beside Bob, and make sure that there is never a second one.
+    - Press l twice, then r, f and space.
+  solution: { knobs: { leader: n3, reads: nearest, failover: "off" } }
+  wrong:
+    - { knobs: { reads: nearest }, because: "Bob's replica is fast, but hears of the price 100 ms after Alice's OK." }
+    - { knobs: { leader: n3 }, because: "Bob is served well, but Carol's read travels to Sydney." }
+    - knobs: { leader: n3, reads: nearest }
+      because: A second leader took Alice's write, and Sydney never heard of it.
