@@ -1,4 +1,4 @@
-# Five machines sell tickets and elect their leader. The cables break one way, or all but those of one machine.
+# Five machines sell tickets and elect their leader. The links break one way, or all but those of one machine.
 nodes:
   n1..n5: { role: store }
   alice: { role: visitor, at: n1 }
@@ -16,27 +16,28 @@ settlingMs: 1500
 openAtMs: 400 # n1 leads
 script: g@200 # n1 is the first to lead; from then on all are equally patient
 map:
-  - "alice  n1          n3  "
-  - "n2                  bob"
-  - "       n5          n4  "
+  - "alice  n1          n2"
+  - "n3                   "
+  - "bob    n4          n5"
 cards:
-  store: ["{role}"]
+  store: ["{role} t{currentTerm}"]
 words:
   {
     leader: leads,
-    follower: follows,
-    candidate: elect me,
-    pre-candidate: may I?,
+    follower: in,
+    candidate: vote?,
+    pre-candidate: pre?,
     answered: ticket ✓,
     unanswered: no answer,
   }
 story:
   asks write: "{client} wants a ticket"
   answered write: "{client} has a ticket"
-  starts an election: "{node} {calls|call} election {term}"
+  starts an election: "{node} {calls|call} an election, term {term}"
   becomes leader: "{node} {leads|lead}"
-  steps down: "{node} {resigns|resign}"
+  steps down: "{node} {steps|step} down"
   cannot reach: "{to} {does|do} not hear {from}"
+  asks again: ""
   two-leaders: ""
   refused-at-live-node: ""
   false-suspicion: ""
@@ -45,24 +46,25 @@ keys:
   w: { do: write(alice seat), label: Alice buys }
   b: { do: write(bob seat), label: Bob buys }
   p: { do: "cut(others>n1)", label: n1 goes deaf, tells: n1 no longer hears the others }
+  d: { do: "cut(n4,n5>n1)", label: n1 goes half deaf, tells: n1 no longer hears n4 and n5 }
   O: { do: "cut(others>n3)", label: n3 goes deaf, tells: n3 no longer hears the others }
   o: { do: "cut(others>n3)@0 heal(others>n3)@2000", label: n3 goes deaf, tells: n3 is deaf for 2 s }
   e: { do: "cut(n1|n3,n4,n5) cut(n3|n4,n5) cut(n4|n5)", label: only n2 reaches all, tells: Only n2 reaches everybody }
-  h: { do: heal, label: repair, tells: All cables are repaired }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   resign:
     key: c
-    label: unheard leader
+    label: CheckQuorum
     values:
-      never: { label: stays }
-      unheard: { label: resigns, set: { store.checkQuorum: true } }
+      never: { label: "off" }
+      unheard: { label: "on", set: { store.checkQuorum: true } }
   ask:
     key: f
-    label: ask first
+    label: PreVote
     restarts: true
     values:
-      never: { label: "no" }
-      first: { label: "yes", set: { store.preVote: true } }
+      never: { label: "off" }
+      first: { label: "on", set: { store.preVote: true } }
   first:
     label: first to lead
     values:
@@ -71,53 +73,77 @@ knobs:
 
 predictions:
   - id: deaf-leader
-    ask: n1 no longer hears the other machines, but they still hear n1. Alice asks n1 for a ticket, and Bob asks n3. Who gets one?
-    run: { do: "p@800 w@1500 b@1600", untilMs: 4200 }
+    ask: Five machines run plain Raft. The leader, n1, no longer hears the other machines, but they still hear n1. Alice asks n1 for a ticket, and Bob asks n3. Who gets one?
+    run: { do: "p@390 w@1500 b@1600", untilMs: 4200 }
     options:
-      - say: Bob. The others choose a new leader.
-        why: They would, if they missed n1. But they hear its heartbeats all the time.
+      - id: bob-the-others-choose-a-new-leader
+        say: Only Bob
+        why: Bob needs a new leader. But the followers still hear n1's heartbeats, so they elect none.
         misconceptions: [hearing-means-being-heard]
         truth: bob.write ok and not alice.write ok
-      - say: Alice. Her request reaches n1, and n1 reaches all.
-        why: n1 has to hear that two others have noted the ticket, and it hears nothing.
+      - id: alice-her-request-reaches-n1-and-n1-reaches-all
+        say: Only Alice
+        why: n1 has to hear that two others have stored the ticket, and it hears nothing.
         misconceptions: [hearing-means-being-heard]
         truth: alice.write ok and not bob.write ok
-      - say: Both. Now there are two leaders.
+      - id: both-now-there-are-two-leaders
+        say: Both
         why: Nobody missed the first leader, so there is no second one.
         misconceptions: [one-way-cuts-lose-writes]
         truth: alice.write ok and bob.write ok
-      - say: Nobody, although all five run.
+      - id: nobody-although-all-five-run
+        say: Nobody
         why: n1 hears no agreement, so it sells nothing. And the others see no reason to replace it.
         truth: not alice.write ok and not bob.write ok and n1 is leader and measure term = 1
-  - id: deaf-follower
-    ask: n3 no longer hears the other machines, but they still hear n3. n1 and the others hear each other well. What has happened after five seconds?
-    run: { do: "O@800", untilMs: 6000 }
+  - id: half-deaf
+    ask: n1 leads five Raft machines, with CheckQuorum. It no longer hears n4 and n5, but everybody hears n1. Alice asks n1 for a ticket. What happens?
+    run: { knobs: { resign: unheard }, do: "d@390 w@1800", untilMs: 2500 }
     options:
-      - say: n1 leads as before. Four of five are enough.
+      - say: n1 sells her a ticket
+        why: n1 counts itself. With n2 and n3 that makes three of five.
+        truth: alice.write ok and n1 is leader and measure term = 1
+      - say: n1 has to step down
+        why: n1 hears two followers and counts itself, so it still has a majority.
+        truth: not n1 is leader
+      - say: n1 leads, but cannot sell
+        why: A sale needs three machines, and n1 is one of them. n2 and n3 are enough.
+        truth: n1 is leader and not alice.write ok
+  - id: deaf-follower
+    ask: Five machines run plain Raft, and n1 leads. n3 no longer hears the other machines, but they still hear n3. n1 and the others hear each other well. What has happened after five seconds?
+    run: { do: "O@390", untilMs: 5400 }
+    options:
+      - id: n1-leads-as-before-four-of-five-are-enough
+        say: n1 leads undisturbed
         why: Four are enough to sell tickets. But they also listen to n3, which calls one election after the other.
         misconceptions: [hearing-means-being-heard]
         truth: measure term of n1 = 1
-      - say: n3 leads. Nobody can tell it otherwise.
+      - id: n3-leads-nobody-can-tell-it-otherwise
+        say: n3 becomes the leader
         why: To lead, n3 would have to hear that the others vote for it.
         truth: n3 is leader
-      - say: They lose their leader again and again.
-        why: n3 calls one election after the other, and each time the leader resigns.
+      - id: they-lose-their-leader-again-and-again
+        say: Leaders keep stepping down
+        why: n3 calls one election after the other, and each time the leader steps down.
         truth: measure term of n1 >= 4 and not n3 is leader
-      - say: They have excluded n3.
+      - id: they-have-excluded-n3
+        say: The others shut n3 down
         why: Nobody excludes it. They hear n3 well and have no reason to.
         truth: n3 is down
   - id: hub
-    ask: n2 reaches everybody, and the others reach only n2. Everybody asks before an election. Who gets a ticket?
-    run: { knobs: { ask: first }, do: "e@800 w@2000 b@2050", untilMs: 6000 }
+    ask: n1 leads five Raft machines, with PreVote but no CheckQuorum. n2 reaches everybody, and the others reach only n2. Alice asks n1, and Bob asks n3. Who gets a ticket?
+    run: { knobs: { ask: first }, do: "e@390 w@2000 b@2050", untilMs: 6000 }
     options:
-      - say: Both. n2 passes everything on.
-        why: n2 could, but it does not. A leader sends to each machine itself.
+      - id: both-n2-passes-everything-on
+        say: Both
+        why: A leader talks to each follower directly. n2 does not relay n1's messages.
         misconceptions: [messages-find-a-detour]
         truth: alice.write ok and bob.write ok
-      - say: Bob. n2 becomes the leader.
+      - id: bob-n2-becomes-the-leader
+        say: Only Bob
         why: n2 would be a good leader. But it hears n1, so it sees no reason for an election.
         truth: bob.write ok and not alice.write ok
-      - say: Alice. n1 still leads.
+      - id: alice-n1-still-leads
+        say: Only Alice
         why: n1 needs two others to agree, and it reaches only n2.
         truth: alice.write ok and not bob.write ok
       - say: Nobody
@@ -126,7 +152,7 @@ predictions:
 
 goals:
   - id: takeover
-    say: n1 is deaf, and Bob gets a ticket
+    say: Replace the deaf leader
     steps:
       - { say: n1 is deaf, when: faulty }
       - { say: another machine leads, when: n2 is leader or n3 is leader or n4 is leader or n5 is leader }
@@ -140,39 +166,40 @@ goals:
       - { do: p@500 b@500, because: "Everybody hears n1, so it stays in office." }
       - { knobs: { ask: first }, do: p@500 b@500, because: "Nobody wanted an election, so nobody asked." }
   - id: calm
-    say: n3 is deaf for 2 s, and n1 stays in office
+    say: Keep n1 in office
     steps:
-      - { say: n3 was deaf and hears again, when: did heal and calm and n3 is follower }
+      - { say: n3 was deaf and is back, when: did heal and calm and n3 is follower }
       - {
-          say: "n1 leads, no new election",
+          say: "n1 still leads in term 1",
           when: n1 is leader and measure term of n1 = 1,
-          now: "now it is election {term of n1}",
+          now: "now: term {term of n1}",
         }
     tips:
-      - What disturbs n1 is the higher number in n3's calls.
-      - If n3 asks first, the others say no, and there is no new number.
+      - Watch n3's term. What will n1 do when it learns of it?
+      - With PreVote, n3 never hears a majority say yes, so its term stays at 1.
       - Press f, o and space.
     solution: { knobs: { ask: first }, do: o@500 }
     wrong:
-      - { do: o@500, because: "n3 called an election, and n1 resigned." }
+      - { do: o@500, because: "n3 called an election, and n1 stepped down." }
       - {
           knobs: { resign: unheard },
           do: o@500,
-          because: "n3's number had climbed. After the repair it made n1 resign.",
+          because: "n3's term kept climbing, and made n1 step down once n3 was back.",
         }
   - id: hub-served
-    say: Bob gets a ticket through n2
+    say: Sell tickets again
     steps:
-      - { say: the cables are broken, when: faulty }
       - { say: n2 leads, when: n2 is leader }
+      - { say: after just one election, when: measure term = 2, now: "now: term {term}" }
       - { say: Bob has a ticket, when: bob.write ok }
     tips:
-      - n2 stays quiet as long as it hears n1.
-      - n1 should resign because it hears no majority.
-      - Press c, e and space. When n2 leads, press b.
-    solution: { knobs: { ask: first, resign: unheard }, do: e@500 b@3000 }
+      - Who can win an election, and what is it waiting for?
+      - n1 has to step down, and n3, n4 and n5 must not raise the term.
+      - Leave PreVote on. Press c and space. When n2 leads, press b.
+    solution: { knobs: { ask: first, resign: unheard }, do: e@390 b@3000 }
     wrong:
-      - { knobs: { ask: first }, do: e@500 b@3000, because: "n1 stays in office, and n2 hears it." }
+      - { knobs: { ask: first }, do: e@390 b@3000, because: "n1 stays in office, and n2 hears it." }
+      - { do: e@390 b@3000, because: "Without PreVote, machines that cannot win call elections, too." }
 
 claims:
   - id: deaf-leader
@@ -185,7 +212,7 @@ claims:
     run: { do: "p@800 w@27000", untilMs: 30000 }
     expect: n1 is leader and measure term = 1 and alice.write unknown
   - id: check-quorum
-    say: A leader that resigns when it hears no majority is replaced.
+    say: A leader that steps down when it hears no majority is replaced.
     run: { knobs: { resign: unheard }, do: "p@800 b@800", untilMs: 6000 }
     seeds: 20
     expect: bob.write ok and not n1 is leader
@@ -200,22 +227,22 @@ claims:
     seeds: 20
     expect: n1 is leader and measure term of n1 = 1 and measure term of n3 >= 4
   - id: pre-vote-calm
-    say: Only asking first keeps the follower's own number where it was.
+    say: Only PreVote keeps the follower's own term where it was.
     run: { knobs: { ask: first }, do: "O@800", untilMs: 6000 }
     seeds: 20
     expect: n1 is leader and measure term = 1
   - id: heal-later
-    say: Without asking first the follower brings its high number along when it is repaired, and the leader resigns.
+    say: Without PreVote the follower brings its high term along when it is repaired, and the leader steps down.
     run: { knobs: { resign: unheard }, do: "O@800 h@5000", untilMs: 7000 }
     seeds: 20
     expect: measure term of n1 >= 4
   - id: heal-calm
-    say: With asking first it comes back and disturbs nobody.
+    say: With PreVote it comes back and disturbs nobody.
     run: { knobs: { ask: first }, do: "O@800 h@5000", untilMs: 7000 }
     seeds: 20
     expect: n1 is leader and measure term = 1
   - id: hub-frozen
-    say: Asking first alone freezes a cluster in which one machine reaches everybody.
+    say: PreVote alone freezes a cluster in which one machine reaches everybody.
     run: { knobs: { ask: first }, do: "e@800 w@26000 b@26000", untilMs: 30000 }
     seeds: 5
     expect: n1 is leader and measure term = 1 and not alice.write ok and not bob.write ok
@@ -225,8 +252,8 @@ claims:
     seeds: 20
     expect: n2 is leader and alice.write ok and bob.write ok
   - id: hub-recovers
-    say: Together with resigning it recovers.
-    run: { knobs: { ask: first, resign: unheard }, do: "e@800 b@4000", untilMs: 7000 }
+    say: Together with CheckQuorum it recovers.
+    run: { knobs: { ask: first, resign: unheard }, do: "e@800 b@3900", untilMs: 7000 }
     seeds: 20
     expect: n2 is leader and bob.write ok
   - id: hub-safe

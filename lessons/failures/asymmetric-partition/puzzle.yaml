@@ -1,0 +1,61 @@
+# In a one-way ring every machine hears and is heard, but no request gets a reply.
+nodes:
+  n1..n3: { role: store }
+roles:
+  store:
+    protocol: raft
+    config: { electionTimeoutMs: [350, 600], heartbeatMs: 80, preVote: true, checkQuorum: true }
+network: { latencyMs: 20, fifo: true }
+script: set(first=anyone)@200 cut(n2>n1)@350
+openAtMs: 400
+untilMs: 3000
+map:
+  - "        n1        "
+  - "n2              n3"
+cards:
+  store: ["{role}", "term {currentTerm}"]
+words: { leader: leads, follower: follows, candidate: elect me, pre-candidate: pre-vote }
+story:
+  steps down: "{node} {steps|step} down"
+  two-leaders: ""
+  false-suspicion: ""
+keys:
+  a: { do: cut(n1>n2) set(n1-n2=broken), label: n1 to n2, tells: n2 no longer hears n1 }
+  b: { do: cut(n1>n3) set(n1-n3=broken), label: n1 to n3, tells: n3 no longer hears n1 }
+  c: { do: cut(n2>n3) set(n2-n3=broken), label: n2 to n3, tells: n3 no longer hears n2 }
+  d: { do: cut(n3>n1) set(n3-n1=broken), label: n3 to n1, tells: n1 no longer hears n3 }
+  e: { do: cut(n3>n2) set(n3-n2=broken), label: n3 to n2, tells: n2 no longer hears n3 }
+knobs:
+  first:
+    values:
+      n1: { set: { n1.electionTimeoutMs: [150, 150] } }
+      anyone: {}
+  # These record which links are broken, for the alarm.
+  n1-n2: { values: { whole: {}, broken: {} } }
+  n1-n3: { values: { whole: {}, broken: {} } }
+  n2-n3: { values: { whole: {}, broken: {} } }
+  n3-n1: { values: { whole: {}, broken: {} } }
+  n3-n2: { values: { whole: {}, broken: {} } }
+
+puzzle:
+  say: Stop the cluster unnoticed
+  steps:
+    - say: all are stuck in pre-vote
+      when: n1,n2,n3 is pre-candidate
+    - say: the alarm stays silent
+      when: >-
+        not (knob n3-n1=broken or knob n2-n3=broken
+        or (knob n1-n2=broken and (knob n1-n3=broken or knob n3-n2=broken)))
+  lost:
+    - { when: knob n3-n1=broken, because: "The alarm rings, because n1 can hear nobody." }
+    - { when: knob n2-n3=broken, because: "The alarm rings, because nobody can hear n2." }
+    - { when: knob n1-n2=broken and knob n1-n3=broken, because: "The alarm rings, because nobody can hear n1." }
+    - { when: knob n1-n2=broken and knob n3-n2=broken, because: "The alarm rings, because n2 can hear nobody." }
+  tips:
+    - What does a machine need from one other machine in order to lead?
+    - Leave no pair that can talk both ways. A ring still lets each hear one other.
+    - Press b, e and space.
+  solution: b@400 e@400
+  wrong:
+    - { do: b@400, because: "n2 and n3 still talk both ways, and two of three can elect a leader." }
+    - { do: e@400, because: "n1 and n3 still talk both ways, so n1 keeps its majority." }
