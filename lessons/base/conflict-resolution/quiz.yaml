@@ -1,27 +1,27 @@
 items:
   - id: healed
     kind: single
-    stem: A store keeps the newest value. It was cut for an hour. Now all copies agree. What do you know?
+    stem: A database uses last write wins. After a partition, its replicas agree again. What do you know?
     options:
-      - say: The value is the one that was written last.
-        why: It is the one with the largest time stamp. If a clock was wrong, that can be an older one.
+      - say: The most recent write survived.
+        why: It is the one with the largest timestamp. If a clock was wrong, that can be an older one.
         misconception: newest-is-last
-      - say: All confirmed writes are still there.
-        why: Of two writes on two sides of the cut, the store kept one. Both had been confirmed.
+      - say: Confirmed writes survived.
+        why: Of two writes on two sides of the partition, the database kept one. Both had been confirmed.
         misconception: copies-soon-agree
-      - say: All copies have the same value, and no more.
+      - say: They agree, and nothing more.
         right: true
         why: Which of the confirmed writes survived depends on the rule and on the clocks.
   - id: likes
     kind: single
-    stem: Two data centres count the likes of a photo. Each counts on during a cut. Which rule gives the right sum?
+    stem: Two data centres count the likes of a photo. Both keep counting during a partition. Which rule gives the right sum?
     options:
       - say: Keep the newest number.
-        why: Then all likes that the other data centre counted during the cut are gone.
+        why: Then all likes that the other data centre counted during the partition are gone.
         misconception: newest-is-last
       - say: Keep the larger number.
         why: If there were 100 likes, and then 5 and 3 more, the larger number is 105. The right sum is 108.
-      - say: Merge what each of them added.
+      - say: Sum what each added.
         right: true
         why: Each data centre keeps its own additions, and the sum has all of them. Such a counter is a CRDT.
       - say: Keep both numbers.
@@ -43,7 +43,7 @@ items:
         return cart
     options:
       - line: 2
-        why: The store returns all carts that are in conflict. That loses nothing and adds nothing.
+        why: The database returns all carts that are in conflict. That loses nothing and adds nothing.
       - line: 4
         why: One cart means that there was no conflict, so it is right as it is.
       - line: 7
@@ -53,7 +53,7 @@ items:
         why: Saving the result ends the conflict. By then the removed things are back already.
   - id: merge-alone
     kind: single
-    stem: Two offices change data during a cut. Where is it enough to merge all changes afterwards?
+    stem: Two offices change data during a partition. Where is it enough to merge all changes afterwards?
     options:
       - say: Seats on a plane
         why: Both offices can sell the last seat. The merge counts both sales, and one passenger has no seat.
@@ -67,3 +67,16 @@ items:
       - say: An account that must not go below $0
         why: Each office can pay out the last $50. The merge counts both, and the account is at −$50.
         misconception: merging-keeps-the-rules
+  - id: vectors
+    kind: multiple
+    stem: A cart has the version vector Oslo 2, Rome 1. Which of these versions conflict with it?
+    options:
+      - say: Oslo 1, Rome 3
+        right: true
+        why: It is behind for Oslo and ahead for Rome, so each version has a write that the other lacks.
+      - say: Oslo 3, Rome 2
+        why: It is ahead in both counts, so it includes the cart and replaces it.
+      - say: Oslo 2, Rome 0
+        why: It is ahead in neither count, so it is just an older version.
+      - say: Oslo 2, Rome 4
+        why: It has both of Oslo's writes and more of Rome's, so it replaces the cart.

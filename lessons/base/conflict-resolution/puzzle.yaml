@@ -1,0 +1,50 @@
+# A counter merges differences, so two people who make the same change make it twice.
+nodes:
+  alice: { role: buyer, at: oslo }
+  oslo: { role: store }
+  rome: { role: store }
+  bob: { role: buyer, at: rome }
+roles:
+  buyer: { protocol: client, kind: client, config: { stick: true, timeoutMs: 2000 } }
+  store: { protocol: crdt, config: { type: counter, antiEntropyMs: 300 } }
+network: { latencyMs: 40 }
+script: write(alice tvs 1)@0
+openAtMs: 300
+untilMs: 3000
+settlingMs: 400
+map:
+  - "    alice         bob    "
+  - "                         "
+  - "    oslo          rome   "
+called: { oslo: Oslo, rome: Rome }
+cards:
+  store: ["TVs: {tvs}", "{tvs changes|wrap}"]
+story:
+  asks read: ""
+  answered read: "{client} sees {value}"
+  asks write: "{client} sets it to {value}"
+  answered write: ""
+  diverged: The replicas differ
+  converged: The replicas agree again
+  acked-write-lost: ""
+  lost-update: ""
+  stale-read: ""
+keys:
+  w: { do: read(alice tvs) write(alice tvs 1)@2, label: Alice sets 1, tells: Alice wants one TV }
+  d: { do: read(alice tvs) write(alice tvs 0)@2, label: Alice sets 0, tells: Alice wants no TV }
+  b: { do: read(bob tvs) write(bob tvs 1)@2, label: Bob sets 1, tells: Bob wants one TV }
+  p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
+
+puzzle:
+  say: Beat the limit
+  steps:
+    - { say: both replicas hold 2 TVs, when: servers has tvs=2 }
+  tips:
+    - When does setting the quantity to 1 store a +1?
+    - Both must see 0, and each must act before hearing of the other.
+    - Press d and space. When both replicas show 0, press w, b and space.
+  solution: d@300 w@1300 b@1300
+  wrong:
+    - { do: w@300 b@300, because: "Both saw 1 already, so each added 0." }
+    - { do: d@300 b@300, because: "Rome still showed 1, so Bob added 0." }
