@@ -36,16 +36,16 @@ cards:
   directory: ["{kitchen}"]
   list: ["{kitchen}"]
   kitchen: ["took {orders}"]
-  test: ["took {orders}"]
-words: { nothing: "0", nothing yet: "" }
+  test: ["took {orders}", "address n4"]
+words: { nothing: "0", nothing yet: looks up }
 called: { shop: the shop, kiosk: the kiosk, dns: DNS, test: the test kitchen }
 story:
   asks: ""
   answered: ""
-  refused: An order fails
-  unanswered: An order fails
+  refused: Ordering fails
+  unanswered: Ordering fails
   lost request: "{from} calls {to}. Nobody answers."
-  hears: "{node} hears of {addresses}"
+  hears: "{node} now uses {addresses}"
   turned away from: "{node} sees the wrong certificate"
   first call: "{node} takes its first order"
   expired: "{node} takes {address} off its list"
@@ -78,25 +78,26 @@ knobs:
       after: { label: n1 and n3, set: { directory.records: [kitchen=n1, kitchen=n3] } }
   keeps:
     key: f
-    label: the shop keeps an answer for
+    label: TTL
     restarts: true
     values:
       long: { label: 5 min }
       mid: { label: 1 min, set: { directory.ttlMs: 60000 } }
       short: { label: 5 s, set: { directory.ttlMs: 5000 } }
+      half: { label: 30 s, set: { directory.ttlMs: 30000 } }
   again:
     key: o
-    label: after a failure
+    label: on failure
     restarts: true
     values:
       "no": { label: give up }
-      "yes": { label: use another, set: { caller.retries: 2, caller.avoidMs: 600000 } }
+      "yes": { label: try another, set: { caller.retries: 2, caller.avoidMs: 600000 } }
   names:
     key: i
-    label: the name
+    label: certificate
     restarts: true
     values:
-      "no": { label: not checked }
+      "no": { label: ignored }
       "yes": { label: checked, set: { caller.verify: true } }
 keys:
   w: { do: add(kiosk orders 1), label: order }
@@ -105,22 +106,24 @@ keys:
 
 predictions:
   - id: saved
-    ask: A shop sends 30 orders a minute. It asks DNS where the kitchen is and keeps the answer for 5 minutes. A minute later n2 dies, and after 10 s you change the record to n1 and n3. How many orders fail?
+    ask: A shop sends 30 orders a minute. It asks DNS where the kitchen is and caches the answer for 5 minutes. A minute later n2 dies, and after 10 s you change the record to n1 and n3. How many orders fail?
     run: { knobs: { finds: dns }, do: k@60000 e@70000 }
     options:
       - say: About 3
         why: That would be so if the shop asked DNS before each order. It still has its old answer.
         truth: measure fail <= 8
         misconceptions: [dns-changes-at-once]
-      - say: About 20, until the change has spread
+      - id: about-20-until-the-change-has-spread
+        say: About 20
         why: Nobody tells the shop. It keeps its old answer until the five minutes are over.
         truth: measure fail >= 9 and measure fail <= 35
         misconceptions: [dns-changes-at-once]
-      - say: About 60, half of all for four minutes
+      - id: about-60-half-of-all-for-four-minutes
+        say: About 60
         why: The shop asks DNS again only when its old answer is five minutes old.
         truth: measure fail >= 36 and measure fail <= 90
   - id: told
-    ask: The machines report to a registry every 5 s, and it tells the shop at once when its list changes. n2 dies. How many orders fail?
+    ask: A shop sends 30 orders a minute to three machines. A registry drops a machine after 15 s without a heartbeat, and tells the shop at once. n2 dies. How many orders fail?
     run: { knobs: { finds: registry }, do: k@60000, untilMs: 150000 }
     options:
       - say: None
@@ -133,25 +136,41 @@ predictions:
       - say: Every third, to the end
         why: A machine that no longer reports is taken off the list. Nobody has to do it by hand.
         truth: measure fail >= 13
+  - id: another
+    ask: A registry lists a dead machine for 15 s. A shop sends an order every 2 s, and tries the next address whenever it cannot connect. One of three machines dies between orders. What happens?
+    run: { knobs: { finds: registry, again: "yes" }, do: k@21000, untilMs: 61000 }
+    options:
+      - say: Every order is taken once
+        why: The shop could not connect to n2, so it had sent nothing. Another machine takes the order.
+        truth: measure unserved = 0 and measure ok = 31 and measure applied = 31
+      - say: A few orders still fail
+        why: A connection fails, but the order does not. The list also has two live machines.
+        truth: measure unserved >= 1
+      - say: Some are taken twice
+        why: n2 never accepted the connection, so it never saw the order.
+        truth: measure applied >= 32
   - id: inherited
     ask: n4 was switched off, and its address went to a new machine, called test. Somebody tries out new recipes there. The shop still has the address in its file. What happens to the orders?
     run: { knobs: { finds: tenant }, untilMs: 240000 }
     options:
-      - say: The test kitchen refuses them.
+      - id: the-test-kitchen-refuses-them
+        say: They are refused
         why: It gets orders at its own address and takes them. It does not know whom the shop wanted.
         truth: measure applied of test = 0 and measure fail >= 20
         misconceptions: [addresses-belong-to-one-service]
-      - say: The test kitchen takes them and says OK.
+      - id: the-test-kitchen-takes-them-and-says-ok
+        say: They get an OK
         why: Somebody answered at the address, and the shop did not ask who it was.
         truth: measure applied of test >= 20
-      - say: They get no answer.
+      - id: they-get-no-answer
+        say: They time out
         why: n4 is gone, but its address leads to a machine that works.
         truth: measure applied of test = 0 and measure unknown >= 20
         misconceptions: [addresses-belong-to-one-service]
 
 goals:
   - id: half
-    say: An order fails, and two machines work
+    say: Make an order fail
     steps:
       - { say: n2 is dead, when: n2 is down }
       - { say: an order failed after that, when: n1 is up and n3 is up and measure fail >= 1 }
@@ -167,35 +186,33 @@ goals:
           because: The kiosk does not use n3.,
         }
   - id: dial
-    say: At most 6 orders fail
+    say: Move over to n3
     steps:
-      - { say: n3 took 20 orders, when: measure applied of n3 >= 20, now: "so far: {applied of n3}" }
-      - { say: at most 6 orders failed, when: did crash and measure fail <= 6, now: "so far: {fail}" }
+      - { say: n3 takes 10 orders, when: measure applied of n3 >= 10 }
+      - { say: at most 6 orders fail, when: measure fail <= 6, now: "so far: {fail}" }
+      - { say: at most 5 DNS lookups, when: measure calls of dns <= 5, now: "so far: {calls of dns}" }
     tips:
-      - The shop calls n2 until it asks DNS again.
-      - It asks again when its answer is too old. Make that happen sooner.
-      - Press f until it says 5 s. Then space.
-    solution: { knobs: { finds: dns, keeps: short }, do: k@10000 e@20000, untilMs: 120000 }
+      - One order fails every 4 s. How long can you afford that?
+      - A long TTL costs orders, and a short one costs lookups.
+      - Press f until it says 30 s. Then space.
+    solution: { knobs: { finds: dns, keeps: half }, do: k@10000 e@20000, untilMs: 120000 }
     wrong:
       - { knobs: { finds: dns }, do: k@10000 e@20000, because: The old answer is good for five minutes. }
-      - { knobs: { finds: dns, keeps: mid }, do: k@10000 e@20000, because: In 50 seconds 12 orders fail. }
+      - { knobs: { finds: dns, keeps: mid }, do: k@10000 e@20000, because: The shop keeps calling n2 for 50 seconds. }
       - {
           knobs: { finds: dns, keeps: short },
-          do: k@10000,
-          because: "Nobody changed the record, so n3 gets no orders.",
+          do: k@10000 e@20000,
+          because: "Few orders fail, but the shop asks DNS every few seconds.",
         }
   - id: stranger
-    say: The test kitchen gets no order, and none fails
+    say: Get every pizza baked
     steps:
-      - { say: the test kitchen has no order, when: measure fact opened of test >= 1 and measure applied of test = 0 }
-      - {
-          say: "30 orders arrived, none failed",
-          when: measure ok >= 30 and measure fail = 0 and measure unknown = 0,
-          now: "{ok} arrived, {fail} failed",
-        }
+      - { say: n1 takes 30 orders, when: measure applied of n1 >= 30, now: "so far: {applied of n1}" }
+      - { say: test takes none, when: measure applied of test <= 0 }
+      - { say: no order fails, when: measure unserved <= 0 }
     tips:
-      - The shop must see who answers before it orders.
-      - Then it must go on to somebody else.
+      - How could the shop notice that it has reached the wrong kitchen?
+      - The certificate check turns a wrong OK into a failure, which the shop can handle.
       - Press i and o, then space.
     solution: { knobs: { finds: tenant, names: "yes", again: "yes" }, untilMs: 200000 }
     wrong:

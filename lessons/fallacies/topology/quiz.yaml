@@ -23,33 +23,33 @@ items:
         why: The customer can try again, but the program will call the same address.
   - id: another
     kind: single
-    stem: The shop sends an order to n1 and gets no answer. May it send the order to n3 now?
+    stem: A shop sends an order to n1 and gets no answer. When is it safe to send it to n3?
     misconceptions: [no-answer-means-not-done]
     options:
-      - say: Yes, because n1 did not take it
+      - say: Once the request to n1 has timed out
         why: n1 may have taken it and died before it could answer.
         misconception: no-answer-means-not-done
-      - say: Only if the service can see that it is the same order
+      - say: If n1 and n3 share idempotency keys
         right: true
-        why: n1 may have taken it. With a number of its own the order counts once, wherever it arrives.
-      - say: Yes, if DNS still names n3
+        why: n1 may have taken it. With a key that both recognise, the order counts once, wherever it arrives.
+      - say: Only if DNS still lists n3
         why: That says where n3 is. It does not say what n1 did with the order.
   - id: between
     kind: order
-    stem: A machine dies that gets 100 calls a second. A registry keeps the list. What happens, in which order?
+    stem: A busy machine dies. Its callers find it through a registry. What happens, in which order?
     misconceptions: [registries-know-who-is-alive]
     steps:
       - say: calls to the machine fail
         why: The callers notice first.
-      - say: the registry misses its reports
-        why: One missing report can be a lost message, so the registry waits for more.
+      - say: the registry misses its heartbeats
+        why: One missing heartbeat can be a lost message, so the registry waits for more.
       - say: the callers get a new list
         why: The registry tells them at once, but only after it has noticed.
       - say: all calls go to other machines
         why: Only now is everything as before.
   - id: load
     kind: estimate
-    stem: 600 busy servers now keep a DNS answer for 5 s instead of 300 s. How many questions a second does DNS get?
+    stem: 600 busy servers call a service. You lower its TTL from 300 s to 5 s. How many lookups a second does DNS get?
     unit: a second
     answer: 120
     within: 1.5
@@ -71,7 +71,7 @@ items:
       - say: orders name the service that they are for
         right: true
         why: The other service can see that an order is not for it, and refuse.
-      - say: DNS answers are kept for 5 s only
+      - say: the DNS record has a TTL of only 5 s
         why: That makes mistakes shorter. It does not prevent them.
         misconception: registries-know-who-is-alive
   - id: name-or-address
@@ -79,12 +79,23 @@ items:
     stem: '"Never write kitchen.internal into a configuration, because the service can move." What do you say?'
     misconceptions: [registries-know-who-is-alive, dns-changes-at-once]
     options:
-      - say: Right. Write the address, it needs no DNS.
+      - say: Use the IP address, which needs no lookup.
         why: The address is what changes when the service moves. The name stays.
         misconception: dns-changes-at-once
-      - say: A name is fine if the program asks again in time.
+      - say: Use the name, and look it up again regularly.
         right: true
         why: DNS can lead the name to another address, and the program hears of it when it asks.
-      - say: A name is fine, because DNS is always up to date.
-        why: DNS may be, but the answers that programs keep are not.
+      - say: Use the name, and DNS will push changes to you.
+        why: DNS pushes nothing. A client uses its cached answer until it asks again.
         misconception: registries-know-who-is-alive
+  - id: idle-machines
+    kind: single
+    stem: An orchestrator added five machines an hour ago. DNS lists them, with a TTL of 30 s, but your connection pool never uses them. What helps?
+    options:
+      - say: A maximum connection age
+        right: true
+        why: Only a new connection looks the name up, so the pool has to retire old ones.
+      - say: A shorter TTL
+        why: The TTL ran out long ago. An open connection does not ask DNS at all.
+      - say: More frequent health checks
+        why: The old machines are healthy, so their connections stay open.

@@ -1,0 +1,31 @@
+import { expect, vi } from 'vitest'
+import { takeaway } from './takeaway.ts'
+
+/** A stale list: n1 is dead, and another service has the address n2. */
+const network = send => {
+  const certificates = { n2: 'test', n3: 'kitchen', n4: 'kitchen' }
+  const close = vi.fn()
+  return {
+    close,
+    shuffle: addresses => addresses,
+    resolve: async () => ['n1', 'n2', 'n3', 'n4'],
+    connectTls: (address, { certificateFor }) =>
+      certificates[address] === certificateFor
+        ? Promise.resolve({ send: request => send(address, request), close })
+        : Promise.reject(new Error('no connection')),
+  }
+}
+
+takeaway('fallacies/topology', 'skips a dead machine and a reused address', async load => {
+  const { call } = load(network(async (address, order) => `${address} bakes ${order}`))
+  expect(await call('kitchen', 'pizza')).toBe('n3 bakes pizza')
+  await expect(call('bar', 'beer')).rejects.toThrow('No instance of bar')
+})
+
+takeaway('fallacies/topology', 'does not repeat an order that may have arrived', async load => {
+  const send = vi.fn().mockRejectedValue(new Error('timed out'))
+  const world = network(send)
+  await expect(load(world).call('kitchen', 'pizza')).rejects.toThrow('timed out')
+  expect(send).toHaveBeenCalledOnce()
+  expect(world.close).toHaveBeenCalledOnce()
+})
