@@ -39,10 +39,11 @@ cap/misconceptions:
 pacelc/latency-or-consistency:
   The E in PACELC: [PACELC, latency or consistency]
 pacelc/four-quadrants:
-  Two bosses: [PA/EC]
-  Behind, but no second price: [PC/EL]
-  Only Bob has two: [PA/EL, PC/EC]
-  To remember (More): ["PACELC: what each choice suits"]
+  Two choices, four quadrants: [PA/EL]
+  "PA/EC: two leaders": [PA/EC]
+  "PC/EL: stale, no conflict": [PC/EL]
+  "PC/EC: the majority decides": [PC/EC]
+  To remember: ["PACELC: what each choice suits"]
 pacelc/why-it-matters:
   Three questions: ["PACELC: why it matters", choosing a trade-off]
 base/basically-available:
@@ -58,10 +59,10 @@ base/eventual-consistency:
   After the repair (More): [anti-entropy, convergence]
   What a limit costs: [bounded staleness]
 base/conflict-resolution:
-  The last write lost: [last write wins]
-  How the store knew: [version vector]
-  The shop decides: [conflict resolution by the application]
-  The last ticket, twice: [CRDT]
+  Last write wins: [last write wins]
+  Version vectors: [version vector]
+  The application decides: [conflict resolution by the application]
+  What a CRDT stores: [CRDT, tombstone]
 base/acid-or-base:
   Bob starts again (More): [ACID, isolation level]
   What does an apology cost? (More): ["ACID and BASE: what each suits", scaling up and out]
@@ -124,8 +125,10 @@ failures/symmetric-partition:
   Buy one or sell one (More): ["partitions: causes", witness]
   To remember (More): [symmetric partition]
 failures/asymmetric-partition:
-  All is well, they say (More): [asymmetric partition, "partitions: causes"]
-  Too polite (More): [partial partition]
+  An asymmetric partition: [asymmetric partition, "partitions: causes"]
+  CheckQuorum: [CheckQuorum]
+  PreVote: [PreVote]
+  A partial partition: [partial partition]
 failures/crash:
   Who is dead?: [heartbeat]
   Silence is all you hear (More): [fail-stop]
@@ -185,10 +188,10 @@ fallacies/behind-the-firewall:
   To remember: [zero trust]
   To remember (More): [least privilege]
 fallacies/topology:
-  The old answer lives on: [DNS]
-  The registry knows the past (More): [service discovery]
-  Nobody bakes these pizzas (More): ["fallacy 5: topology does not change", membership]
-  To remember (More): [connection pool, orchestration]
+  Ask for the name: [DNS]
+  The TTL: [TTL]
+  Service discovery: [service discovery]
+  Machines come and go: ["fallacy 5: topology does not change", membership, connection pool, orchestration]
 fallacies/administrator:
   Whose 2 am?: ["fallacy 6: there is one administrator", maintenance window]
   Old and new side by side (More): [independent deployment, gradual rollout, feature flag, service level agreement]
