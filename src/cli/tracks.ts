@@ -11,6 +11,7 @@ export interface LessonRow {
   readonly minutes: number
   /** How many of each the lesson has. */
   readonly goals: number
+  readonly puzzles: number
   readonly quizItems: number
   readonly predictions: number
   readonly claims: number
@@ -39,6 +40,7 @@ export const tracksOf = async (context: Context): Promise<readonly TrackRow[]> =
       title: lesson.title,
       minutes: lesson.minutes,
       goals: lesson.goals.length,
+      puzzles: Number(lesson.hasPuzzle),
       quizItems: lesson.quizItems.length,
       predictions: lesson.predictions.length,
       claims: lesson.claims.length,

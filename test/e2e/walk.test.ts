@@ -59,6 +59,7 @@ const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): P
   // The page turns by itself once the run is over; enter goes to its end.
   if (task?.kind === 'predict') await press(terminal, '1', /to the end|You said/)
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')
+  if (task?.kind === 'puzzle') await press(terminal, '\r', 'skip the puzzle')
   if (task?.kind === 'questions') await answerAll(terminal, lesson.quiz)
   if (!terminal.screen().includes(after)) terminal.send('\r')
   await terminal.until(after)

@@ -36,6 +36,7 @@ export type Happening =
     }
   /** `code` is the run code of the run that reached it. */
   | { readonly kind: 'goal-reached'; readonly lesson: string; readonly goal: string; readonly code: string }
+  | { readonly kind: 'puzzle-solved'; readonly lesson: string; readonly moves: number; readonly code: string }
   /** `result` is the three lines to share. */
   | { readonly kind: 'incident-solved'; readonly lesson: string; readonly incident: string; readonly result: string }
   | { readonly kind: 'tip-used'; readonly lesson: string; readonly goal: string; readonly level: number }
@@ -111,6 +112,7 @@ const table: Table = {
     truth: value => value === undefined || isText(value),
   },
   'goal-reached': { lesson: isText, goal: isText, code: isText },
+  'puzzle-solved': { lesson: isText, moves: isCount, code: isText },
   'incident-solved': { lesson: isText, incident: isText, result: isText },
   'tip-used': { lesson: isText, goal: isText, level: isCount },
   'page-read': { lesson: isText, page: isText },

@@ -47,6 +47,8 @@ export interface LessonProgress {
   readonly tips: ReadonlyMap<string, number>
   /** The first result of each incident that was solved. */
   readonly incidents: ReadonlyMap<string, string>
+  /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
+  readonly puzzleMoves: number | null
   /** The latest reflection; null for none. */
   readonly reflection: string | null
   readonly startedAt: string | null
@@ -82,6 +84,7 @@ interface Draft {
   readonly answers: Map<string, AnswerState>
   readonly tips: Map<string, number>
   readonly incidents: Map<string, string>
+  puzzleMoves: number | null
   reflection: string | null
   startedAt: string | null
   finishedAt: string | null
@@ -97,6 +100,7 @@ const freshLesson = (lesson: string): Draft => ({
   answers: new Map(),
   tips: new Map(),
   incidents: new Map(),
+  puzzleMoves: null,
   reflection: null,
   startedAt: null,
   finishedAt: null,
@@ -159,6 +163,9 @@ const applyToLesson = (draft: Draft, event: LessonEvent): void => {
     }
     case 'goal-reached':
       if (!draft.goals.has(event.goal)) draft.goals.set(event.goal, { code: event.code, at: event.at })
+      return
+    case 'puzzle-solved':
+      draft.puzzleMoves = Math.min(event.moves, draft.puzzleMoves ?? event.moves)
       return
     case 'incident-solved':
       if (!draft.incidents.has(event.incident)) draft.incidents.set(event.incident, event.result)

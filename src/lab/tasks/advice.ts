@@ -3,6 +3,7 @@ import { completeSettings } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runToGoal } from '../run/run-lab.ts'
 import type { Session } from '../session/session.ts'
+import { whyLost } from './lost-goal.ts'
 
 /** What brings a run nearer to a goal, as it stands now. */
 export type Advice =
@@ -90,19 +91,35 @@ export const adviceFor = (goal: Goal, session: Session, letters: readonly string
     const times = timesToTurn(knob, settings[name], wanted[name])
     if (times > 0) return { do: 'switch', key, times }
   }
+  if (whyLost(goal, session) !== null) return { do: 'restart' }
   const pressed = pressedIn(session)
   const left = stepsAfter(
     steps,
     pressed.map(({ key }) => key),
   )
-  const [next] = left
-  if (leadsThere(session, goal, left, 0)) return next ? { do: 'press', key: next.key, when: 'now' } : { do: 'wait' }
   const lastUs = pressed.at(-1)?.atUs
-  if (lastUs === undefined) return null
-  const waitUs = lastUs + (next?.waitUs ?? 0) - session.nowUs
-  if (next === undefined || waitUs <= 0 || !leadsThere(session, goal, left, waitUs)) return { do: 'restart' }
-  const atUs = session.nowUs + waitUs
-  const told = session.advanceTo(atUs).story.findLast(line => line.index >= session.index)
-  const isEnough = told !== undefined && leadsThere(session, goal, left, told.atUs + 1 - session.nowUs)
+  // After a false start it may be enough to repeat the last steps, or all of them. Under load those runs would hold up the keys.
+  const repeats = lastUs === undefined || lab.workloads.length > 0 ? [] : steps.map((_, at) => steps.slice(-1 - at))
+  for (const way of [left, ...repeats.slice(left.length)]) {
+    const advice = firstStepOf(way, goal, session, lastUs)
+    if (advice !== null) return advice
+  }
+  return lastUs === undefined ? null : { do: 'restart' }
+}
+
+/** How to begin with these steps, if they lead to the goal. `lastUs` is the time of the latest key. */
+const firstStepOf = (
+  steps: readonly Step[],
+  goal: Goal,
+  session: Session,
+  lastUs: number | undefined,
+): Advice | null => {
+  const [next] = steps
+  if (leadsThere(session, goal, steps, 0)) return next ? { do: 'press', key: next.key, when: 'now' } : { do: 'wait' }
+  if (lastUs === undefined || next === undefined) return null
+  const waitUs = lastUs + next.waitUs - session.nowUs
+  if (waitUs <= 0 || !leadsThere(session, goal, steps, waitUs)) return null
+  const told = session.advanceTo(session.nowUs + waitUs).story.findLast(line => line.index >= session.index)
+  const isEnough = told !== undefined && leadsThere(session, goal, steps, told.atUs + 1 - session.nowUs)
   return { do: 'press', key: next.key, when: isEnough ? { told: told.text } : 'later' }
 }

@@ -68,12 +68,15 @@ const staysAt = (truth: boolean, c: Condition, scene: ConditionScene): boolean =
   }
 }
 
+/** Whether the condition can never hold again in this run. */
+export const isOutOfReach = (condition: Condition, scene: ConditionScene): boolean => staysAt(false, condition, scene)
+
 /** Why this run can no longer reach the goal, in a sentence for the learner; null as long as it may. */
 export const whyLost = (goal: Goal, scene: ConditionScene): string | null => {
   const deadEnd = goal.lost.find(({ when }) => conditionHolds(when, scene))
   if (deadEnd !== undefined) return deadEnd.because
-  if (!staysAt(false, goal.when, scene)) return null
-  const step = goalSteps(goal, scene)[goal.steps.findIndex(({ when }) => staysAt(false, when, scene))]
+  if (!isOutOfReach(goal.when, scene)) return null
+  const step = goalSteps(goal, scene)[goal.steps.findIndex(({ when }) => isOutOfReach(when, scene))]
   return `"${(step ?? goal).say}" is out of reach now${step?.now ? ` (${step.now})` : ''}.`
 }
 

@@ -17,8 +17,11 @@ export const pressesIn = (commands: readonly ScheduledCommand[]): readonly Press
 export const commandsOf = (presses: readonly Press[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
+/** What somebody has done to solve a puzzle. */
+export type Moves = Pick<LabRun, 'settings' | 'commands'>
+
 /** Every key is a move, and so is every switch that is not at its initial value. Letting time pass is free. */
-export const countMoves = ({ knobs }: Lab, { settings, commands }: Pick<LabRun, 'settings' | 'commands'>): number =>
+export const countMoves = ({ knobs }: Lab, { settings, commands }: Moves): number =>
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /** When an attempt to break something is over. Only a lab under load has a limit, because any other comes to rest by itself. */
@@ -41,4 +44,23 @@ export const firstBadDay = (
     if (!attempt.isReached) return { ...attempt, day }
   }
   return null
+}
+
+/** Keys that are closer together than this were pressed while time stood still. */
+const AT_ONCE_US = 100
+
+/** Why these moves fail, if they are one of the puzzle's wrong attempts. Attempts with the same keys are told apart by where they wait. */
+export const knownMistake = (lab: Lab, { wrong, solution }: Puzzle, moves: Moves): string | null => {
+  const keysOf = ({ settings, commands }: Moves): string =>
+    [
+      ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
+      ...pressesIn(commands).map(({ key }) => key),
+    ].join()
+  const waitsOf = ({ commands }: Moves): string =>
+    pressesIn(commands)
+      .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > AT_ONCE_US)
+      .join()
+  const similar = [{ ...solution, because: null }, ...wrong].filter(one => keysOf(one) === keysOf(moves))
+  const [match, other] = similar.length > 1 ? similar.filter(one => waitsOf(one) === waitsOf(moves)) : similar
+  return other === undefined ? (match?.because ?? null) : null
 }

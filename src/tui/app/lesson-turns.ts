@@ -21,6 +21,7 @@ export const applyLessonTurn = (model: Model, turn: LessonTurn): Updated => {
 
 /** From the end of a lesson to the next one, with a look back at the end of a track; home once there is none. */
 const onward = (model: Model, lesson: string): Updated => {
+  if (model.screens.at(-2)?.kind === 'puzzles') return [closed(model), []]
   const [, ...others] = model.screens
   const next = followingLesson(model, lesson)
   const over: Model = { ...model, left: null, screens: [HOME, ...others] }

@@ -1,7 +1,9 @@
+import { allLessons } from '../../course/catalogue/course.ts'
 import { dateOf } from '../../course/incidents/incident.ts'
 import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { compare } from '../atlas/atlas-state.ts'
 import { nextLesson } from '../home/next-lesson.ts'
+import { puzzleEntries } from '../home/puzzles.ts'
 import { pressLetter } from '../lesson/lesson-keys.ts'
 import { sandboxLetter } from '../sandbox/sandbox-keys.ts'
 import { applyLessonTurn } from './lesson-turns.ts'
@@ -21,6 +23,10 @@ export const onChosen = (model: Model, value: string): Updated => {
       return fromHome(model, screen, value)
     case 'labs':
       return [model, [{ type: 'open-lab', name: value }]]
+    case 'puzzles': {
+      const lesson = allLessons(model.course).find(({ id }) => id === value)
+      return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.pages }]]
+    }
     case 'gallery': {
       const entry = model.course.gallery.find(({ id }) => id === value)
       return [model, entry === undefined ? [] : [{ type: 'open-gallery-run', entry }]]
@@ -58,6 +64,7 @@ const fromHome = (model: Model, screen: Shown<'home'>, value: string): Updated =
   if (value === 'review') return [model, [{ type: 'schedule-review', progress: model.progress, starts: true }]]
   if (value === 'today') return [openIncident(model, dateOf(model.nowMs)), []]
   if (value === 'sandbox') return [opened(model, { kind: 'labs', at: model.labs[0]?.name ?? '' }), []]
+  if (value === 'puzzles') return [opened(model, { kind: 'puzzles', at: puzzleEntries(model)[0]?.value ?? '' }), []]
   if (value === 'gallery') return [opened(model, { kind: 'gallery', at: model.course.gallery[0]?.id ?? '' }), []]
   if (value === 'systems') return [opened(model, { kind: 'systems', at: '' }), [{ type: 'open-atlas' }]]
   if (value === 'quiz') return [opened(model, { kind: 'topics', at: 'runs' }), []]

@@ -17,13 +17,14 @@ import { layoutOf } from '../screen/layout.ts'
 import type { Entries } from '../screen/menu.tsx'
 import type { Theme } from '../theme.ts'
 import { nextLesson } from './next-lesson.ts'
+import { puzzleEntries, puzzlesOnHome } from './puzzles.ts'
 import { type Hit, search, searchable } from './search.ts'
 
 /** The screens that are menus. `at` is the entry under the cursor. */
 export type MenuState =
   /** `track` is the one whose lessons are listed. */
   | { readonly kind: 'home'; readonly at: string; readonly track: string | null }
-  | { readonly kind: 'labs' | 'gallery' | 'topics' | 'glossary' | 'systems'; readonly at: string }
+  | { readonly kind: 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'; readonly at: string }
   | CompareWith
   | { readonly kind: 'search'; readonly query: string; readonly at: string }
   /** Everything that can be done on the screen below, behind `?`. `reads` is a text of the page that was opened from here. */
@@ -44,8 +45,10 @@ export interface MenuView {
 
 const SIGNS = { finished: 'event', started: 'half', new: 'open' } as const
 
-const signOf = (lesson: LessonSummary, progress: Progress, { glyph }: Theme): string =>
-  glyph[SIGNS[lessonProgress(progress, lesson.id).status]]
+const signOf = (lesson: LessonSummary, progress: Progress, { glyph }: Theme): string => {
+  const { status, puzzleMoves } = lessonProgress(progress, lesson.id)
+  return status === 'finished' && puzzleMoves !== null ? glyph.star : glyph[SIGNS[status]]
+}
 
 const aboutOf = ({ about, minutes }: LessonSummary): string => `${about} About ${minutes} minutes.`
 
@@ -104,6 +107,7 @@ const dailyEntries = (context: Context): Entries => {
   return [
     ...(next === undefined ? [] : [{ value: 'continue', label: continueLabel(next, context), about: aboutOf(next) }]),
     ...reviewEntries(context),
+    ...puzzlesOnHome(context),
     todayEntry(context),
   ]
 }
@@ -151,7 +155,7 @@ const moreMenu = (context: Context, { lesson, lab, scopes }: Covered): MenuView 
   const letters = [
     ...(lab?.keys ?? []),
     ...(lab?.knobs ?? []).flatMap(knob => (knob.key === null ? [] : [{ letter: knob.key, label: knob.label }])),
-  ].filter(({ letter }) => !isAsked && !offered.includes(letter))
+  ].filter(({ letter }) => !isAsked && lesson?.task.kind !== 'puzzle' && !offered.includes(letter))
   const named = page === null ? [] : linkedTerms([...page.blocks, ...page.more], 'system')
   return {
     title: 'More',
@@ -210,6 +214,8 @@ export const menuOf = (context: Context, screen: MenuState, covered: Covered): M
         title: 'Sandbox',
         entries: context.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
       }
+    case 'puzzles':
+      return { title: 'Puzzles', entries: puzzleEntries(context) }
     case 'gallery':
       return {
         title: 'Gallery',

@@ -5,7 +5,8 @@ import { pageOf } from '../lesson/lesson-state.ts'
 import type { ViewProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { drawStage } from '../stage/stage.ts'
+import { storyFor } from '../stage/logs.ts'
+import { drawStage, storyOf } from '../stage/stage.ts'
 import { Prose, rowsOfProse } from '../words/prose.tsx'
 import { PROSE_COLUMNS } from '../wrap.ts'
 
@@ -19,6 +20,8 @@ export const ReadScreen = ({ context, state, reads }: ReadProps): ReactNode => {
       ? pageOf(state).more
       : lesson.sources.map(({ cite }): Block => ({ kind: 'paragraph', text: [{ text: cite }] }))
   const layout = layoutOf(context.size)
+  const { views } = pageOf(state)
+  const story = storyFor(views, storyOf(running), running.session, context.theme)
   const fits = rowsOfProse(blocks, layout.wordColumns) <= layout.rows
   return (
     <Screen
@@ -27,7 +30,7 @@ export const ReadScreen = ({ context, state, reads }: ReadProps): ReactNode => {
       notice={null}
       words={<Prose blocks={blocks} />}
       wordColumns={fits ? layout.wordColumns : Math.min(PROSE_COLUMNS, context.size.columns - 2)}
-      stage={fits ? drawStage(running, layout, context.theme) : []}
+      stage={fits ? drawStage(running, layout, context.theme, story, views) : []}
       keys={[]}
       fixedKeys={[{ key: 'esc', label: 'back' }]}
     />

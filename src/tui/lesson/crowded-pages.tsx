@@ -12,6 +12,8 @@ import { createTheme } from '../theme.ts'
 import { ThemeContext } from '../words/say.tsx'
 import { PageWords } from './lesson-screen.tsx'
 import { type LessonState, turnTo } from './lesson-state.ts'
+import { isSolvableByHand } from './play-solution.ts'
+import { type PuzzleTask, puzzleRun, tryDays } from './puzzle-state.ts'
 import { takeawayTroubles } from './takeaway.ts'
 
 /** A page on which something does not fit, and what to do about it. */
@@ -41,9 +43,19 @@ export const crowdedPages = (lesson: Lesson, lab: Lab): readonly CrowdedPage[] =
       if (isKnown) return []
       return `the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
     })
-    return [...(rows > layout.rows ? [words] : []), ...cards].map(trouble => ({ page, trouble }))
+    return [...(rows > layout.rows ? [words] : []), ...cards, ...paceTroubles(state)].map(trouble => ({
+      page,
+      trouble,
+    }))
   })
 }
+
+const paceTroubles = (state: LessonState): readonly string[] =>
+  state.task.kind === 'puzzle' && state.task.puzzle.kind === 'break' && !isSolvableByHand(state, state.task)
+    ? [
+        'at the pace of the screen the solution fails for somebody who is half a second late; time its keys earlier, or widen their windows',
+      ]
+    : []
 
 /** Questions take the place of the map. */
 const overfullCards = ({ running, task }: LessonState, { views }: Page): ReturnType<typeof cardsWithoutRoom> =>
@@ -58,9 +70,20 @@ const havingSaid = (lesson: Lesson, { predictions }: Lab): Progress =>
     }),
   )
 
+/** A solved puzzle also shows the learner's best, or the values of its last day. */
+const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
+  if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
+  const { settings } = task.puzzle.solution
+  const tried = tryDays(task, settings)
+  const start = puzzleRun(tried, settings, false)
+  const session = start.session.advanceTo(tried.results[tried.day]?.run.nowUs ?? 0)
+  return { ...state, task: tried, running: { ...start, session } }
+}
+
 /** A page, or each of its questions. */
 const statesOf = (state: LessonState): readonly LessonState[] => {
   const { task } = state
+  if (task.kind === 'puzzle') return [state, afterSolving(state, task)]
   if (task.kind !== 'questions') return [state]
   return (task.quiz?.items ?? []).map(item => ({ ...state, task: { ...task, quiz: startQuiz([item]) ?? null } }))
 }

@@ -4,7 +4,7 @@ import type { Goal, Lab } from '../../lab/definition/lab.ts'
 import { Session } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
-import { pageOf, turnTo } from './lesson-state.ts'
+import { inheritsRun, turnTo } from './lesson-state.ts'
 
 /** The solution of a goal, at the moment when it gets there. Its commands are given one by one, so that the learner can undo them. */
 const solvedRun = (lab: Lab, goal: Goal): Session => {
@@ -16,8 +16,7 @@ const solvedRun = (lab: Lab, goal: Goal): Session => {
 
 /** For somebody who jumps to a page: the run that they would have brought along, had they reached the goals before it. */
 export const expectedRun = (lesson: Lesson, lab: Lab, page: number): RunningLab | null => {
-  const { start, task } = pageOf({ lesson, page })
-  if (page === 0 || start !== null || task.kind === 'predict' || task.kind === 'answer') return null
+  if (!inheritsRun(lesson, page)) return null
   const before = turnTo(lesson, lab, page - 1, foldProgress([]), expectedRun(lesson, lab, page - 1))
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   return goal === undefined ? before.running : withSession({ ...before.running, story: [] }, solvedRun(lab, goal))

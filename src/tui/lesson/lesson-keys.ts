@@ -2,7 +2,9 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
 import type { Certainty } from '../../course/quiz/grade.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { whyLost } from '../../lab/tasks/lost-goal.ts'
 import { edit } from '../edit.ts'
 import type { Pressed } from '../keymap.ts'
 import { isUntouched } from '../quiz/question.ts'
@@ -16,6 +18,7 @@ import { pause, play, type RunningLab, rests, stageLab, tickLab } from '../stage
 import type { Workshop } from '../workshop/workshop.ts'
 import { expectedRun } from './expected-run.ts'
 import { isLastPage, type LessonState, pageOf, predictedRun, turnTo, withTask } from './lesson-state.ts'
+import { puzzleAction, puzzleLetter, tickPuzzle } from './puzzle-keys.ts'
 import { stuckWords, tipOf } from './tips.ts'
 
 export interface LessonTurn extends Turn<LessonState> {
@@ -34,11 +37,19 @@ const withHint = (state: LessonState): LessonState => {
   const { task, running } = state
   const goal = openGoal(state)
   if (task.kind !== 'goal' || task.tip === 0 || goal === undefined) return state
-  return withTask(state, task, { hint: tipOf(goal, task.tip, running.session, pageOf(state).keys) })
+  return withTask(state, task, {
+    hint: tipOf(goal, task.tip, running.session, pageOf(state).keys, state.givenSettings),
+  })
 }
 
 const isSameRun = ({ session }: RunningLab, { session: other }: RunningLab): boolean =>
   session.settings === other.settings && areSame(session.commands, other.commands)
+
+/** Whether the page has open goals, and this run can reach none of them any more. */
+const isLost = ({ task }: LessonState, run: RunView): boolean => {
+  const open = task.kind === 'goal' ? task.goals.filter(({ id }) => !task.reached.includes(id)) : []
+  return open.length > 0 && open.every(goal => whyLost(goal, run) !== null)
+}
 
 /** The lab after something happened in it: goals that are reached now are recorded, and the run stops to show why. */
 const played = (state: LessonState, running: RunningLab, notice?: string): LessonTurn => {
@@ -48,6 +59,13 @@ const played = (state: LessonState, running: RunningLab, notice?: string): Lesso
   if (task.kind !== 'goal') return { state: next, ...said }
   const { session } = running
   const fresh = task.goals.filter(goal => !task.reached.includes(goal.id) && isGoalReached(goal, session))
+  const goal = openGoal(state)
+  // The run stops only once, so that the learner can still watch what follows.
+  if (fresh.length === 0 && goal !== undefined && isLost(state, session) && !isLost(state, state.running.session))
+    return {
+      state: withHint({ ...next, running: pause(running) }),
+      notice: stuckWords(goal, session, pageOf(state).keys),
+    }
   if (fresh.length === 0) return { state: isSameRun(running, state.running) ? next : withHint(next), ...said }
   const reached = [...task.reached, ...fresh.map(({ id }) => id)]
   return {
@@ -65,7 +83,9 @@ const played = (state: LessonState, running: RunningLab, notice?: string): Lesso
 
 /** Real time went by. Once the run of a prediction is over the page turns to its answer. */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTurn => {
-  const running = tickLab(state.running, elapsedMs)
+  if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
+  const wasLost = isLost(state, state.running.session)
+  const running = tickLab(state.running, elapsedMs, run => !wasLost && isLost(state, run))
   const isOver = state.task.kind === 'predict' && state.task.saved && !running.playing
   if (isOver) return turnPage({ ...state, running }, 1, progress)
   // Time alone does not take a warning back, or a page could not be left while its run goes on.
@@ -100,8 +120,12 @@ const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTur
   const asked = state.task.kind === 'questions' ? state.task : state.asked
   const next = { ...turned, asked, task: turned.task.kind === 'questions' && asked !== null ? asked : turned.task }
   const position: Happening = { kind: 'position', lesson: lesson.id, page: pageOf(next).id }
-  // A last page that asks for nothing need not be left to be done.
-  const isOver = isLastPage(next) && next.task.kind === 'read'
+  // A last page that asks for nothing need not be left to be done, and the puzzle is optional.
+  const left = lesson.pages.slice(next.task.kind === 'read' ? to + 1 : to)
+  const isOver =
+    by === 1 &&
+    lessonProgress(progress, lesson.id).status !== 'finished' &&
+    left.every(({ skipped, task }) => skipped || task.kind === 'puzzle')
   const finished: readonly Happening[] = isOver ? [{ kind: 'lesson-finished', lesson: lesson.id }] : []
   return { state: next, happenings: [...(by === 1 ? [read] : []), position, ...outcome(next, progress), ...finished] }
 }
@@ -109,6 +133,7 @@ const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTur
 const OPEN_TASKS = {
   incidents: 'An incident is still open. Press its number, or enter again to skip it.',
   goal: 'The goal is still open. Press enter again to skip it, or t for a tip.',
+  puzzle: 'Press enter again to skip the puzzle. It will wait for you on the home screen.',
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
 
@@ -123,6 +148,8 @@ export const goOn = (state: LessonState, progress: Progress): LessonTurn => {
   if (task.kind === 'predict' && task.saved) return turnPage(state, 1, progress)
   if (task.kind === 'incidents' && !state.warned && task.incidents.some(id => !task.solved.includes(id)))
     return { state: { ...state, warned: true }, notice: OPEN_TASKS.incidents }
+  if (task.kind === 'puzzle' && task.best === null && !state.warned)
+    return { state: { ...state, warned: true }, notice: OPEN_TASKS.puzzle }
   const isOpen = task.kind === 'predict' || openGoal(state) !== undefined
   if (isOpen && !state.warned)
     return { state: { ...state, warned: true }, notice: OPEN_TASKS[task.kind === 'predict' ? 'predict' : 'goal'] }
@@ -203,6 +230,8 @@ export const lessonKey = (state: LessonState, key: Pressed, progress: Progress):
   if (task.kind === 'questions') return questionsKey(state, key, progress)
   if (action === 'next') return goOn(state, progress)
   if (action === 'previous') return state.page > 0 ? turnPage(state, -1, progress) : { state }
+  if (task.kind === 'puzzle' && action !== undefined && action !== 'view' && action !== 'copy')
+    return puzzleAction({ ...state, task, warned: false }, action)
   if (action === 'tip') return tip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'view') return { state: { ...state, view: state.view === 'page' ? 'timeline' : 'page' } }
@@ -212,6 +241,7 @@ export const lessonKey = (state: LessonState, key: Pressed, progress: Progress):
   // Whoever has caps lock on, or has not, means the key that the page offers.
   const letter =
     pageOf(state).keys.find(one => one === key.id) ?? pageOf(state).keys.find(one => isSameLetter(one, key.id))
+  if (task.kind === 'puzzle') return puzzleLetter({ ...state, task, warned: false }, letter ?? key.id)
   return letter === undefined ? { state } : pressLetter(state, letter)
 }
 

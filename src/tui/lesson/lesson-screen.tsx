@@ -25,6 +25,7 @@ import { nextKey, reasonHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import type { Role } from '../workshop/workshop.ts'
 import { isLastPage, type LessonState, pageOf, stillToCome } from './lesson-state.ts'
+import { repeatsPage } from './prediction-scene.ts'
 import { TaskBox, Verdict } from './task.tsx'
 
 /** How far one has come: a dot a page. The first page says how long the lesson takes; in a workshop the key of the sign stands there. */
@@ -60,12 +61,14 @@ export const labKeys = (
     const key = lab.keys.find(one => one.letter === letter)
     if (key !== undefined) return [{ key: letter, label: key.label }]
     const knob = lab.knobs.find(one => one.key === letter)
-    const value = knob?.values.find(({ name }) => name === settings[knob.name])
-    return knob === undefined ? [] : [{ key: letter, label: knob.label, is: value?.label ?? '' }]
+    if (knob === undefined) return []
+    const at = knob.values.findIndex(({ name }) => name === settings[knob.name])
+    const [is = '', ...others] = [...knob.values.slice(at), ...knob.values.slice(0, at)].map(({ label }) => label)
+    return [{ key: letter, label: knob.label, is, others }]
   })
 
 const keysOf = (state: LessonState, page: Page): readonly KeyHint[] => {
-  const { task, running, lab } = state
+  const { task, running } = state
   if (task.kind === 'questions') {
     if (task.quiz !== null) return questionKeys(task.quiz)
     return wrongOnes(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
@@ -75,7 +78,7 @@ const keysOf = (state: LessonState, page: Page): readonly KeyHint[] => {
     const digits = task.prediction.options.map((_, index) => index + 1).join(' ')
     return task.chosen === null && !task.saved ? [{ key: digits, label: 'answer, and watch the run' }] : []
   }
-  return labKeys(lab, page.keys, running.session.settings)
+  return labKeys(running.session.lab, page.keys, running.session.settings)
 }
 
 const PAGE_BEFORE: KeyHint = { key: 'backspace', label: 'page before' }
@@ -93,6 +96,23 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
     return [escapeHint(task.quiz), ...(isUntouched(task.quiz.question) ? [PAGE_BEFORE] : []), more]
   if (task.kind === 'predict' && !task.saved) return [{ key: 'esc', label: 'back' }, more]
+  if (task.kind === 'puzzle') {
+    const { days } = task.puzzle
+    const starts = days.length > 0 && task.results.length === 0 ? 'try every day' : 'run'
+    return [
+      { key: 'enter', label: task.best === null ? 'skip' : 'next' },
+      { key: 'space', label: running.playing ? 'stop' : starts },
+      { key: 't', label: task.tip < task.puzzle.tips.length ? 'tip' : 'solution' },
+      ...(days.length > 0
+        ? [{ key: `1-${days.length}`, label: 'watch a day' }]
+        : [
+            { key: 'u', label: 'undo' },
+            { key: '!', label: 'again' },
+          ]),
+      running.playing ? { key: '+', label: 'faster' } : { key: '← →', label: 'step' },
+      more,
+    ]
+  }
   return [
     { key: 'enter', label: task.kind === 'predict' ? 'to the end' : next },
     ...(plays && !running.session.ended ? [{ key: 'space', label: running.playing ? 'stop' : 'run' }] : []),
@@ -112,10 +132,10 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
 }
 
 /** The words of a page explain the right answer. Whoever expected another one is also told what is wrong with it. */
-const whyWrong = ({ task }: LessonState): string | null =>
-  task.kind === 'answer' && task.said >= 0 && task.said !== task.truth
-    ? `About your answer: ${task.prediction.options[task.said]?.why}`
-    : null
+const whyWrong = ({ task }: LessonState, page: Page): string | null => {
+  const why = task.kind === 'answer' && task.said !== task.truth ? task.prediction.options[task.said]?.why : undefined
+  return why === undefined || repeatsPage(why, page) ? null : `About your answer: ${why}`
+}
 
 export const stageOf = (state: LessonState, page: Page, size: Size, theme: Theme): readonly Line[] => {
   const { task, running, lab } = state
@@ -169,7 +189,8 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
   const following = trackEndedBy(context, lesson.id) ? LOOK_BACK : (followingLesson(context, lesson.id)?.title ?? null)
   // A tip stays in the place of the notices, so that the words and the goal can be read beside it.
-  const tip = task.kind === 'goal' && task.hint !== null ? `Tip: ${task.hint}` : null
+  const hint = task.kind === 'goal' ? task.hint : task.kind === 'puzzle' ? task.puzzle.tips[task.tip - 1] : null
+  const tip = hint ? `Tip: ${hint}` : null
   const place = <Place at={state.page} lesson={lesson} role={role} />
   const vote = voteHints(task, role) ?? (role === 'leader' ? reasonHints(task) : null)
   const common = {
@@ -181,7 +202,8 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       notice ??
       tip ??
       vote?.says ??
-      whyWrong(state),
+      whyWrong(state, page),
+    aside: task.kind === 'predict' ? task.switches : null,
     keys: vote?.keys ?? keysOf(state, page),
     fixedKeys: fixedKeysOf(state, layout.beside, following).toSpliced(
       -1,

@@ -1,9 +1,11 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import { labOf } from '../../course/loading/laboratory.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
+import { isOpen } from '../../kernel/operation.ts'
 import { indexOfStored } from '../../kernel/stable-ids.ts'
-import type { Goal, Lab, Prediction } from '../../lab/definition/lab.ts'
+import type { Goal, Lab, Prediction, Settings } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
 import { parseSetup } from '../../lab/language/script-text.ts'
@@ -16,10 +18,13 @@ import { filedItems } from '../quiz/filed-items.ts'
 import { type QuizState, type Result, startQuiz } from '../quiz/quiz-state.ts'
 import { areSame } from '../remember-last.ts'
 import { openingUs, pause, type RunningLab, stageLab, withSession } from '../stage/running-lab.ts'
+import { openingFaults, switchesInForce } from './prediction-scene.ts'
+import { type PuzzleTask, puzzleRun, startPuzzle } from './puzzle-state.ts'
 
 /** What a page asks of the learner, and how far that has come. */
 export type TaskState =
   | { readonly kind: 'read' }
+  | PuzzleTask
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
   /** `reached` are the goals that were reached, in this run or an earlier one; they stay so. `tip` is the level of the tip that is shown, 0 for none, and `hint` its words. */
   | {
@@ -33,6 +38,8 @@ export type TaskState =
   | {
       readonly kind: 'predict'
       readonly prediction: Prediction
+      /** How the switches stand in its run, in words. */
+      readonly switches: string | null
       readonly order: readonly number[]
       readonly chosen: number | null
       readonly saved: boolean
@@ -52,6 +59,8 @@ export interface LessonState {
   readonly page: number
   readonly task: TaskState
   readonly running: RunningLab
+  /** The switches as they stood when the page opened. */
+  readonly givenSettings: Settings
   /** The timeline in the place of words and map. */
   readonly view: 'page' | 'timeline'
   /** Enter was pressed over an open task: pressed once more it goes on all the same. */
@@ -90,8 +99,9 @@ const taskOf = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskS
   const { task } = page
   switch (task.kind) {
     case 'read':
+      return task
     case 'puzzle':
-      return { kind: 'read' }
+      return startPuzzle(labOf(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id).puzzleMoves)
     case 'incidents':
       return { ...task, solved: task.incidents.filter(id => savedResult(progress, id) !== undefined) }
     case 'goal': {
@@ -108,7 +118,8 @@ const taskOf = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskS
     case 'predict': {
       const prediction = predictionOf(lab, task.prediction)
       const order = shuffledOrder(prediction.options.length, prediction.id)
-      return { kind: 'predict', prediction, order, chosen: null, saved: false }
+      const switches = switchesInForce(lab, prediction, lesson.pages.slice(0, lesson.pages.indexOf(page)))
+      return { kind: 'predict', prediction, switches, order, chosen: null, saved: false }
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
@@ -143,14 +154,28 @@ const atMoment = (session: Session, condition: string | null): Session => {
   return conditionHolds(wanted, found) ? found : session
 }
 
+/** Whether all that a page starts with is writes at time 0. They only put data in place, which is no news to the learner. */
+const isBeingFilled = ({ script, session }: RunningLab): boolean =>
+  script.length > 0 &&
+  session.history.some(isOpen) &&
+  script.every(
+    ({ do: command, when }) =>
+      command.verb === 'request' && command.kind === 'write' && when.type === 'at' && when.atUs === 0,
+  )
+
+const filledAtUs = ({ session }: RunningLab): number =>
+  session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isOpen) }).nowUs
+
 /** The stage as a page wants it. */
 const stageOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
+  if (task.kind === 'puzzle') return puzzleRun(task, {}, page.chatter)
   // A question about logs asks what has happened, so its run is over already.
   if (task.kind === 'predict' && !page.views.includes('logs')) {
     const { run } = task.prediction
     const later = stillToCome(lab, task.prediction)
-    const commands = run.commands.filter(command => !later.includes(command))
-    return stageLab(lab, { settings: run.settings, seed: run.seed, commands }, page.chatter)
+    const faults = openingFaults(lab, later)
+    const commands = run.commands.filter(command => !later.includes(command) || faults?.commands.includes(command))
+    return stageLab(lab, { settings: run.settings, seed: run.seed, commands }, page.chatter, faults?.atUs)
   }
   if (task.kind === 'answer' || task.kind === 'predict') {
     const { run } = task.prediction
@@ -160,18 +185,23 @@ const stageOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | nul
     return pause(withSession(over, atMoment(over.session, page.at)))
   }
   if (page.start === null && before !== null) return { ...pause(before), chatter: page.chatter }
-  const running = stageLab(lab, parseSetup(page.start ?? '', lab.names), page.chatter)
-  if (page.at === null) return running
+  const setup = parseSetup(page.start ?? '', lab.names)
+  const running = stageLab(lab, setup, page.chatter)
+  if (page.at === null)
+    return isBeingFilled(running) ? stageLab(lab, setup, page.chatter, filledAtUs(running)) : running
   const over = withSession(running, running.session.advanceTo(lab.untilUs))
   return withSession(over, atMoment(over.session, page.at))
 }
 
-/** The run that a page goes on with when its lesson is opened there: the one that the page before would have left. */
-const runBefore = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null => {
+/** Whether a page goes on with the run of the page before. */
+export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   const { start, task } = pageOf({ lesson, page })
-  const goesOn = page > 0 && start === null && task.kind !== 'predict' && task.kind !== 'answer'
-  return goesOn ? turnTo(lesson, lab, page - 1, progress, null).running : null
+  return page > 0 && start === null && !['predict', 'answer', 'puzzle'].includes(task.kind)
 }
+
+/** The run that a page goes on with when its lesson is opened there: the one that the page before would have left. */
+const runBefore = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null =>
+  inheritsRun(lesson, page) ? turnTo(lesson, lab, page - 1, progress, null).running : null
 
 /** Turns to a page. */
 export const turnTo = (
@@ -185,7 +215,17 @@ export const turnTo = (
   const shown = pageOf({ lesson, page: at })
   const task = taskOf(shown, lesson, lab, progress)
   const running = stageOf(shown, task, lab, before ?? runBefore(lesson, lab, at, progress))
-  return { lesson, lab, page: at, task, running, view: 'page', warned: false, asked: null }
+  return {
+    lesson,
+    lab,
+    page: at,
+    task,
+    running,
+    givenSettings: running.session.settings,
+    view: 'page',
+    warned: false,
+    asked: null,
+  }
 }
 
 /** The page where the learner left a lesson; the first one if it is new or finished. */
@@ -205,7 +245,7 @@ export const withChanges = (state: LessonState, lesson: Lesson, lab: Lab, progre
   const found = lesson.pages.findIndex(page => page.id === before.id)
   const at = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
   const setup = ({ task, start, at, chatter }: Page): unknown => [task, start, at, chatter]
-  const isSameLab = areEqual(lesson.lab, state.lesson.lab)
+  const isSameLab = areEqual([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
   const isSamePage = areEqual(setup(pageOf({ lesson, page: at })), setup(before))
   if (isSameLab && isSamePage && areEqual(lesson.quiz, state.lesson.quiz)) return { ...state, lesson, page: at }
   return isSameLab ? turnTo(lesson, state.lab, at, progress, state.running) : turnTo(lesson, lab, at, progress, null)

@@ -2,11 +2,15 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Goal } from '../../lab/definition/lab.ts'
 import { goalSteps } from '../../lab/tasks/goal-steps.ts'
+import { isOutOfReach } from '../../lab/tasks/lost-goal.ts'
+import { countMoves } from '../../lab/tasks/puzzle.ts'
 import { Score } from '../quiz/result.tsx'
 import { Choices } from '../words/choices.tsx'
 import { Hanging } from '../words/prose.tsx'
 import { Say, useTheme } from '../words/say.tsx'
+import { HoldBox, Mark } from './hold-box.tsx'
 import type { LessonState, TaskState } from './lesson-state.ts'
+import { attemptOf } from './puzzle-keys.ts'
 
 type Task<Kind extends TaskState['kind']> = Extract<TaskState, { readonly kind: Kind }>
 
@@ -22,15 +26,16 @@ const GoalBox = ({
 }): ReactNode => {
   const { glyph } = useTheme()
   const steps = goalSteps(goal, state.running.session)
+  const lost = goal.steps.map(({ when }) => !isReached && isOutOfReach(when, state.running.session))
   const sign = isReached ? glyph.ok : steps.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
       <Hanging sign={<Say style={isReached ? 'ok' : 'plain'}>{`${sign} `}</Say>}>
         <Say style="strong">{goal.say}</Say>
       </Hanging>
-      {steps.map(({ say, done, now }) => (
+      {steps.map(({ say, done, now }, index) => (
         <Box key={say} paddingLeft={2} flexDirection="column">
-          <Hanging sign={<Say style={done ? 'ok' : 'plain'}>{`${done ? glyph.ok : glyph.open} `}</Say>}>
+          <Hanging sign={<Mark holds={done || (lost[index] ? false : undefined)} />}>
             <Say>{say}</Say>
           </Hanging>
           {now === null || done || isReached ? null : (
@@ -52,6 +57,23 @@ const Goals = ({ task, state }: { readonly task: Task<'goal'>; readonly state: L
   </Box>
 )
 
+/** "Break it": a goal, and the moves made so far. */
+const BreakBox = ({ task, state }: { readonly task: Task<'puzzle'>; readonly state: LessonState }): ReactNode => {
+  const { lab, puzzle, best, isWatching } = task
+  const moves = `Moves: ${countMoves(lab, attemptOf({ ...state, task }))}`
+  const known = countMoves(lab, puzzle.solution)
+  return (
+    <Box flexDirection="column" rowGap={1}>
+      <GoalBox goal={puzzle} isReached={best !== null} state={state} />
+      <Box columnGap={2} flexWrap="wrap">
+        <Say style="strong">{isWatching ? 'The solution' : moves}</Say>
+        <Say style="old">{`best known: ${known}`}</Say>
+        {best === null ? null : <Say style="old">{`your best: ${best}`}</Say>}
+      </Box>
+    </Box>
+  )
+}
+
 /** The number of an incident is its key. */
 const Incidents = ({ task }: { readonly task: Task<'incidents'> }): ReactNode => (
   <Box flexDirection="column">
@@ -72,6 +94,12 @@ export const TaskBox = ({ state, beside }: { readonly state: LessonState; readon
   const { task } = state
   if (task.kind === 'goal') return <Goals task={task} state={state} />
   if (task.kind === 'questions' && task.results.length > 0) return <Score results={task.results} />
+  if (task.kind === 'puzzle')
+    return task.puzzle.kind === 'hold' ? (
+      <HoldBox task={task} running={state.running} />
+    ) : (
+      <BreakBox task={task} state={state} />
+    )
   if (task.kind === 'incidents') return <Incidents task={task} />
   if (task.kind !== 'predict') return null
   const { prediction, order, chosen } = task

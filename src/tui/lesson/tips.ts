@@ -1,8 +1,9 @@
-import type { Goal } from '../../lab/definition/lab.ts'
+import type { Goal, Settings } from '../../lab/definition/lab.ts'
 import { completeSettings } from '../../lab/definition/lab-spec.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { type Advice, adviceFor } from '../../lab/tasks/advice.ts'
+import { whyLost } from '../../lab/tasks/lost-goal.ts'
 
 /** Whether a text speaks of a key: `Press p, then w.` Neither the word "a" nor the s of "n1's" or "2 s" is one. */
 const names = (text: string, key: string): boolean =>
@@ -56,6 +57,8 @@ const mistakeIn = ({ wrong }: Goal, { lab, initialSettings: settings, commands }
 /** What to say once nothing moves any more and the goal is still open. */
 export const stuckWords = (goal: Goal, session: Session, letters: readonly string[]): string => {
   const mistake = mistakeIn(goal, session)
+  const lost = whyLost(goal, session)
+  if (lost !== null) return `${mistake ?? lost} Press ! to start again, or t for a tip.`
   if (mistake !== null)
     return `${mistake} ${session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   const advice = adviceFor(goal, session, letters)
@@ -63,9 +66,29 @@ export const stuckWords = (goal: Goal, session: Session, letters: readonly strin
 }
 
 /** The tip of this level, from 1. One that repeats what has been done gives way to the next step from where the run stands. */
-export const tipOf = (goal: Goal, level: number, session: Session, letters: readonly string[]): string => {
+export const tipOf = (
+  goal: Goal,
+  level: number,
+  session: Session,
+  letters: readonly string[],
+  given: Settings,
+): string => {
   const tip = goal.tips[level - 1] ?? ''
-  return isSpent(tip, goal, session) ? (nextStep(goal, session, letters) ?? tip) : tip
+  if (isSpent(tip, goal, session)) return nextStep(goal, session, letters) ?? tip
+  // The early tips name no key, but they lead to the switches, which the learner may have found already.
+  const wanted = completeSettings(session.lab, goal.solution.settings)
+  const needed = session.lab.knobs.filter(
+    ({ key, name }) => letters.includes(key ?? '') && given[name] !== wanted[name],
+  )
+  const done = needed.find(({ name }) => session.settings[name] === wanted[name])
+  if (done === undefined || level === goal.tips.length) return tip
+  const open = needed.find(({ name }) => session.settings[name] !== wanted[name])
+  if (open !== undefined) return `"${done.label}" is set right. Now think about "${open.label}".`
+  const needsKeys = goal.solution.commands.some(
+    ({ do: command }) => command.verb === 'key' && letters.includes(command.key),
+  )
+  if (!needsKeys) return nextStep(goal, session, letters) ?? tip
+  return level === 1 ? 'The switches are set right. What has to happen in the run?' : tip
 }
 
 /** What to do next on the way to the goal, from where the run stands. */

@@ -9,12 +9,15 @@ export interface KeyHint {
   readonly key: string
   readonly label: string
   readonly is?: string
+  /** The other values of a switch, in the order in which its key turns to them. */
+  readonly others?: readonly string[]
 }
 
-const lineOf = ({ key, label, is }: KeyHint, quiet = false): Line => [
+const lineOf = ({ key, label, is, others = [] }: KeyHint, quiet = false): Line => [
   { text: key, style: 'key' },
   { text: ` ${label}${is === undefined ? '' : ': '}`, style: quiet ? 'old' : 'plain' },
   { text: is ?? '', style: 'strong' },
+  { text: others.length === 0 ? '' : ` (or ${others.join(' / ')})`, style: 'old' },
 ]
 
 const MARGIN = 1
@@ -24,6 +27,20 @@ const fits = (hints: readonly KeyHint[], columns: number, gap: number): boolean 
 
 /** Three blanks between two keys; two where five of them need a whole row. */
 const gapOf = (hints: readonly KeyHint[], columns: number): number => (fits(hints, columns, 3) ? 3 : 2)
+
+/** Switches show their other values in the row of keys. Where that is too short, the values become a text of their own. */
+export const placeOtherValues = (
+  hints: readonly KeyHint[],
+  columns: number,
+): { readonly hints: readonly KeyHint[]; readonly text: string } =>
+  fits(hints, columns, 2)
+    ? { hints, text: '' }
+    : {
+        hints: hints.map(({ others: _, ...hint }) => hint),
+        text: hints
+          .flatMap(({ key, others = [] }) => (others.length === 0 ? [] : `${key} switches to ${others.join(' / ')}`))
+          .join(' · '),
+      }
 
 /** The keys of a page, in two rows where one is too short. */
 export const linesOfKeys = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {

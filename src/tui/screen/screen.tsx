@@ -5,7 +5,7 @@ import { Rows } from '../terminal/rows.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
 import type { Context } from './context.ts'
-import { fittingKeys, type KeyHint, KeyRow, linesOfKeys } from './keys.tsx'
+import { fittingKeys, type KeyHint, KeyRow, linesOfKeys, placeOtherValues } from './keys.tsx'
 import { layoutOf } from './layout.ts'
 
 interface ScreenProps {
@@ -24,6 +24,8 @@ interface ScreenProps {
   readonly edge?: boolean
   /** What has to be said now, in a row of its own above the keys (default: the context's notice). */
   readonly notice?: string | null
+  /** Background that stands above the notice, as far as there is room. */
+  readonly aside?: string | null
   /** What this page can do to the run. A menu has none, and their row is its own. */
   readonly keys?: readonly KeyHint[]
   /** The keys that mean the same everywhere. */
@@ -37,10 +39,17 @@ export const Screen = (props: ScreenProps): ReactNode => {
   const { context, title, place, words, stage = NO_STAGE, whole, edge = false, notice = context.notice, keys } = props
   const { size, theme, front } = context
   const layout = layoutOf(size)
-  const noticeLines = wrap(notice ?? '', size.columns - 2, size.columns)
-  const keyLines = keys === undefined ? [] : linesOfKeys(keys, size.columns)
+  const { hints, text: otherValues } = placeOtherValues(keys ?? [], size.columns)
+  const keyLines = keys === undefined ? [] : linesOfKeys(hints, size.columns)
+  const linesOf = (text: string | null): readonly Line[] => (text ? wrap(text, size.columns - 2, size.columns) : [])
+  const noticeLines = linesOf(notice)
+  const aside = linesOf(props.aside ?? otherValues)
+  const hasRoom = aside.length + noticeLines.length + keyLines.length <= layout.top + 1
+  // The other values give way to a notice, so that the page does not jump whenever a switch is turned.
+  const asideLines = hasRoom && (props.aside || !notice) ? aside : []
+  const noticeRows = Math.max(1, asideLines.length + noticeLines.length)
   // A second row of either takes the blank one below the title first, so that it covers nothing of the page.
-  const more = noticeLines.length + keyLines.length - 2
+  const more = noticeRows + keyLines.length - 2
   const blankRows = Math.max(0, layout.top - 1 - Math.max(0, more))
   const rows = layout.rows + layout.top - 1 - blankRows - more
   // Read out loud, one comes after the other.
@@ -84,7 +93,10 @@ export const Screen = (props: ScreenProps): ReactNode => {
         ) : null}
         {showsStage ? <Rows rows={painted} width={layout.stageColumns} height={rows} /> : null}
       </Box>
-      <Box height={noticeLines.length} paddingLeft={1} overflow="hidden">
+      <Box height={noticeRows} paddingLeft={1} overflow="hidden" flexDirection="column">
+        {asideLines.length === 0 ? null : (
+          <Say style={props.aside ? 'plain' : 'old'}>{asideLines.map(plainText).join('\n')}</Say>
+        )}
         {notice === null ? null : <Say style="unknown">{noticeLines.map(plainText).join('\n')}</Say>}
       </Box>
       {keyLines.map(hints => (

@@ -2,7 +2,17 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { keyWorks } from '../../lab/session/key-works.ts'
 import type { Action } from '../keymap.ts'
-import { currentLine, goToLine, play, type RunningLab, restartLab, stepLab, stop, withSession } from './running-lab.ts'
+import {
+  currentLine,
+  goToLine,
+  hasWorkAhead,
+  play,
+  type RunningLab,
+  restartLab,
+  stepLab,
+  stop,
+  withSession,
+} from './running-lab.ts'
 
 /** A lab after a key, and what has to be said of it. */
 export interface LabTurn {
@@ -17,6 +27,11 @@ const toMoment = (running: RunningLab, by: 1 | -1): LabTurn => {
   const line = by === 1 ? story.find(({ index }) => index > now) : story.findLast(({ index }) => index < now)
   return { running: line === undefined ? running : goToLine(running, line) }
 }
+
+const restarted = (running: RunningLab, says: string): LabTurn => ({
+  running,
+  notice: hasWorkAhead(running) ? `${says} Space lets time run.` : says,
+})
 
 /** What the keys do that mean the same in every lab. */
 export const labAction = (running: RunningLab, action: Action): LabTurn => {
@@ -43,10 +58,7 @@ export const labAction = (running: RunningLab, action: Action): LabTurn => {
         ? { running: stop(withSession(running, session.redo())) }
         : { running, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
-      return {
-        running: restartLab(running, session.settings),
-        notice: 'Back at the start, with the same switches. Space lets time run.',
-      }
+      return restarted(restartLab(running, session.settings), 'Back at the start, with the same switches.')
     case 'chatter':
       return {
         running: { ...running, chatter: !running.chatter },
@@ -69,7 +81,7 @@ const turnSwitch = (running: RunningLab, name: string): LabTurn => {
   const next = knob?.values[(at + 1) % knob.values.length]
   if (knob === undefined || next === undefined) return { running }
   const fresh = restartLab(running, { ...session.settings, [name]: next.name })
-  return { running: fresh, notice: `${knob.label}: ${next.label}. Back at the start. Space lets time run.` }
+  return restarted(fresh, `${knob.label}: ${next.label}. Back at the start.`)
 }
 
 /**

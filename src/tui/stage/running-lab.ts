@@ -3,12 +3,15 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab, Settings } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunChoice } from '../../lab/run/run-state.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import { Session } from '../../lab/session/session.ts'
 import { isChatter, isSeen } from '../../lab/story/chatter.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areSame } from '../remember-last.ts'
 
 interface StagedRun {
+  /** When the learner comes, in microseconds. What happened up to then is the set-up, and is not told. */
+  readonly fromUs: number
   readonly session: Session
   /** What the run does by itself whenever it starts: the experiment of a page. */
   readonly script: readonly ScheduledCommand[]
@@ -43,7 +46,13 @@ export type RunningLab = Playing | Stopped
 /** The part of a running lab that can be seen. */
 export type SeenLab = Pick<RunningLab, 'session' | 'playing' | 'chatter' | 'story'>
 
-const runOf = ({ session, script, chatter, story }: StagedRun): StagedRun => ({ session, script, chatter, story })
+const runOf = ({ session, script, chatter, story, fromUs }: StagedRun): StagedRun => ({
+  session,
+  script,
+  chatter,
+  story,
+  fromUs,
+})
 
 const RESET = { quietMs: 0, watchedMs: 0, readMs: 0, sameMs: 0 }
 
@@ -60,29 +69,27 @@ export const rests = (lab: RunningLab): boolean => !lab.playing && lab.rests
 export const openingUs = (lab: Lab): number => lab.openAtMs * 1000
 
 /** What happened since the learner came. */
-const seenStory = ({ lab, story }: Session): readonly StoryLine[] => {
-  const fromUs = openingUs(lab)
-  return fromUs === 0 ? story : story.filter(({ atUs }) => atUs > fromUs)
-}
+const seenStory = ({ story }: Session, fromUs: number): readonly StoryLine[] =>
+  fromUs === 0 ? story : story.filter(({ atUs }) => atUs > fromUs)
 
 /** A lab as it opens, at rest. */
-export const stageLab = (lab: Lab, choice: RunChoice = {}, chatter = false): RunningLab =>
-  opened(Session.create(lab, choice), choice.commands ?? [], chatter)
+export const stageLab = (lab: Lab, choice: RunChoice = {}, chatter = false, fromUs = openingUs(lab)): RunningLab =>
+  opened(Session.create(lab, choice), choice.commands ?? [], chatter, fromUs)
 
 /** The same lab from its beginning, with these switches. What the run itself has switched, no letter does, and it switches that again. */
-export const restartLab = ({ session, script, chatter }: RunningLab, settings: Settings): RunningLab => {
+export const restartLab = ({ session, script, chatter, fromUs }: RunningLab, settings: Settings): RunningLab => {
   const turned = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
-  return opened(session.reset({ settings: Object.fromEntries(turned), commands: script }), script, chatter)
+  return opened(session.reset({ settings: Object.fromEntries(turned), commands: script }), script, chatter, fromUs)
 }
 
-const opened = (start: Session, script: RunningLab['script'], chatter: boolean): RunningLab => {
-  const session = start.advanceTo(openingUs(start.lab))
-  return stop({ session, script, chatter, story: seenStory(session) })
+const opened = (start: Session, script: RunningLab['script'], chatter: boolean, fromUs: number): RunningLab => {
+  const session = start.advanceTo(fromUs)
+  return stop({ session, script, chatter, fromUs, story: seenStory(session, fromUs) })
 }
 
 /** The lab with another moment of the same run, or with another run. */
 export const withSession = <Run extends StagedRun>(lab: Run, session: Session): Run => {
-  const story = seenStory(session)
+  const story = seenStory(session, lab.fromUs)
   const isBefore = lab.story.length > story.length && areSame(lab.session.commands, session.commands)
   return { ...lab, session, story: isBefore || areSame(lab.story, story) ? lab.story : story }
 }
@@ -147,33 +154,43 @@ const isResting = ({ session, quietMs }: Playing): boolean => {
   return session.isIdle || (quietMs > (isWaiting ? WAITING_MS : RESTING_MS) && !session.history.some(isAsking))
 }
 
+/** Whether letting time run would show anything without a further key. */
+export const hasWorkAhead = ({ session }: RunningLab): boolean =>
+  loadedUsPerS(session) > 0 || session.history.some(isOpen) || session.log.some(({ state }) => state === 'waiting')
+
 /** For so long after a letter `space` lets the run go on. */
 const GOES_ON_MS = 1500
 
+/** A tick ends early, at the first event after which this holds. */
+type IsOver = (run: RunView) => boolean
+
 /** Lets time pass, in milliseconds at the usual speed. Where nothing is to be seen the run hurries to the next thing that is. */
-export const playOn = (lab: Playing, elapsedMs: number): Playing => {
+export const playOn = (lab: Playing, elapsedMs: number, isOver: IsOver = () => false): Playing => {
   const watchedMs = lab.watchedMs + elapsedMs
-  if (lab.goesOn && watchedMs > GOES_ON_MS) return playOn({ ...lab, goesOn: false }, elapsedMs)
+  if (lab.goesOn && watchedMs > GOES_ON_MS) return playOn({ ...lab, goesOn: false }, elapsedMs, isOver)
   const passingMs =
     elapsedMs *
     2 ** Math.min(lab.chatter ? MOST_STEPS_OF_CHATTER : MOST_STEPS, Math.max(0, (watchedMs - PATIENCE_MS) / STEP_MS))
   if (lab.readMs > 0) return { ...lab, watchedMs, readMs: lab.readMs - passingMs }
-  const next = { ...passed(lab, passingMs), watchedMs }
+  const next = { ...passed(lab, passingMs, isOver), watchedMs }
   const isNew = next.story.length > lab.story.length && loadedUsPerS(lab.session) === 0
   return isNew ? { ...next, readMs: READING_MS, sameMs: 0 } : { ...next, readMs: 0 }
 }
 
-const passed = (lab: Playing, elapsedMs: number): Playing => {
+const passed = (lab: Playing, elapsedMs: number, isOver: IsOver): Playing => {
   const { session, chatter } = lab
   const pace = paceUsPerS(lab)
   if (pace !== null) {
     const targetUs = session.nowUs + Math.max(1, Math.round((pace * elapsedMs) / 1000))
-    const next = session.advanceTo(targetUs, { events: EVENTS_A_TICK })
+    const next = session.advanceTo(targetUs, { events: EVENTS_A_TICK, isAt: (_, run) => isOver(run) })
     return { ...withSession(lab, next), quietMs: 0, sameMs: lab.sameMs + elapsedMs }
   }
   const hurry = 2 ** Math.min(6, lab.quietMs / 500)
   const targetUs = session.nowUs + Math.round((QUIET_US_PER_S * hurry * elapsedMs) / 1000)
-  const next = session.advanceTo(targetUs, { events: EVENTS_A_TICK, isAt: event => isSeen(event, chatter) })
+  const next = session.advanceTo(targetUs, {
+    events: EVENTS_A_TICK,
+    isAt: (event, run) => isSeen(event, chatter) || isOver(run),
+  })
   const isQuiet = next.event === session.event || next.event === null || !isSeen(next.event, chatter)
   return { ...withSession(lab, next), quietMs: isQuiet ? lab.quietMs + elapsedMs : 0 }
 }
@@ -182,9 +199,9 @@ const passed = (lab: Playing, elapsedMs: number): Playing => {
 const MOST_WATCHED_MS = PATIENCE_MS + MOST_STEPS * STEP_MS
 
 /** Plays on, and comes to rest once there is nothing more to see or read. */
-export const tickLab = (before: RunningLab, elapsedMs: number): RunningLab => {
+export const tickLab = (before: RunningLab, elapsedMs: number, isOver?: IsOver): RunningLab => {
   if (!before.playing) return before
-  const lab = playOn(before, elapsedMs)
+  const lab = playOn(before, elapsedMs, isOver)
   if (before.readMs > 0) return lab
   const circles = lab.watchedMs > MOST_WATCHED_MS && lab.sameMs > SAME_MS
   return lab.session.ended || isResting(lab) || circles ? stop(lab, true) : lab

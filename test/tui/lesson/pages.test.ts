@@ -9,6 +9,7 @@ import { stringWidth } from '../../../src/tui/width.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
+import { solvePuzzle } from './solve-puzzle.ts'
 
 // Every page fits beside its stage: nothing that the words mention is cut, hidden or scrolled away.
 
@@ -62,6 +63,10 @@ const saidBy = (trial: Trial): readonly string[] => {
     const item = currentItem(task.quiz)
     return [item.stem, ...(task.quiz.feedback === null && item.kind !== 'line' ? optionTexts(item) : [])]
   }
+  if (task.kind === 'puzzle') {
+    const { puzzle } = task
+    return [wordsOf(page.blocks), ...[puzzle, ...puzzle.steps, ...puzzle.days].map(({ say }) => say)]
+  }
   const asks =
     task.kind === 'goal'
       ? task.goals.flatMap(goal => [goal.say, ...goal.steps.map(({ say }) => say)])
@@ -75,10 +80,10 @@ const saidBy = (trial: Trial): readonly string[] => {
 
 /** What a machine should say and its card has no room for; keys that are not in the row of keys. */
 const overfull = (trial: Trial): readonly string[] => {
-  const { running, task, lab } = trial.lesson
+  const { running, task } = trial.lesson
   const { keys, views } = pageOf(trial.lesson)
   const { rows } = trial
-  const { settings } = running.session
+  const { settings, lab } = running.session
   const switches = lab.knobs.map(({ name, key, label, values }) => {
     const value = values.find(one => one.name === settings[name])
     return { letter: key ?? '', label: `${label}: ${value?.label}` }
@@ -88,7 +93,7 @@ const overfull = (trial: Trial): readonly string[] => {
     .map(({ letter, label }) => `${letter} ${label}`)
   const cards = mapOfRun(running).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
-    ...(task.kind === 'goal' || task.kind === 'read' ? labels : []).filter(label => !rows.at(-2)?.includes(label)),
+    ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !rows.at(-2)?.includes(label)),
     ...(views.includes('map') && task.kind !== 'questions' ? cards : []).filter(
       text => !rows.some(row => row.includes(text)),
     ),
@@ -118,6 +123,11 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
           trial.press('t')
           inEverySize(() => (leftOf(trial.rows, trial.model.size.columns).includes(tip) ? [] : [tip]))
         }
+      if (task.kind === 'puzzle') {
+        for (const tip of task.puzzle.tips) expect(leftOf(trial.press('t').rows, 120)).toContain(tip)
+        expect(solvePuzzle(trial).model.notice).toMatch(/^Solved/)
+        inEverySize(() => missing(trial, saidBy(trial)))
+      }
       if (task.kind === 'predict') trial.press('1 enter')
       else if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null) {
         const { question } = task.quiz

@@ -28,7 +28,9 @@ it('a tip tells the next step once what it names has been done', () => {
   expect(hint(trial.press('d'))).toBe('Press w.')
   expect(hint(trial.press('w'))).toBe('Let it run, and watch.')
   expect(hint(trial.press('!'))).toBe('Press d, then w, then space.')
-  expect(hint(trial.press('w space').play())).toMatch(/Press ! to start again/)
+  // A payment that went well is no reason to start again.
+  expect(hint(trial.press('w space').play())).toBe('Press d.')
+  expect(trial.press('d w').play().lesson.task.reached).toEqual(['charged-twice'])
 })
 
 it('once nothing moves any more the screen says by itself whether the goal can still be reached', () => {

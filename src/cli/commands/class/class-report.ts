@@ -80,7 +80,9 @@ const lessonReport = (lesson: Lesson, group: readonly Member[], some: Counter) =
       cameThisFar: some(cameThisFar),
       stopped: some(cameThisFar.filter(one => mostWentOn && one.endedHere && goals.some(goal => !one.goals.has(goal)))),
       skippedGoal: some(people.filter(one => one.pagesRead.includes(id) && goals.some(goal => !one.goals.has(goal)))),
-      neededTips: some(people.filter(({ tips }) => goals.some(goal => tips.has(goal)))),
+      neededTips: some(
+        people.filter(({ tips }) => (task.kind === 'puzzle' ? tips.has('puzzle') : goals.some(goal => tips.has(goal)))),
+      ),
       votes: task.kind === 'predict' ? resultOf(lesson.id, predictionItem(task.prediction), group) : null,
       questions:
         task.kind === 'questions' ? lesson.quiz.flatMap(item => resultOf(lesson.id, item.id, group) ?? []) : [],

@@ -1,0 +1,32 @@
+import { allLessons } from '../../course/catalogue/course.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
+import type { Context } from '../screen/context.ts'
+import type { Entries } from '../screen/menu.tsx'
+
+/** The puzzles that the learner has come to, the unsolved ones first. */
+const puzzlesOf = ({ course, progress }: Context) =>
+  allLessons(course)
+    .map(lesson => ({ ...lessonProgress(progress, lesson.id), lesson }))
+    .filter(({ lesson, status, puzzleMoves }) => lesson.hasPuzzle && (status === 'finished' || puzzleMoves !== null))
+    .toSorted((a, b) => Number(a.puzzleMoves !== null) - Number(b.puzzleMoves !== null))
+
+export const puzzleEntries = (context: Context): Entries =>
+  puzzlesOf(context).map(({ lesson, puzzleMoves }) => ({
+    value: lesson.id,
+    label: `${context.theme.glyph[puzzleMoves === null ? 'open' : 'star']} ${lesson.title}`,
+    about: puzzleMoves === null ? 'You have not solved this puzzle yet.' : `Solved. Your best is ${puzzleMoves} moves.`,
+  }))
+
+/** The entry on home that leads to the puzzles, once there are any. */
+export const puzzlesOnHome = (context: Context): Entries => {
+  const all = puzzlesOf(context)
+  if (all.length === 0) return []
+  const solved = all.filter(({ puzzleMoves }) => puzzleMoves !== null)
+  return [
+    {
+      value: 'puzzles',
+      label: `Puzzles: ${solved.length} of ${all.length} solved`,
+      about: `The puzzles of the lessons that you have finished. Solving one earns its lesson a ${context.theme.glyph.star}.`,
+    },
+  ]
+}
