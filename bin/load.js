@@ -5,7 +5,13 @@
 const fs = require('node:fs')
 const path = require('node:path')
 const vm = require('node:vm')
-const { readCache, writeCache } = require('./cache.js')
+
+const dist = path.join(__dirname, '..', 'dist')
+if (!['netsplit.cjs', 'cache.cjs'].every(name => fs.existsSync(path.join(dist, name)))) {
+  process.stderr.write('netsplit is not built yet: run "npm run build" in its folder first\n')
+  process.exit(2)
+}
+const { readCache, writeCache } = require(path.join(dist, 'cache.cjs'))
 
 const KEPT_CACHES = 8
 const WRITE_AFTER_MS = 5000
@@ -24,11 +30,7 @@ const writeCacheOnce = (name, script) => {
 }
 
 const run = () => {
-  const bundle = path.join(__dirname, '..', 'dist', 'netsplit.cjs')
-  if (!fs.existsSync(bundle)) {
-    process.stderr.write('netsplit is not built yet: run "npm run build" in its folder first\n')
-    process.exit(2)
-  }
+  const bundle = path.join(dist, 'netsplit.cjs')
   // The build sees to it that the bundle is ASCII, which is read three times as fast.
   const source = fs.readFileSync(bundle, 'latin1')
   // The bundle begins with its own name, /*netsplit-VERSION-HASH*/: V8 compares no more of a source than its length.

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { bundle } from '../../build/bundle.mjs'
 import { environmentIn } from '../support/environment.ts'
 import { skipWithout } from '../support/platform.ts'
 
@@ -20,11 +21,11 @@ const PROGRAM = '/*netsplit-9.9.9-0123456789abcdef*/const answer = () => 6 * 7\n
 
 let root = ''
 let cacheHome = ''
-beforeEach(() => {
+beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'netsplit-cache-'))
   cacheHome = join(root, 'cache')
   cpSync('bin', join(root, 'bin'), { recursive: true })
-  mkdirSync(join(root, 'dist'))
+  await bundle('src/files/cache.ts', join(root, 'dist', 'cache.cjs'))
   writeFileSync(join(root, 'dist', 'netsplit.cjs'), PROGRAM)
 })
 afterEach(() => rmSync(root, { recursive: true, force: true }))

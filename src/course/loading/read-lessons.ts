@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { readCache, writeCache } from '../../../bin/cache.js'
+import { readCache, writeCache } from '../../files/cache.ts'
 import { createLaboratory } from './laboratory.ts'
 import type { Course } from './load.ts'
 import { parseCourse } from './parse-course.ts'
