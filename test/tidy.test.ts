@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
-/** Each folder of src/ and what it may import besides itself; the files beside them may import everything. */
+/** Each folder of src/ and what it may import besides itself. */
 const LAYERS: { readonly [layer: string]: readonly string[] } = {
   kernel: [],
   sim: ['kernel'],
@@ -16,6 +16,8 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
   cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
 }
+/** The only files directly in src/. They may import from every layer, and nothing imports them. */
+const ENTRY_POINTS = ['src/main.ts']
 const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab']
 
 /** The packages that pure folders may use, and where: nothing of the machine in them. */
@@ -38,8 +40,8 @@ const layerOf = (file: string): string | undefined =>
 
 /** Where a file's imports lead, `import()` and `export ... from` among them. */
 const importsOf = (file: string): string[] =>
-  [...read(file).matchAll(/(?:\bfrom |\bimport\(|^import )'([^']+)'\)?(?= with |[;,).\n])/gm)].map(
-    match => match[1] ?? '',
+  [...read(file).matchAll(/(?:\bfrom |^import )'([^'\n]+)'(?= with | \/\/|$)|\bimport\(\s*'([^']+)'/gm)].map(
+    match => match[1] ?? match[2] ?? '',
   )
 
 /** Code without comments, and without what its strings say. */
@@ -61,11 +63,15 @@ describe('the layers', () => {
     expect(folders.map(entry => entry.name).sort()).toEqual(Object.keys(LAYERS).sort())
   })
 
+  it('have every file but the entry points', () => {
+    expect(filesUnder('src', /^[^.]/).filter(file => layerOf(file) === undefined)).toEqual(ENTRY_POINTS)
+  })
+
   it('import only from their left', () => {
     const wrong = offences(sources, file => {
       const layer = layerOf(file)
-      if (layer === undefined) return []
-      const allowed = [layer, ...(LAYERS[layer] ?? [])]
+      const allowed = layer === undefined ? Object.keys(LAYERS) : [layer, ...(LAYERS[layer] ?? [])]
+      if (file === 'src/cli/version.ts') allowed.push('package.json')
       return importsOf(file).filter(target => {
         if (!target.startsWith('.')) return false
         const at = relative('.', resolve(dirname(file), target)).replaceAll('\\', '/')
