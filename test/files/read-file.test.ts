@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { readFile, textOf } from '../../src/files/read-file.ts'
 import { makePipe } from '../support/named-pipe.ts'
-import { needsPosix } from './needs-posix.ts'
+import { type Feature, skipWithout } from '../support/platform.ts'
 
 const MB = 2 ** 20
 let folder: string
@@ -14,23 +14,28 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('reading a file that a person has named or placed', () => {
-  test('gives its bytes, through a symbolic link too', context => {
-    needsPosix(context, 'symbolic links')
+  test('gives its bytes, through a symbolic link too', () => {
+    skipWithout('symbolic links')
     writeFileSync(join(folder, 'file'), 'x'.repeat(MB))
     symlinkSync('file', join(folder, 'link'))
     expect(readFile(join(folder, 'link'), MB)?.toString()).toBe('x'.repeat(MB))
   })
 
-  test('gives null where there is none', context => {
-    needsPosix(context, 'symbolic links')
+  test('gives null where there is none', () => {
+    skipWithout('symbolic links')
     writeFileSync(join(folder, 'file'), '')
     symlinkSync('nowhere', join(folder, 'link'))
     for (const path of ['missing', 'file/below', 'link']) expect(readFile(join(folder, path), MB)).toBeNull()
   })
 
-  test.for<[string, (path: string) => void, string, string?]>([
+  test.for<[string, (path: string) => void, string, Feature?]>([
     ['a folder', path => mkdirSync(path), 'is a folder; a regular file is needed'],
-    ['a named pipe, which would never answer', makePipe, 'is a device or a pipe; a regular file is needed', 'mkfifo'],
+    [
+      'a named pipe, which would never answer',
+      makePipe,
+      'is a device or a pipe; a regular file is needed',
+      'named pipes in the file system',
+    ],
     [
       'a device, which would never end',
       path => symlinkSync('/dev/zero', path),
@@ -47,15 +52,15 @@ describe('reading a file that a person has named or placed', () => {
       'sparse files',
     ],
     ['a ring of links', path => symlinkSync(path, path), 'cannot be read (ELOOP)', 'symbolic links'],
-  ])('refuses %s', ([, make, sentence, feature], context) => {
-    if (feature) needsPosix(context, feature)
+  ])('refuses %s', ([, make, sentence, feature]) => {
+    if (feature) skipWithout(feature)
     const path = join(folder, 'file')
     make(path)
     expect(() => readFile(path, MB)).toThrow(sentence)
   })
 
-  test('says that it is not allowed to', context => {
-    needsPosix(context, 'chmod')
+  test('says that it is not allowed to', () => {
+    skipWithout('POSIX file modes')
     const path = join(folder, 'file')
     writeFileSync(path, 'secret')
     chmodSync(path, 0)

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { expect, test } from 'vitest'
-import { needsPosix } from '../files/needs-posix.ts'
+import { skipWithout } from '../support/platform.ts'
 import { killWriters } from './killed-writers.ts'
 
 /** Compiles the writing process for the Node that runs the test. */
@@ -21,8 +21,8 @@ const writerProgram = async (): Promise<string> => {
   return outfile
 }
 
-test('kill -9 at 24 moments, four copies at once: nothing that was acknowledged is lost', async context => {
-  needsPosix(context, 'SIGKILL')
+test('kill -9 at 24 moments, four copies at once: nothing that was acknowledged is lost', async () => {
+  skipWithout('SIGKILL')
   const { acknowledged, lost, refused } = await killWriters([await writerProgram()], 24, 4, 20_260_131)
   expect({ lost, refused }).toEqual({ lost: [], refused: [] })
   expect(acknowledged).toBeGreaterThan(150)

@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
-import { needsPosix } from '../files/needs-posix.ts'
+import { skipWithout } from '../support/platform.ts'
 import { faultyFileSystem, systemError } from './faulty-file-system.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
 
@@ -29,8 +29,8 @@ describe('saving', () => {
     expect(store.progress.lessons.get('cap/cp-or-ap')?.reflection).toBe('two')
   })
 
-  test('is one write that begins and ends with a newline, then a sync; the name of a new file is synced too', async context => {
-    needsPosix(context, 'fsync on a folder')
+  test('is one write that begins and ends with a newline, then a sync; the name of a new file is synced too', async () => {
+    skipWithout('fsync on a folder')
     const directory = freshHome()
     const calls: string[] = []
     const fileSystem = faultyFileSystem((call, path) => {
@@ -44,8 +44,8 @@ describe('saving', () => {
     expect(readFileSync(journalOf(directory), 'utf8')).toMatch(/^\n\{.*\}\n\{.*\}\n\n\{.*\}\n$/)
   })
 
-  test('the file and its folder are the user’s alone', async context => {
-    needsPosix(context, 'file modes')
+  test('the file and its folder are the user’s alone', async () => {
+    skipWithout('POSIX file modes')
     const directory = join(freshHome(), 'netsplit')
     await new ProgressStore({ directory }).append([happened('one')])
     expect(statSync(directory).mode & 0o777).toBe(0o700)
@@ -60,8 +60,8 @@ describe('saving', () => {
     expect(marksOnDisk(directory)).toEqual(marks)
   })
 
-  test('goes through a symbolic link, which stays one', async context => {
-    needsPosix(context, 'symbolic links')
+  test('goes through a symbolic link, which stays one', async () => {
+    skipWithout('symbolic links')
     const directory = freshHome()
     const elsewhere = join(freshHome(), 'dotfiles.jsonl')
     symlinkSync(elsewhere, journalOf(directory))
@@ -192,8 +192,8 @@ describe('a progress.json from before the journal', () => {
     expect(marksOnDisk(directory)).toEqual([])
   })
 
-  test('that is damaged, behind a symbolic link, gives up its whole events and is kept as it is', async context => {
-    needsPosix(context, 'symbolic links')
+  test('that is damaged, behind a symbolic link, gives up its whole events and is kept as it is', async () => {
+    skipWithout('symbolic links')
     const directory = freshHome()
     const elsewhere = join(freshHome(), 'dotfiles.json')
     const damaged = old('one', 'two', 'three').slice(0, -30)

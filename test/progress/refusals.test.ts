@@ -4,8 +4,8 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { journalLimit } from '../../src/progress/journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
-import { needsPosix } from '../files/needs-posix.ts'
 import { makePipe } from '../support/named-pipe.ts'
+import { skipWithout } from '../support/platform.ts'
 import { type Call, faultyFileSystem, systemError } from './faulty-file-system.ts'
 import { freshHome, happened, marksOnDisk, usedHome } from './home.ts'
 
@@ -96,8 +96,8 @@ describe('a long import', () => {
 })
 
 describe('a place where no journal can be', () => {
-  test('under a file', async context => {
-    needsPosix(context, 'ENOTDIR')
+  test('under a file', async () => {
+    skipWithout('ENOTDIR')
     const directory = join(freshHome(), 'netsplit')
     writeFileSync(directory, 'something else')
     const store = new ProgressStore({ directory })
@@ -122,8 +122,8 @@ describe('a place where no journal can be', () => {
   test.for<[string, (path: string) => void, RegExp]>([
     ['a folder', path => mkdirSync(path), /progress\.jsonl is a folder; a regular file is needed\.$/],
     ['a named pipe', makePipe, /progress\.jsonl is a device or a pipe; a regular file is needed\.$/],
-  ])('where %s stands', async ([, make, sentence], context) => {
-    if (make === makePipe) needsPosix(context, 'mkfifo')
+  ])('where %s stands', async ([, make, sentence]) => {
+    if (make === makePipe) skipWithout('named pipes in the file system')
     const directory = freshHome()
     make(join(directory, 'progress.jsonl'))
     expect(readProgress(directory)).toMatchObject({ events: [], notice: expect.stringMatching(sentence) })

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { keepSettings, type Preferences, readSettings, usualSettings } from '../../src/progress/settings.ts'
-import { needsPosix } from '../files/needs-posix.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
+import { skipWithout } from '../support/platform.ts'
 import { freshHome } from './home.ts'
 
 const chosen: Preferences = {
@@ -99,8 +99,8 @@ test('members of a later version stay', async () => {
   expect(JSON.parse(readFileSync(join(directory, 'settings.json'), 'utf8'))).toEqual({ sound: true, ...chosen })
 })
 
-test('a named pipe in the place of the file is left alone', async context => {
-  needsPosix(context, 'mkfifo')
+test('a named pipe in the place of the file is left alone', async () => {
+  skipWithout('named pipes in the file system')
   const directory = freshHome()
   makePipe(join(directory, 'settings.json'))
   expect(await readSettings(directory)).toEqual(usualSettings)
