@@ -36,5 +36,13 @@ export const labNames = async (course: Course): Promise<readonly string[]> => {
 /** Throws unless the word is a run code, or the name or file of a lab. */
 export const requireLab = async (what: string, course: Course): Promise<void> => {
   if (isRunCode(what) || isLabFile(what)) return
-  requireKnown('lab', what, await labNames(course), 'netsplit lab --list')
+  const { RETIRED_LAB } = await import('../course/labs/labs.ts')
+  if (what !== RETIRED_LAB) requireKnown('lab', what, await labNames(course), 'netsplit lab --list')
+}
+
+/** Follows the one lesson id of the first release that is gone, unless the course has a lesson of its own by that id. */
+export const currentLessonId = (name: string, course: Course): string => {
+  const ids = trackAndLessonIds(course)
+  const successor = 'start/one-click'
+  return name === 'start/how-to-use-the-lab' && !ids.includes(name) && ids.includes(successor) ? successor : name
 }

@@ -5,7 +5,7 @@ import { type Follow, watchLessons } from '../../course/loading/watch-lessons.ts
 import type { AppStart } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { requireScreen } from '../context.ts'
-import { requireLessons } from '../names.ts'
+import { currentLessonId, requireLessons } from '../names.ts'
 import { flag, requiredWord, value } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -30,7 +30,7 @@ export const learnCommand = defineCommand({
     const course = await context.course()
     const start: LessonStart = {
       kind: 'lesson',
-      lesson,
+      lesson: currentLessonId(lesson, course),
       ...(from !== undefined && { from }),
       ...(page !== undefined && { pageName: page }),
       ...(fresh && { fresh }),

@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import { requireScreen } from '../context.ts'
-import { requireKnown, trackAndLessonIds } from '../names.ts'
+import { currentLessonId, requireKnown, trackAndLessonIds } from '../names.ts'
 import { word } from '../options.ts'
 
 export const quizCommand = defineCommand({
@@ -12,8 +12,9 @@ export const quizCommand = defineCommand({
     ['$0 quiz runs', 'about fresh runs, without end'],
   ],
   complete: trackAndLessonIds,
-  handler: async ({ topic = null }, context) => {
+  handler: async (args, context) => {
     const course = await context.course()
+    const topic = args.topic === undefined ? null : currentLessonId(args.topic, course)
     const { topicIds } = await import('../../course/quiz/quiz-topic.ts')
     if (topic !== null) requireKnown('topic', topic, topicIds(course.index), 'netsplit list')
     requireScreen('quiz', context)

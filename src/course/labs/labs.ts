@@ -16,7 +16,7 @@ export interface LabRow {
 }
 
 /** The one lab of the first release whose name is gone. Scripts that press its keys need it, not its successor. */
-const RETIRED_LAB = 'start/how-to-use-the-lab'
+export const RETIRED_LAB = 'start/how-to-use-the-lab'
 
 /** Every lab that has a name: the lessons', then those of the sandbox and of the real systems. */
 export const labRows = (course: Course): readonly LabRow[] => [
