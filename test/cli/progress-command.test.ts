@@ -192,3 +192,12 @@ describe('progress reset', () => {
     expect(marksOnDisk(directory)).toEqual([])
   })
 })
+
+test('progress import takes several files, and none if one of them is missing', async () => {
+  const files = [await usedHome('one'), await usedHome('two')].map(home => join(home, 'progress.jsonl'))
+  const here = freshHome()
+  expect((await netsplit(['progress', 'import', ...files, join(here, 'missing.jsonl')], at(here))).exit).toBe(2)
+  expect((await netsplit(['progress', 'import', ...files], at(here))).out).toContain('Imported 2 new events')
+  expect(marksOnDisk(here).toSorted()).toEqual(['one', 'two'])
+  expect((await netsplit(['progress', 'export', ...files], at(here))).err).toContain('writes one file')
+})

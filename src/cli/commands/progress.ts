@@ -7,7 +7,7 @@ import { journalPath, readProgress } from '../../progress/read-progress.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
 import type { Context } from '../context.ts'
-import { flag, word } from '../options.ts'
+import { flag, word, words } from '../options.ts'
 import { readExports } from '../progress-exports.ts'
 import { nameOf } from '../read-input.ts'
 import { count } from '../table-text.ts'
@@ -16,24 +16,27 @@ import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 import { progressText } from './progress/progress-text.ts'
 
 export const progressCommand = defineCommand({
-  command: 'progress [action] [file]',
+  command: 'progress [action] [files..]',
   describe: 'Show, export, import or reset your progress',
   positionals: {
     action: { ...word('What to do'), choices: ['show', 'export', 'import', 'reset'] },
-    file: word('The file to export to or import from; - for standard output or input'),
+    files: words('The file to export to, or those to import; - for standard output or input'),
   },
   options: { yes: flag('Reset without asking'), force: flag('Export over an existing file') },
   examples: [
     ['$0 progress export progress.jsonl', 'take your progress to another machine'],
     ['$0 progress import progress.jsonl', 'unite it with what is there'],
   ],
-  handler: async ({ action = 'show', file, force = false, yes = false }, context) => {
+  handler: async ({ action = 'show', files = [], force = false, yes = false }, context) => {
+    const [file, second] = files
+    if (action === 'export' && second !== undefined)
+      throw new UsageError(`netsplit progress export writes one file; leave out ${quoted(second)}`)
     if (action === 'export' || action === 'import') {
       if (file === undefined)
         throw new UsageError(
           `netsplit progress ${action} needs a file, as in: netsplit progress ${action} progress.jsonl`,
         )
-      return action === 'export' ? exportTo(file, force, context) : importFrom(file, context)
+      return action === 'export' ? exportTo(file, force, context) : importFrom(files, context)
     }
     if (file !== undefined)
       throw new UsageError(`netsplit progress ${action} takes no file; leave ${quoted(file)} away`)
@@ -88,8 +91,8 @@ const whyNotWritten = (error: unknown): string => {
   return `cannot be written (${errorCode(error) || String(error)}); choose another place`
 }
 
-const importFrom = async (file: string, context: Context): Promise<void> => {
-  const found = await readExports([file], journalLimit, context)
+const importFrom = async (files: readonly string[], context: Context): Promise<void> => {
+  const found = await readExports(files, journalLimit, context)
   const events = eventsOf(found.flatMap(one => one.events))
   const damaged = found.reduce((sum, one) => sum + one.damaged, 0)
   const { store, requireSaved } = await openStore(context)
@@ -99,7 +102,7 @@ const importFrom = async (file: string, context: Context): Promise<void> => {
   const skipped = damaged === 0 ? '' : ` ${count(damaged, 'damaged line')} had to be skipped.`
   const before = events.length - fresh.length
   context.stdout.write(
-    `Imported ${count(fresh.length, 'new event')} from ${nameOf(file)}; ${before} were known already.${skipped}\n`,
+    `Imported ${count(fresh.length, 'new event')} from ${files.map(nameOf).join(', ')}; ${before} were known already.${skipped}\n`,
   )
 }
 
