@@ -3,6 +3,7 @@ import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import { MINUTES, type Plan, type PlannedLesson } from '../../../course/workshop/plan.ts'
 import { sum } from '../../../course/workshop/times.ts'
 import { count, tableText } from '../../table-text.ts'
+import { version } from '../../version.ts'
 import { clockTime, heading, paragraph } from '../../workshop/paper.ts'
 import type { Materials } from './materials.ts'
 import { pageNotes } from './page-notes.ts'
@@ -184,9 +185,9 @@ const KEYS = [
 
 const howToInstall = ({ copies }: Teaching): readonly string[] => [
   paragraph(
-    'If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this, with the name of that file, and paste the line again:',
+    'If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
   ),
-  '  npm install -g ./netsplit-VERSION.tgz',
+  `  npm install -g ./netsplit-${version}.tgz`,
   paragraph(
     `If you get the folder netsplit-offline, there is nothing to install. ${copies.length > 0 ? `Copy ${namesOf(copies)} into it. ` : ''}Open the terminal in that folder, and begin each command with "node netsplit" instead of "netsplit".`,
   ),
