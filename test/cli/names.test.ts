@@ -15,3 +15,9 @@ test('run plays the lab of the first release by that id', async () => {
   const { out } = await netsplit(['run', RETIRED, '--do', 'w@0', '--format', 'json'])
   expect(JSON.parse(out)).toMatchObject({ lab: RETIRED, history: [{ outcome: 'ok' }] })
 })
+
+test('--page takes the id of a page, and lists the ids for a wrong one', async () => {
+  const learn = (page: string) => netsplit(['learn', 'start/one-click', '--page', page], { terminal: true })
+  expect((await learn('lose-one-answer')).opened).toMatchObject([{ page: 2 }])
+  expect(await learn('nowhere')).toMatchObject({ exit: 2, err: expect.stringContaining('lose-one-answer') })
+})

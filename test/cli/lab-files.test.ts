@@ -1,0 +1,58 @@
+import { writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { freshHome } from '../progress/home.ts'
+import { netsplit } from './session.ts'
+
+const LAB = `nodes: { n1: { role: store }, alice: { role: client } }
+roles: { store: { protocol: server }, client: { protocol: client } }
+keys: { w: write(alice x) }
+untilMs: 1000
+`
+
+const labFile = (): string => {
+  const file = join(freshHome(), 'my lab.yaml')
+  writeFileSync(file, LAB)
+  return file
+}
+
+const runOf = async (...args: string[]) => JSON.parse((await netsplit(['run', ...args, '--format', 'json'])).out)
+
+test('a lab file with a space in its name runs, and so does its run code', async () => {
+  const file = labFile()
+  const run = await runOf(file, '--do', 'w@0')
+  expect(run).toMatchObject({ lab: file, history: [{ outcome: 'ok' }] })
+  expect(await runOf(run.code)).toEqual(run)
+})
+
+test.each(['run', 'lab', 'sweep', 'explore --find stale-read'])(
+  '%s takes a Windows path for a file, not a run code',
+  async command => {
+    const { exit, err } = await netsplit([...command.split(' '), 'C:\\lab.yaml'], { terminal: true })
+    expect(exit).toBe(2)
+    expect(err).toContain('C:\\lab.yaml: there is no such file')
+  },
+)
+
+test.each(['run', 'run --format svg', 'sweep --trials 1', 'explore --find stale-read'])(
+  '%s says once that the lab of a run code has changed',
+  async command => {
+    const file = labFile()
+    const { code } = await runOf(file, '--do', 'w@0')
+    writeFileSync(file, LAB.replace('protocol: client', 'protocol: client, config: { timeoutMs: 123 }'))
+    const { out, err } = await netsplit([...command.split(' '), code])
+    expect(err).toBe('netsplit: The lab has changed since this code was made, so the run may differ.\n')
+    expect(out).not.toContain('has changed')
+  },
+)
+
+test.each(['svg', 'cast', 'mermaid', 'shiviz', 'summary'])(
+  '--format %s does not reveal the folder of a lab',
+  async format => {
+    const file = labFile()
+    const { exit, out } = await netsplit(['run', file, '--do', 'w@0', '--format', format])
+    expect(exit).toBe(0)
+    expect(out).toMatch(/alice|my lab/i)
+    expect(out).not.toContain(basename(dirname(file)))
+  },
+)
