@@ -16,19 +16,20 @@ import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 import { progressText } from './progress/progress-text.ts'
 
 export const progressCommand = defineCommand({
-  command: 'progress [action] [files..]',
+  command: 'progress [action] [file] [more..]',
   describe: 'Show, export, import or reset your progress',
   positionals: {
     action: { ...word('What to do'), choices: ['show', 'export', 'import', 'reset'] },
-    files: words('The file to export to, or those to import; - for standard output or input'),
+    file: word('The file to export to or import from; - for standard output or input'),
+    more: words('More files to import'),
   },
   options: { yes: flag('Reset without asking'), force: flag('Export over an existing file') },
   examples: [
     ['$0 progress export progress.jsonl', 'take your progress to another machine'],
     ['$0 progress import progress.jsonl', 'unite it with what is there'],
   ],
-  handler: async ({ action = 'show', files = [], force = false, yes = false }, context) => {
-    const [file, second] = files
+  handler: async ({ action = 'show', file, more = [], force = false, yes = false }, context) => {
+    const [second] = more
     if (action === 'export' && second !== undefined)
       throw new UsageError(`netsplit progress export writes one file; leave out ${quoted(second)}`)
     if (action === 'export' || action === 'import') {
@@ -36,7 +37,7 @@ export const progressCommand = defineCommand({
         throw new UsageError(
           `netsplit progress ${action} needs a file, as in: netsplit progress ${action} progress.jsonl`,
         )
-      return action === 'export' ? exportTo(file, force, context) : importFrom(files, context)
+      return action === 'export' ? exportTo(file, force, context) : importFrom([file, ...more], context)
     }
     if (file !== undefined)
       throw new UsageError(`netsplit progress ${action} takes no file; leave ${quoted(file)} away`)
