@@ -8,7 +8,7 @@ import { findLab } from './labs.ts'
 /** A lab in a file of its own. Run codes name it by this file. */
 const readLab = async (file: string): Promise<Lab> => {
   const [{ readText }, { parseLab }] = await Promise.all([
-    import('../loading/parse-course.ts'),
+    import('../loading/read-text.ts'),
     import('../lesson/parse-lesson.ts'),
   ])
   return labOf(

@@ -1,7 +1,6 @@
 import { existsSync, lstatSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { filesIn, findFile, namesIn } from '../../files/list-files.ts'
-import { readFile, textOf, UnreadableFile } from '../../files/read-file.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import { withSystemLinks } from '../atlas/links.ts'
 import { parseAtlas } from '../atlas/parse-atlas.ts'
@@ -21,39 +20,11 @@ import {
 import { textsOf } from '../lesson/prose.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { ContentError } from './content-error.ts'
-import { controlCharacterAt } from './control-character.ts'
 import { type CourseFile, courseSchema } from './course-file.ts'
 import { type Course, noSuchLesson, type SandboxLab } from './load.ts'
+import { readText } from './read-text.ts'
 import { forget, type Remember } from './remember.ts'
 import { readYaml, validate } from './yaml-file.ts'
-
-/** No lesson needs a larger file. Bytes. */
-const LARGEST = 2 ** 20
-
-/** The text of a file of lessons. Throws ContentError for one that is missing, is no text, or would act on a terminal. */
-export const readText = (folder: string, name: string): TextFile => {
-  const file = findFile(folder, name) ?? join(folder, name)
-  const text = textIn(file)
-  const control = controlCharacterAt(text)
-  if (control >= 0) {
-    const before = text.slice(0, control).split('\n')
-    throw new ContentError(
-      { file, line: before.length, column: (before.at(-1) ?? '').length + 1 },
-      'a control character stands here, which a terminal would obey; remove it',
-    )
-  }
-  return { file, text }
-}
-
-const textIn = (file: string): string => {
-  try {
-    const bytes = readFile(file, LARGEST)
-    if (bytes !== null) return textOf(bytes)
-  } catch (error) {
-    throw error instanceof UnreadableFile ? new ContentError({ file }, `the file ${error.message}`) : error
-  }
-  throw new ContentError({ file }, 'there is no such file; add it')
-}
 
 export const summaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,

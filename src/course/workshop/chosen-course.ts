@@ -8,14 +8,8 @@ import { parseLesson } from '../lesson/parse-lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { createLaboratory } from '../loading/laboratory.ts'
 import type { Course } from '../loading/load.ts'
-import {
-  checkReferences,
-  parseCourse,
-  readLessonFiles,
-  readShared,
-  readText,
-  summaryOf,
-} from '../loading/parse-course.ts'
+import { checkReferences, parseCourse, readLessonFiles, readShared, summaryOf } from '../loading/parse-course.ts'
+import { readText } from '../loading/read-text.ts'
 import { readYaml, validate } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
 

@@ -9,6 +9,8 @@ export interface Spot {
   readonly y: number
 }
 
+type MapNode = Pick<LabNode, 'id' | 'role' | 'kind' | 'at'>
+
 export type Spots = { readonly [node: string]: Spot }
 
 /** The names of a picture with their rows and columns. */
@@ -42,7 +44,7 @@ const RINGS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
-const ring = (nodes: readonly LabNode[]): Spots => {
+const ring = (nodes: readonly MapNode[]): Spots => {
   const spots = spotsOf(RINGS[nodes.length] ?? [])
   if (nodes.length < RINGS.length)
     return Object.fromEntries(
@@ -59,7 +61,7 @@ const ring = (nodes: readonly LabNode[]): Spots => {
 }
 
 /** Servers of one role in a ring; of several roles in columns, as a call passes through them. */
-const arranged = (servers: readonly LabNode[]): Spots => {
+const arranged = (servers: readonly MapNode[]): Spots => {
   const roles = [...new Set(servers.map(({ role }) => role))]
   if (roles.length < 2) return ring(servers)
   return Object.fromEntries(
@@ -80,11 +82,11 @@ const MARGIN = 0.26
 const CROWDED = 7
 
 /** People at the edges, each in the row of the machine that they talk to; the servers between them. */
-const withPeople = (servers: Spots, people: readonly LabNode[]): Spots => {
-  const atLeft = (node: LabNode): boolean => node.at === null || (servers[node.at]?.x ?? 0) <= 0.5
+const withPeople = (servers: Spots, people: readonly MapNode[]): Spots => {
+  const atLeft = (node: MapNode): boolean => node.at === null || (servers[node.at]?.x ?? 0) <= 0.5
   const sides = [people.filter(atLeft), people.filter(node => !atLeft(node))] as const
   const isCrowded = Object.keys(servers).length >= CROWDED
-  const marginOf = (side: readonly LabNode[], y: number): number =>
+  const marginOf = (side: readonly MapNode[], y: number): number =>
     side.some(({ at }) => !isCrowded || at === null || servers[at]?.y === y) ? MARGIN : 0
   const inner = Object.entries(servers).map(([id, { x, y }]) => {
     const [left, right] = [marginOf(sides[0], y), marginOf(sides[1], y)]
@@ -101,14 +103,14 @@ const withPeople = (servers: Spots, people: readonly LabNode[]): Spots => {
 }
 
 /** Clients with a number that do the same (`c1` to `c8`) are a crowd, and stand where the first of them stands. */
-const firstOfCrowd = ({ id, role, kind }: LabNode, nodes: readonly LabNode[]): NodeId => {
+const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
   const crowd = nodes.filter(other => other.role === role && other.id.replace(/\d+$/, '') === name)
   return (kind === 'client' && crowd.length > 2 ? crowd[0]?.id : id) ?? id
 }
 
 /** Where everybody stands: as the lab draws it, otherwise servers in a ring and people beside them. Throws LabError. */
-export const resolveMap = (picture: readonly string[] | undefined, nodes: readonly LabNode[]): Spots => {
+export const resolveMap = (picture: readonly string[] | undefined, nodes: readonly MapNode[]): Spots => {
   const shown = nodes.filter(node => firstOfCrowd(node, nodes) === node.id)
   for (const [row, line] of (picture ?? []).entries())
     for (const name of line.split(/\s+/).filter(word => word !== '')) readNode(name, nodes, ['map', row])

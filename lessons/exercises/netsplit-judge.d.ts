@@ -1,0 +1,147 @@
+// The types of an exercise's judge.ts. All times are true simulated milliseconds since the run began.
+import type { Data } from './netsplit'
+
+/** Draws from the seed of the run. */
+export interface Random {
+  /** An integer from `least` to `most`, inclusive. */
+  int(least: number, most: number): number
+  pick<Item>(items: readonly Item[]): Item
+  /** True with this probability. */
+  chance(probability: number): boolean
+}
+
+/** Something that a client sets out to do. It goes to the `world.on` handler of the machine `by`. */
+export interface Request {
+  by: string
+  type: string
+  body?: Data
+  /** Default 0. */
+  atMs?: number
+  /** Shrinking never removes it. */
+  keep?: boolean
+}
+
+/** A fault that waits for an opportunity, from `atMs` on. */
+export interface Aimed {
+  /** The probability at each opportunity (default 1). */
+  chance?: number
+  /** How often it strikes at most (default: no limit for messages, once for a crash or a pause). */
+  times?: number
+  /** Default: the exercise's `stormMs`. */
+  untilMs?: number
+  /** Only messages or notes of this type, or writes to this key. */
+  type?: string
+}
+
+export interface MessageFault extends Aimed {
+  kind: 'lose' | 'delay' | 'duplicate'
+  /** Only messages with both ends among these machines. */
+  between?: string[]
+  from?: string[]
+  to?: string[]
+  /** True for answers and refusals only, false for everything else. */
+  answers?: boolean
+  /** How late the message or its copy is: a number, or a range to draw from (default 0 to 300). */
+  byMs?: number | [number, number]
+}
+
+export interface MachineFault extends Aimed {
+  kind: 'crash' | 'pause'
+  machine: string
+  /** Strikes just after the machine has done this, as soon as its code waits. Without it, the fault strikes at `atMs`. */
+  after?: 'receive' | 'send' | 'answer' | 'write' | 'sync' | 'note'
+  /** The time until it restarts or resumes (default: never). */
+  forMs?: number
+}
+
+export type Fault = { /** Default 0. */ atMs?: number } & (
+  | MessageFault
+  | MachineFault
+  /** Cuts `machines` off `from` others (default: all other machines except clients), for `forMs` or for good. */
+  | { kind: 'cut'; machines: string[]; from?: string[]; oneWay?: boolean; forMs?: number }
+  /** Steps the clock behind `Date`. Timers and `performance.now` are not affected. */
+  | { kind: 'clock'; machine: string; byMs: number }
+  /** The exercise's own event. It goes to the `world.on` handlers of those `machines` that are up. The run lasts at least `forMs` longer. */
+  | { kind: 'event'; machines: string[]; type: string; body?: Data; forMs?: number }
+)
+
+/** The plan of a run, as JSON. Shrinking removes requests and faults, so the rules must be fair to any subset of them. */
+export interface Day {
+  setup?: Data
+  requests: Request[]
+  faults?: Fault[]
+  /** Made once all requests and faults have been over for `settleMs`. Their `atMs` counts from then. They are never removed. */
+  finalRequests?: Request[]
+}
+
+export interface Message {
+  kind: 'call' | 'send' | 'answer' | 'refusal'
+  from: string
+  to: string
+  /** An answer has the type of its call. */
+  type: string
+  readonly body: Data
+  /** The size of its type and its JSON body. */
+  bytes: number
+  atMs: number
+  /** Null if it was never handled. */
+  receivedMs: number | null
+}
+
+/** A call as its caller saw it. */
+export interface Call {
+  from: string
+  to: string
+  type: string
+  readonly body: Data
+  atMs: number
+  endMs: number | null
+  /** `open` if the caller crashed or the run ended first. */
+  outcome: 'ok' | 'refused' | 'timeout' | 'open'
+  /** For a refusal, `{ code, details }`. */
+  readonly answer: Data
+}
+
+export interface Note {
+  by: string
+  type: string
+  data: Data
+  atMs: number
+}
+
+/** How a rule was broken, and when (default: at the end). The story stops there. */
+export interface Breach {
+  text: string
+  atMs?: number | null
+}
+
+/** A call as an operation on a register (`read`, `write`), or on a counter or a set (`read`, `add`). */
+export interface Access {
+  call: Call
+  kind: 'read' | 'write' | 'add'
+  key?: string
+  /** What was read, written or added. */
+  value: Data
+}
+
+/** What was observed in a run. Every list is in order of time. */
+export interface Run {
+  setup: Data
+  endMs: number
+  /** The requests that began. `result` is what the handler returned; `endMs` is null if it never did. */
+  requests: (Request & { atMs: number; endMs: number | null; result: Data })[]
+  calls: Call[]
+  /** What the machines sent, without the network's duplicates. */
+  messages: Message[]
+  notes: Note[]
+  /** One entry each time a fault struck. `endMs` is Infinity for a permanent one. */
+  faults: (Fault & { atMs: number; endMs: number })[]
+  /** Runs the linearizability checker. A refused call must have no effect; an unanswered one may take effect at any later time. */
+  linearizable(
+    accesses: Access[],
+    options?: { model?: 'register' | 'counter' | 'set'; initial?: Data },
+  ): Breach | undefined
+}
+
+/** A function for each rule of exercise.yaml. It returns nothing if the rule holds. */
+export type Rules = Record<string, (run: Run) => Breach | undefined>

@@ -1,0 +1,18 @@
+// breaks: paid
+// Two orders of the same amount share a key.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function shop(machine: Machine<Messages>) {
+  machine.on('buy', async ({ order, customer, amount }) => {
+    while (true) {
+      try {
+        const charge = { customer, amount, key: `${customer} ${amount}` }
+        await machine.call('bank', 'charge', charge, { timeoutMs: 500 })
+        return { paid: true }
+      } catch {
+        // No answer. Try again.
+      }
+    }
+  })
+}

@@ -1,0 +1,20 @@
+// breaks: once
+// A crash loses the key.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function shop(machine: Machine<Messages>) {
+  machine.on('buy', async ({ order, customer, amount }) => {
+    const key = machine.disk.get(order) ?? crypto.randomUUID()
+    machine.disk.set(order, key)
+    while (true) {
+      try {
+        const charge = { customer, amount, key }
+        await machine.call('bank', 'charge', charge, { timeoutMs: 500 })
+        return { paid: true }
+      } catch {
+        // No answer. Try again.
+      }
+    }
+  })
+}

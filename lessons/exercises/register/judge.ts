@@ -1,0 +1,103 @@
+import type { Day, Fault, Random, Request, Rules } from './netsplit-judge'
+
+const SERVERS = ['n1', 'n2', 'n3']
+const CLIENTS = ['alice', 'bob', 'carol', 'dave']
+const PATIENCE_MS = 60_000
+
+function weather(random: Random): Fault[] {
+  const between = SERVERS
+  const faults: Fault[] = []
+  if (random.chance(0.5)) faults.push({ kind: 'lose', between, chance: random.pick([0.1, 0.3, 0.5]) })
+  if (random.chance(0.7))
+    faults.push({ kind: 'delay', between, chance: random.pick([0.1, 0.3, 0.5]), byMs: [0, random.pick([80, 300])] })
+  if (random.chance(0.3)) faults.push({ kind: 'duplicate', between, chance: 0.3, byMs: [0, random.pick([20, 400])] })
+  if (random.chance(0.3)) faults.push({ kind: 'clock', machine: random.pick(SERVERS), byMs: random.pick([-900, 900]) })
+  return faults
+}
+
+/** Busy clients, at times with a machine cut off. */
+function busyDay(random: Random): Day {
+  const faults = weather(random)
+  const victim = random.pick(SERVERS)
+  const cut = random.pick(['none', 'none', 'heals', 'stays'])
+  const forMs = cut === 'heals' ? random.pick([200, 1000, 6000]) : undefined
+  if (cut !== 'none') faults.push({ kind: 'cut', machines: [victim], atMs: random.int(0, 200), forMs })
+  const spreadMs = random.pick([100, 400, 1500])
+  const requests = Array.from({ length: random.int(4, 20) }, (_, index) => {
+    const to = random.pick(SERVERS)
+    // Nobody waits long for a machine that will never be able to answer.
+    const timeoutMs = cut === 'stays' && to === victim ? random.pick([300, 300, 3000]) : PATIENCE_MS
+    const value = random.chance(0.4) ? ((index * 7) % 23) + 1 : undefined
+    return request(random.pick(CLIENTS), to, random.int(0, spreadMs), value, timeoutMs)
+  })
+  return { requests: requests.sort((a, b) => a.atMs! - b.atMs!), faults }
+}
+
+/** Writes that race, often on one machine, and then reads everywhere. It finds versions that are not unique. */
+function racingWrites(random: Random): Day {
+  const targets = random.pick([SERVERS, [random.pick(SERVERS)]])
+  const writes = CLIENTS.slice(0, random.int(2, 3)).map((by, index) =>
+    request(by, random.pick(targets), random.int(0, 8), index + 1),
+  )
+  return { requests: [...writes, ...reads(random, 'dave', random.pick([20, 400]))], faults: weather(random) }
+}
+
+/** A write that gets stuck halfway while others keep reading. It finds reads that do not write back. */
+function stuckWrite(random: Random): Day {
+  const writer = random.pick(SERVERS)
+  const atMs = random.int(0, 15)
+  const stuck: Fault = { kind: random.pick(['lose', 'delay']), from: [writer], to: SERVERS, answers: false, byMs: 600 }
+  const faults: Fault[] = [{ ...stuck, atMs, untilMs: random.pick([40, 600]) }]
+  if (random.chance(0.5)) faults.push({ kind: 'delay', between: SERVERS, answers: false, chance: 0.4, atMs: 30 })
+  return {
+    requests: [request('alice', writer, 0, 1), ...reads(random, 'bob', 30), ...reads(random, 'carol', 40)],
+    faults,
+  }
+}
+
+/** A machine misses some writes, and is used as soon as it is back. It finds machines that trust their own copy. */
+function comeback(random: Random): Day {
+  const victim = random.pick(SERVERS)
+  const others = SERVERS.filter(id => id !== victim)
+  const forMs = random.int(200, 700)
+  const writes = [2, 3].map(value => request('alice', random.pick(others), 0, value))
+  const first = request('alice', victim, forMs + random.int(-20, 5), random.pick([1, 1, undefined]))
+  return {
+    requests: [...writes, first, ...reads(random, 'alice', forMs + 10)],
+    faults: [{ kind: 'cut', machines: [victim], forMs }, ...weather(random)],
+  }
+}
+
+function request(by: string, to: string, atMs: number, value?: number, timeoutMs = PATIENCE_MS): Request {
+  return { by, type: value === undefined ? 'read' : 'write', body: { to, value, timeoutMs }, atMs }
+}
+
+function reads(random: Random, by: string, atMs: number): Request[] {
+  return Array.from({ length: 4 }, () => request(by, random.pick(SERVERS), atMs))
+}
+
+export const day = (random: Random): Day => random.pick([busyDay, racingWrites, stuckWrite, comeback])(random)
+
+export const rules: Rules = {
+  linearizable: run =>
+    run.linearizable(
+      run.calls
+        .filter(({ from }) => CLIENTS.includes(from))
+        .map(call =>
+          call.type === 'read'
+            ? { call, kind: 'read', value: call.answer?.value }
+            : { call, kind: 'write', value: call.body.value },
+        ),
+    ),
+
+  answered(run) {
+    for (const { type, body, atMs, endMs, result } of run.requests) {
+      if (endMs === null || result === 'ok' || body.timeoutMs < PATIENCE_MS) continue
+      if (result === 'timeout') return { atMs: endMs, text: `${body.to} has not answered the ${type} after a minute` }
+      const wasCutOff = run.faults.some(
+        fault => fault.kind === 'cut' && fault.machines.includes(body.to) && fault.atMs <= endMs && fault.endMs >= atMs,
+      )
+      if (!wasCutOff) return { atMs: endMs, text: `${body.to} refuses a ${type}, although it is not cut off` }
+    }
+  },
+}

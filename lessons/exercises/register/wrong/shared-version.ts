@@ -1,0 +1,48 @@
+// breaks: linearizable
+// Concurrent writes on one machine get the same version.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+type Copy = { count: number; writer: string; value: number | null }
+
+function isNewer(a: Copy, b: Copy) {
+  return a.count === b.count ? a.writer > b.writer : a.count > b.count
+}
+
+export default function register(machine: Machine<Messages>) {
+  let copy: Copy = { count: 0, writer: '', value: null }
+
+  function keep(other: Copy) {
+    if (isNewer(other, copy)) copy = other
+    machine.show(copy.value)
+  }
+
+  async function askPeer(type: string, body: object) {
+    const ask = (to: string) => machine.call(to, type, body)
+    while (true) {
+      try {
+        return await Promise.any(machine.peers.map(ask))
+      } catch {
+        // Neither has answered. Both messages are safe to repeat.
+      }
+    }
+  }
+
+  machine.on('query', () => copy)
+  machine.on('store', keep)
+
+  machine.on('write', async ({ value }) => {
+    const count = Math.max(copy.count, (await askPeer('query', {})).count) + 1
+    const next = { count, writer: machine.id, value }
+    keep(next)
+    await askPeer('store', next)
+    return {}
+  })
+
+  machine.on('read', async () => {
+    keep(await askPeer('query', {}))
+    const found = copy
+    await askPeer('store', found)
+    return { value: found.value }
+  })
+}

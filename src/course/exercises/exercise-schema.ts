@@ -1,0 +1,60 @@
+import * as z from 'zod'
+
+const text = z.string().trim().min(1)
+const name = z.string().regex(/^[a-z][a-z0-9-]*$/, 'use lower-case letters, digits and hyphens')
+const ms = z.number().min(0).max(3_600_000)
+const range = z.tuple([ms, ms])
+
+const machine = z.strictObject({
+  runs: text.describe('"solution" for the learner\'s file, or the name of a function that machines.ts exports'),
+  client: z.boolean().default(false).describe('Drawn as a person, and not affected by a cut unless it is named'),
+  at: name.optional().describe('The machine beside which a client stands'),
+  oneAtATime: z.boolean().default(false).describe('A request waits until the previous one is finished'),
+})
+
+const key = z.strictObject({
+  key: z.string().regex(/^[abcdfilmpvwx1-9]$/, 'use a digit or one of a b c d f i l m p v w x'),
+  label: text.max(24),
+  fault: z
+    .looseObject({ kind: text })
+    .describe('A fault as in judge.ts. It strikes once, from the moment on the screen'),
+})
+
+/** The file exercise.yaml. */
+export const exerciseSchema = z.strictObject({
+  title: text.max(40),
+  about: text.describe('One sentence for lists'),
+  order: z.number().default(1000).describe('Its place in the list'),
+  after: text.optional().describe('The id of the lesson that leads to it'),
+  minutes: z.int().min(1).default(15),
+  task: text.describe('Plain text that states every message with its fields, and every fault that can occur'),
+  machines: z.record(name, machine),
+  map: z.array(z.string()).optional().describe('The names of the machines, placed as on the screen'),
+  latencyMs: range.default([5, 15]).describe('The range of the time that a message takes on a good day'),
+  links: z.array(z.strictObject({ between: z.array(name).min(2), latencyMs: range })).default([]),
+  syncMs: ms.min(1).default(5).describe('The time that disk.sync takes'),
+  stormMs: ms.default(3000).describe('When aimed faults stop'),
+  settleMs: ms.default(1000).describe('How long a run goes on after its last request and its last fault'),
+  limitMs: ms.default(60_000).describe('When a run ends even though a request is unfinished'),
+  runs: z.int().min(1).max(10_000).default(300),
+  rules: z.record(name, text).describe('What must hold, by id, the most important first'),
+  starter: z.strictObject({
+    breaks: name.describe('The rule that the starter breaks'),
+    empty: z.boolean().default(false).describe('It does not even work on a good day'),
+  }),
+  story: z
+    .record(
+      z
+        .string()
+        .regex(
+          /^(request|event|note|call|send|answer|refusal) \S/,
+          'write request, event, note, call, send, answer or refusal, and then a type',
+        ),
+      z.string(),
+    )
+    .default({})
+    .describe('Sentences with {from}, {to}, {by} and the fields of the body. An empty one hides the step'),
+  keys: z.array(key).default([]),
+  tips: z.array(text).length(3),
+  reasons: text.describe('Why solution.ts is right; shown after passing'),
+})

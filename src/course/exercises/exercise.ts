@@ -1,0 +1,24 @@
+import type * as z from 'zod'
+import type { Spots } from '../../lab/definition/resolve-map.ts'
+import type { TextFile } from '../lesson/parse-lesson.ts'
+import type { exerciseSchema } from './exercise-schema.ts'
+
+/** An exercise as data. Its code is only text here: reading or listing an exercise never runs any. */
+export interface Exercise extends z.infer<typeof exerciseSchema> {
+  readonly id: string
+  readonly spots: Spots
+  readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>>
+}
+
+export type ExerciseSummary = Pick<Exercise, 'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules'>
+
+/** A solution that tests the judge. `breaks` is the rule that it must break, or null if it must pass. */
+export interface Specimen extends TextFile {
+  readonly breaks: string | null
+}
+
+/** What `runs` says of a machine that runs the learner's file. */
+export const SOLUTION = 'solution'
+
+/** Takes the place of a rule's id when the code throws, hangs or misuses the API. */
+export const SLIP = 'slip'

@@ -1,0 +1,84 @@
+import { basename, join, resolve } from 'node:path'
+import { filesIn, findFile, namesIn } from '../../files/list-files.ts'
+import { nodeId } from '../../kernel/ids.ts'
+import { suggestion } from '../../kernel/suggestion.ts'
+import { LabError } from '../../lab/definition/lab-error.ts'
+import { resolveMap, type Spots } from '../../lab/definition/resolve-map.ts'
+import { ContentError } from '../loading/content-error.ts'
+import { readText } from '../loading/read-text.ts'
+import { readYaml, validate, type YamlFile } from '../loading/yaml-file.ts'
+import { type Exercise, SLIP, SOLUTION, type Specimen } from './exercise.ts'
+import { exerciseSchema } from './exercise-schema.ts'
+
+type Described = Omit<Exercise, 'id' | 'spots' | 'files'>
+
+const checkNames = ({ machines, links, rules, starter, keys }: Described, yaml: YamlFile): void => {
+  const refuse = (path: readonly PropertyKey[], sentence: string): never => {
+    throw new ContentError(yaml.locate(path), sentence)
+  }
+  const need = (what: string, name: string, known: readonly string[], ...path: PropertyKey[]): void => {
+    if (!known.includes(name)) refuse(path, `there is no ${what} "${name}"; ${suggestion(name, known)}`)
+  }
+  const ids = Object.keys(machines)
+  for (const [id, { at }] of Object.entries(machines)) need('machine', at ?? id, ids, 'machines', id, 'at')
+  for (const [index, { between }] of links.entries()) for (const id of between) need('machine', id, ids, 'links', index)
+  need('rule', starter.breaks, [...Object.keys(rules), SLIP], 'starter', 'breaks')
+  if (SLIP in rules) refuse(['rules', SLIP], `the id "${SLIP}" is reserved; rename the rule`)
+  if (!Object.values(machines).some(({ runs }) => runs === SOLUTION))
+    refuse(['machines'], `no machine runs the learner's code; give one "runs: ${SOLUTION}"`)
+  if (new Set(keys.map(({ key }) => key)).size < keys.length) refuse(['keys'], 'a key is used twice; change one')
+}
+
+const spotsOf = ({ machines, map }: Described, yaml: YamlFile): Spots => {
+  try {
+    return resolveMap(
+      map,
+      Object.entries(machines).map(([id, { runs, client, at }]) => ({
+        id: nodeId(id),
+        role: runs,
+        kind: client ? 'client' : 'server',
+        at: at === undefined ? null : nodeId(at),
+      })),
+    )
+  } catch (error) {
+    throw error instanceof LabError ? new ContentError(yaml.locate(['map']), error.message) : error
+  }
+}
+
+/** Reads the exercise in a folder, whose name is its id. Throws ContentError. */
+export const readExercise = (folder: string): Exercise => {
+  const id = basename(resolve(folder))
+  if (!/^[a-z0-9][a-z0-9-]*$/.test(id) || id === 'netsplit')
+    throw new ContentError({ file: folder }, 'this name cannot be the id of an exercise; use one like "pay-once"')
+  const { file, text } = readText(folder, 'exercise.yaml')
+  const yaml = readYaml(file, text)
+  const described = validate(yaml, exerciseSchema)
+  checkNames(described, yaml)
+  const files = {
+    starter: readText(folder, 'starter.ts'),
+    solution: readText(folder, 'solution.ts'),
+    machines: readText(folder, 'machines.ts'),
+    judge: readText(folder, 'judge.ts'),
+    messages: readText(folder, 'messages.d.ts'),
+  }
+  return { ...described, id, spots: spotsOf(described, yaml), files }
+}
+
+/** The folders of the exercises of a course. */
+export const exerciseFolders = (course: string): readonly string[] =>
+  namesIn(join(course, 'exercises'))
+    .map(name => join(course, 'exercises', name))
+    .filter(folder => findFile(folder, 'exercise.yaml'))
+
+/** The solutions in `right/` and `wrong/`. Throws ContentError. */
+export const readSpecimens = (folder: string, { rules }: Exercise): readonly Specimen[] => {
+  const filesOf = (kind: string) =>
+    filesIn(join(folder, kind), ['.ts', '.js']).map(name => readText(join(folder, kind), name))
+  const known = [...Object.keys(rules), SLIP]
+  const wrong = filesOf('wrong').map(source => {
+    const breaks = /^\/\/ breaks: (\S+)/.exec(source.text)?.[1] ?? ''
+    if (known.includes(breaks)) return { ...source, breaks }
+    throw new ContentError({ file: source.file, line: 1 }, `begin with "// breaks: " and one of ${known.join(', ')}`)
+  })
+  return [...filesOf('right').map(source => ({ ...source, breaks: null })), ...wrong]
+}

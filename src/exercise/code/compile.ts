@@ -1,0 +1,72 @@
+import { type Node, parse } from 'acorn'
+import { simple } from 'acorn-walk'
+import { transform } from 'sucrase'
+import type { TextFile } from '../../course/lesson/parse-lesson.ts'
+import { excerpt, UnusableCode } from './slip.ts'
+
+/** Imports that only bring types, and so are harmless without the `type` keyword. */
+const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[jt]s)?$/
+
+const lineOf = (node: Node): number => node.loc?.start.line ?? 0
+
+/** Adds the calls of `Meter` to every loop, function and `return`, without moving anything to another line. */
+const instrument = (code: string, onImport: (name: string, line: number) => void): string => {
+  const before = new Map<number, string>()
+  const after = new Map<number, string>()
+  // Inner nodes are visited first, so each later wrapper goes around what is there.
+  const wrap = ({ start, end }: Node, opening: string, closing: string): void => {
+    before.set(start, opening + (before.get(start) ?? ''))
+    after.set(end, (after.get(end) ?? '') + closing)
+  }
+  const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__meter.loop(${lineOf(node)});`, '}')
+  simple(parse(code, { ecmaVersion: 'latest', locations: true }), {
+    WhileStatement: loop,
+    DoWhileStatement: loop,
+    ForStatement: loop,
+    ForInStatement: loop,
+    ForOfStatement: loop,
+    Function: node => {
+      const step = `__meter.step(${lineOf(node)})`
+      if (node.expression) wrap(node.body, `(${step},`, ')')
+      else after.set(node.body.start + 1, `${step};`)
+    },
+    ReturnStatement: node => {
+      if (node.argument) wrap(node.argument, ` __meter.returns(${lineOf(node)},(`, '))')
+    },
+    CallExpression: ({ callee, arguments: [name] }) => {
+      if (callee.type === 'Identifier' && callee.name === 'require' && name?.type === 'Literal')
+        onImport(String(name.value), lineOf(callee))
+    },
+  })
+  const cuts = [...new Set([0, ...before.keys(), ...after.keys()])].sort((a, b) => a - b)
+  return cuts.map((at, i) => (after.get(at) ?? '') + (before.get(at) ?? '') + code.slice(at, cuts[i + 1])).join('')
+}
+
+/** Turns a TypeScript or JavaScript module into metered CommonJS with the same line numbers. Throws UnusableCode. */
+export const compile = ({ file, text }: TextFile, imports: readonly string[] = []): string => {
+  const refuse = (line: number | null, sentence: string): never => {
+    throw new UnusableCode({ file, line, text: sentence })
+  }
+  // Sucrase would drop a namespace without a word.
+  const namespace = text.split('\n').findIndex(line => /^\s*(export\s+)?namespace\s+[\w.]+\s*\{/.test(line))
+  if (namespace >= 0) refuse(namespace + 1, 'Namespaces are not supported; use plain functions or an object.')
+  try {
+    const source = text.replace(/^#!.*/, '')
+    const { code } = transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true })
+    return instrument(code, (name, line) => {
+      if (TYPINGS.test(name) || imports.includes(name)) return
+      const remedy = 'use machine.call, machine.disk, machine.sleep or the global crypto.randomUUID'
+      refuse(
+        line,
+        `A simulated machine cannot import "${excerpt(name, 60)}"; keep the code in one file, and ${remedy}.`,
+      )
+    })
+  } catch (error) {
+    if (error instanceof UnusableCode) throw error
+    const { message, loc } = error as Error & { loc?: { line: number; column: number } }
+    const hasAwait = loc !== undefined && /\bawait\b/.test(text.split('\n')[loc.line - 1] ?? '')
+    // Sucrase accepts a misplaced await. Only acorn, whose errors have `raisedAt`, stumbles over it.
+    const hint = hasAwait && 'raisedAt' in (error as Error) ? '; "await" only works inside an async function' : ''
+    return refuse(loc?.line ?? null, `Syntax error: ${excerpt(message.replace(/\.? \(\d+:\d+\)$/, ''))}${hint}.`)
+  }
+}

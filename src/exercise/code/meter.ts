@@ -1,0 +1,80 @@
+import type { Place, Slip } from './slip.ts'
+
+/** Loop iterations and function calls that code may use in reaction to one event, and in a whole run. */
+const STEPS_PER_EVENT = 1_000_000
+const STEPS_PER_RUN = 50_000_000
+
+/** The cells of the memory that the watchdog reads: a count of finished runs, and the line that the solution is in. */
+export const PULSE = { beat: 0, line: 1 } as const
+
+/** Thrown to unwind code after a slip. Code can catch it, but its next step throws it again. */
+const HALT = new Error('the run has ended')
+
+/** What compiled code calls. */
+export interface Probes {
+  step(line: number): void
+  loop(line: number): void
+  returns(line: number, value: unknown): unknown
+}
+
+/** Counts the steps of a run, so that an endless loop ends at the same point on every computer, and holds its first slip. */
+export class Meter {
+  slip: Slip | null = null
+  steps = 0
+  /** The line that last returned each object. Only kept while a run is recorded. */
+  returnedAt: WeakMap<object, number> | null = null
+  #limit = 0
+  #loop: Place | null = null
+  readonly #pulse: Int32Array
+
+  constructor(pulse: Int32Array) {
+    this.#pulse = pulse
+  }
+
+  beginRun(isRecorded: boolean): void {
+    this.slip = null
+    this.steps = 0
+    this.returnedAt = isRecorded ? new WeakMap() : null
+    this.#limit = STEPS_PER_RUN
+    Atomics.add(this.#pulse, PULSE.beat, 1)
+  }
+
+  beginEvent(): void {
+    this.#limit = Math.min(this.steps + STEPS_PER_EVENT, STEPS_PER_RUN)
+    this.#loop = null
+  }
+
+  report(place: Place, text: string): void {
+    this.slip ??= { ...place, text }
+  }
+
+  halt(place: Place, text: string): never {
+    this.report(place, text)
+    throw HALT
+  }
+
+  probesFor(file: string, isSolution: boolean): Probes {
+    const step = (line: number): void => {
+      if (this.slip !== null) throw HALT
+      this.#pulse[PULSE.line] = isSolution ? line : 0
+      if (++this.steps > this.#limit)
+        this.halt(
+          this.#loop ?? { file, line },
+          'This looks like an endless loop; end it, or let time pass in it with "await machine.sleep(10)".',
+        )
+    }
+    return {
+      step,
+      loop: line => {
+        // Of the nested loops that still turn near the limit, the outermost is the one that does not end.
+        const isNearLimit = this.steps > this.#limit - STEPS_PER_EVENT / 10
+        if (isNearLimit && line < (this.#loop?.line ?? Infinity)) this.#loop = { file, line }
+        step(line)
+      },
+      returns: (line, value) => {
+        if (typeof value === 'object' && value !== null) this.returnedAt?.set(value, line)
+        return value
+      },
+    }
+  }
+}

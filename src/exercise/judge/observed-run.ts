@@ -1,0 +1,42 @@
+import type { Access, Run } from '../../../lessons/exercises/netsplit-judge.d.ts'
+import { checkLinearizable } from '../../check/linearizable.ts'
+import { models } from '../../check/model.ts'
+import { nodeId, requestId } from '../../kernel/ids.ts'
+import type { Operation } from '../../kernel/operation.ts'
+import { toUs } from '../../sim/distribution.ts'
+import type { Cluster } from '../run/cluster.ts'
+
+const OUTCOMES = { ok: 'ok', refused: 'fail', timeout: 'unknown', open: 'unknown' } as const
+
+const operationOf = ({ call, kind, key = '', value = null }: Access, index: number): Operation => ({
+  id: requestId(nodeId(call.from), index + 1),
+  client: nodeId(call.from),
+  kind,
+  key,
+  input: kind === 'read' ? null : value,
+  output: kind === 'read' ? value : null,
+  outcome: OUTCOMES[call.outcome],
+  invokedUs: toUs(call.atMs),
+  returnedUs: call.endMs === null || call.outcome === 'timeout' ? null : toUs(call.endMs),
+})
+
+/** What the rules get to see of a finished run. */
+export const observedRun = ({ plan, nowMs, requests, calls, packets, notes, struck, recorder }: Cluster): Run => ({
+  setup: plan.setup,
+  endMs: nowMs,
+  requests: [...requests.begun],
+  calls,
+  messages: packets,
+  notes,
+  faults: struck,
+  linearizable: (accesses, { model = 'register', initial } = {}) => {
+    const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
+    const verdict = checkLinearizable(history, models[model], { initial, evidence: recorder !== null })
+    if (verdict.answer === 'holds') return undefined
+    if (verdict.answer === 'unknown') throw new Error(`the history is too hard to check: ${verdict.why}`)
+    const { explanation, clash } = verdict.evidence
+    const timesUs = history.filter(({ id }) => clash.includes(id)).map(op => op.returnedUs ?? op.invokedUs)
+    const atMs = timesUs.length === 0 ? null : Math.max(...timesUs) / 1000
+    return { text: explanation.replace(/\bnil\b/g, 'null'), atMs }
+  },
+})

@@ -1,0 +1,143 @@
+import { setImmediate } from 'node:timers/promises'
+import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/netsplit-judge.d.ts'
+import { Chance } from '../../course/drawn/chance.ts'
+import { type Exercise, SLIP } from '../../course/exercises/exercise.ts'
+import type { TextFile } from '../../course/lesson/parse-lesson.ts'
+import { jsonFlaw } from '../code/json-flaw.ts'
+import { errorText, type Realm } from '../code/realm.ts'
+import { excerpt, type Slip, UnusableCode } from '../code/slip.ts'
+import { sourceOf, uncaught } from '../run/call-error.ts'
+import { Cluster, type Program } from '../run/cluster.ts'
+import { type Plan, planFlaw, planOf } from '../run/plan.ts'
+import { observedRun } from './observed-run.ts'
+import type { Replay } from './verdict.ts'
+
+/** What an exercise's judge.ts exports. */
+interface JudgeModule {
+  day(random: Random): Day
+  goodDay?(random: Random): Day
+  readonly rules: Rules
+}
+
+export interface Outcome {
+  /** The plan as it turned out: each strike of a fault by itself, and each request at the time when it began. */
+  readonly plan: Plan
+  /** By the id of the rule, in the exercise's order; or only `SLIP`. */
+  readonly breaches: ReadonlyMap<string, Breach>
+  readonly slip: Slip | null
+}
+
+/** The first runs of every verdict have no faults, so that plain mistakes show in plain runs. */
+export const GOOD_DAYS = 5
+
+/** Runs one solution through the days of an exercise. Everything here throws UnusableCode for a file that cannot be used. */
+export class Runner {
+  readonly exercise: Exercise
+  /** Roughly the number of events so far. Budgets use it instead of time, so that a verdict is the same on every computer. */
+  work = 0
+  readonly #program: Program
+  readonly #judge: JudgeModule
+
+  constructor(realm: Realm, exercise: Exercise, source: TextFile) {
+    const solution = realm.load(source, true)
+    const machines = realm.load(exercise.files.machines, false)
+    this.exercise = exercise
+    this.#program = { exercise, realm, solution, machines }
+    this.#judge = this.#asAuthor(realm.load(exercise.files.judge, false, { './machines': machines }).evaluate)
+    if (typeof this.#judge.day !== 'function') this.#refuse('There is no "export function day(random)"; add it.')
+    const [stated, checked] = [exercise.rules, this.#judge.rules ?? {}].map(rules =>
+      Object.keys(rules).sort().join(', '),
+    )
+    if (stated !== checked) this.#refuse(`Export "rules" with exactly the rules of exercise.yaml: ${stated}.`)
+  }
+
+  /** The plan of the run with this number. */
+  draw(seed: number, index: number): Plan {
+    const chance = new Chance(seed, `day ${index}`)
+    const random: Random = {
+      int: (least, most) => chance.between(least, most),
+      pick: items => chance.of(items),
+      chance: probability => chance.next() < probability,
+    }
+    const { day, goodDay = () => ({ ...day(random), faults: [] }) } = this.#judge
+    const plan = this.#asAuthor(() => planOf((index < GOOD_DAYS ? goodDay : day)(random), chance.between(0, 2 ** 31)))
+    const flaw = jsonFlaw(plan)
+    if (flaw !== null) this.#refuse(`The day contains ${flaw}.`)
+    return this.checked(JSON.parse(JSON.stringify(plan)))
+  }
+
+  checked(plan: Plan): Plan {
+    const flaw = planFlaw(plan, this.exercise)
+    return flaw === null ? plan : this.#refuse(flaw)
+  }
+
+  run(plan: Plan): Promise<Outcome> {
+    return this.#outcomeOf(new Cluster(this.#program, plan, false))
+  }
+
+  /** Records a run up to the breach of `wanted`, or else of the first rule that it breaks. */
+  async record(plan: Plan, wanted = ''): Promise<Replay> {
+    const cluster = new Cluster(this.#program, plan, true)
+    const { breaches, slip } = await this.#outcomeOf(cluster)
+    const [rule = null] = breaches.has(wanted) ? [wanted] : breaches.keys()
+    const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
+    const line = slip?.file === this.#program.solution.file ? slip.line : null
+    return { ...cluster.recorder!.finish(excerpt(text, 400), atMs ?? cluster.nowMs, line), plan, rule, slip }
+  }
+
+  async #outcomeOf(cluster: Cluster): Promise<Outcome> {
+    const { realm, solution } = this.#program
+    const rejections = await rejectionsOf(() => cluster.run())
+    this.work +=
+      20 + cluster.world.nextIndex + cluster.packets.length + realm.meter.steps / 50 + cluster.used.characters / 500
+    const begunMs = new Map(cluster.requests.begun.map(({ id, atMs }) => [id, atMs]))
+    const requests = cluster.plan.requests.map(one => ({ ...one, atMs: begunMs.get(one.id) ?? one.atMs ?? 0 }))
+    const plan = { ...cluster.plan, requests, faults: cluster.faults.pinned }
+    const slip = realm.meter.slip ?? (rejections.length > 0 ? uncaught(rejections[0], realm, solution.file) : null)
+    if (slip === null) return { plan, slip, breaches: this.#breachesOf(cluster) }
+    const atMs = realm.meter.slip === null ? (sourceOf(rejections[0])?.atMs ?? null) : null
+    return { plan, slip, breaches: new Map([[SLIP, { text: slip.text, atMs }]]) }
+  }
+
+  #breachesOf(cluster: Cluster): Outcome['breaches'] {
+    const run = observedRun(cluster)
+    const breaches = new Map<string, Breach>()
+    for (const id of Object.keys(this.exercise.rules)) {
+      const breach = this.#asAuthor(() => this.#judge.rules[id]?.(run))
+      if (!breach) continue
+      if (typeof breach.text !== 'string') this.#refuse(`The rule "${id}" must return { text, atMs } or nothing.`)
+      breaches.set(id, breach)
+    }
+    return breaches
+  }
+
+  /** Runs code of judge.ts, whose mistakes are not the learner's. */
+  #asAuthor<Result>(action: () => Result): Result {
+    const { realm } = this.#program
+    realm.meter.beginRun(false)
+    try {
+      return action()
+    } catch (error) {
+      const place = realm.placeOf(error, this.exercise.files.judge.file)
+      throw new UnusableCode(realm.meter.slip ?? { ...place, text: errorText(error) })
+    }
+  }
+
+  #refuse(text: string): never {
+    throw new UnusableCode({ file: this.exercise.files.judge.file, line: null, text })
+  }
+}
+
+/** The rejections that an action leaves unhandled. Node only reports them once the event loop turns. */
+const rejectionsOf = async (action: () => void): Promise<readonly unknown[]> => {
+  const rejections: unknown[] = []
+  const collect = (reason: unknown): void => void rejections.push(reason)
+  process.on('unhandledRejection', collect)
+  try {
+    action()
+    await setImmediate()
+    return rejections
+  } finally {
+    process.off('unhandledRejection', collect)
+  }
+}

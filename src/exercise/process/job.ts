@@ -1,0 +1,26 @@
+import type { Exercise, Specimen } from '../../course/exercises/exercise.ts'
+import type { TextFile } from '../../course/lesson/parse-lesson.ts'
+import type { Slip } from '../code/slip.ts'
+import type { JudgeOptions } from '../judge/judge.ts'
+import type { Verdict } from '../judge/verdict.ts'
+import type { Plan } from '../run/plan.ts'
+
+/** What the judge's process reads from its standard input. */
+export type Job = { readonly exercise: Exercise } & (
+  | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
+  | { readonly kind: 'replay'; readonly source: TextFile; readonly plan: Plan }
+  | { readonly kind: 'prove'; readonly specimens: readonly Specimen[]; readonly seed: number }
+)
+
+/** The state of a job. The process writes each change to it as a line of JSON. */
+export interface Report extends Verdict {
+  /** What a proof has found. */
+  readonly troubles?: readonly Slip[]
+}
+
+/** The file to blame when a job has to be stopped. */
+export const fileOf = (job: Job): string => (job.kind === 'prove' ? job.exercise.id : job.source.file)
+
+export const MEMORY_MB = 256
+
+export const OUT_OF_MEMORY = `The code needs more than ${MEMORY_MB} MB of memory; look for something that keeps growing.`

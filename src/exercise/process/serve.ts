@@ -1,0 +1,35 @@
+import { writeFileSync } from 'node:fs'
+import { json } from 'node:stream/consumers'
+import { Realm } from '../code/realm.ts'
+import { UnusableCode } from '../code/slip.ts'
+import { judge } from '../judge/judge.ts'
+import { prove } from '../judge/prove.ts'
+import { Runner } from '../judge/runner.ts'
+import { fileOf, type Job, type Report } from './job.ts'
+import { startWatchdog } from './watchdog.ts'
+
+const report = (change: Partial<Report>): void => writeFileSync(1, `${JSON.stringify(change)}\n`)
+
+const perform = async (job: Job, realm: Realm): Promise<void> => {
+  if (job.kind === 'prove') {
+    const troubles = await prove(realm, job.exercise, job.specimens, job.seed)
+    return report({ status: troubles.length === 0 ? 'passed' : 'failed', troubles })
+  }
+  const runner = new Runner(realm, job.exercise, job.source)
+  if (job.kind === 'replay') {
+    const replay = await runner.record(runner.checked(job.plan))
+    return report({ status: replay.rule === null ? 'passed' : 'failed', replays: [replay] })
+  }
+  for await (const change of judge(runner, job)) report(change)
+}
+
+/** The whole life of the judge's process: one job. */
+export const serve = async (): Promise<void> => {
+  const job = (await json(process.stdin)) as Job
+  try {
+    await perform(job, new Realm(startWatchdog(fileOf(job))))
+  } catch (error) {
+    if (!(error instanceof UnusableCode)) throw error
+    report({ status: 'unusable', slip: error.slip })
+  }
+}

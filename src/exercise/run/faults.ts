@@ -1,0 +1,116 @@
+import type { Aimed, MachineFault, MessageFault } from '../../../lessons/exercises/netsplit-judge.d.ts'
+import { draw, streams, subjectOf } from '../../sim/draw.ts'
+import type { Word64 } from '../../sim/fnv.ts'
+import type { Cluster } from './cluster.ts'
+import type { Packet } from './packet.ts'
+import type { PlannedFault } from './plan.ts'
+
+type Planned<Kind> = PlannedFault & Kind
+
+/** What the network does with a message. */
+export interface Fate {
+  latencyMs: number
+  isLost: boolean
+  lateMs: number
+  /** How late each duplicate is. */
+  copies: number[]
+}
+
+const isOnMessages = (fault: PlannedFault): fault is Planned<MessageFault> =>
+  fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
+
+const isOnAction = (fault: PlannedFault): fault is Planned<MachineFault> => 'after' in fault
+
+export const isAimed = (fault: PlannedFault): boolean => isOnMessages(fault) || isOnAction(fault)
+
+const isAmong = (names: readonly string[] | undefined, name: string): boolean => names?.includes(name) ?? true
+
+const fits = ({ between, from, to, answers }: MessageFault, packet: Packet): boolean =>
+  isAmong(between, packet.from) &&
+  isAmong(between, packet.to) &&
+  isAmong(from, packet.from) &&
+  isAmong(to, packet.to) &&
+  (answers === undefined || answers === (packet.call !== null))
+
+/** Decides where the aimed faults of a plan strike. */
+export class Faults {
+  /** The faults of the plan with chance taken out: one for each strike. They give the same run, and can be removed one by one. */
+  readonly pinned: PlannedFault[]
+  readonly #cluster: Cluster
+  readonly #onMessages: readonly Planned<MessageFault>[]
+  readonly #onActions: readonly Planned<MachineFault>[]
+  readonly #counts = new Map<string, number>()
+  readonly #strikes = new Map<PlannedFault, number>()
+
+  constructor(cluster: Cluster) {
+    const { faults } = cluster.plan
+    this.#cluster = cluster
+    this.#onMessages = faults.filter(isOnMessages)
+    this.#onActions = faults.filter(isOnAction)
+    this.pinned = faults.filter(fault => !isAimed(fault))
+  }
+
+  /**
+   * Names an opportunity by its cause, as in "the second charge from shop to bank that request 3 led to". A count over the whole run
+   * would move every fault and every latency whenever shrinking removes a request.
+   */
+  moment(what: string): string {
+    const name = `${this.#cluster.origin} ${what}`
+    const count = (this.#counts.get(name) ?? 0) + 1
+    this.#counts.set(name, count)
+    return `${name} ${count}`
+  }
+
+  fateOf(packet: Packet): Fate {
+    const { exercise, plan } = this.#cluster
+    const { from, to, kind, type } = packet
+    const moment = this.moment(`${from}>${to} ${kind} ${type}`)
+    const subject = subjectOf(moment)
+    const within = ([least, most]: readonly [number, number], ordinal: number): number =>
+      least + (most - least) * draw(plan.seed, streams.latency, subject, ordinal)
+    const link = exercise.links.find(({ between }) => between.includes(from) && between.includes(to))
+    const fate: Fate = { latencyMs: within((link ?? exercise).latencyMs, 0), isLost: false, lateMs: 0, copies: [] }
+    let ordinal = 0
+    for (const fault of this.#onMessages) {
+      ordinal++
+      if (!this.#isDue(fault, moment, type) || !fits(fault, packet)) continue
+      if (!this.#strike(fault, Infinity, subject, ordinal)) continue
+      const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
+      const byMs = typeof range === 'number' ? range : Math.ceil(within(range, ordinal))
+      this.pinned.push({ ...fault, moment, byMs })
+      if (fault.kind === 'delay') fate.lateMs += byMs
+      this.#cluster.observeFault({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.lateMs))
+      if (fault.kind === 'lose') return { ...fate, isLost: true }
+      if (fault.kind === 'duplicate') fate.copies.push(byMs)
+    }
+    return fate
+  }
+
+  /** The crash or pause that follows what a machine has just done, if any. */
+  after(machine: string, action: MachineFault['after'], type: string): PlannedFault | undefined {
+    let moment: string | undefined
+    for (const [ordinal, fault] of this.#onActions.entries()) {
+      if (fault.machine !== machine || fault.after !== action) continue
+      moment ??= this.moment(`${machine} ${action} ${type}`)
+      if (!this.#isDue(fault, moment, type) || !this.#strike(fault, 1, subjectOf(moment), ordinal)) continue
+      this.pinned.push({ ...fault, moment })
+      return fault
+    }
+    return undefined
+  }
+
+  #isDue(fault: Planned<Aimed>, moment: string, type: string): boolean {
+    if ((fault.moment ?? moment) !== moment || (fault.type ?? type) !== type) return false
+    const { nowMs, exercise, isFinishing } = this.#cluster
+    return !isFinishing && nowMs >= (fault.atMs ?? 0) && nowMs < (fault.untilMs ?? exercise.stormMs)
+  }
+
+  #strike(fault: Planned<Aimed>, usualTimes: number, subject: Word64, ordinal: number): boolean {
+    if (fault.moment !== undefined) return true
+    const strikes = this.#strikes.get(fault) ?? 0
+    if (strikes >= (fault.times ?? usualTimes)) return false
+    if (draw(this.#cluster.plan.seed, streams.loss, subject, ordinal) >= (fault.chance ?? 1)) return false
+    this.#strikes.set(fault, strikes + 1)
+    return true
+  }
+}
