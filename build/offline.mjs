@@ -23,7 +23,7 @@ try {
   if (existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(join(folder, 'START-HERE.txt')))
     throw new Error('it has other files in it')
   rmSync(join(folder, 'dist'), { recursive: true, force: true })
-  for (const part of ['bin', 'dist', 'docs', 'lessons/template', 'README.md', 'LICENSE'])
+  for (const part of ['bin', 'dist', 'docs', 'lessons/template', 'lessons/exercises', 'README.md', 'LICENSE'])
     cpSync(join(project, part), join(folder, part), { recursive: true })
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
   writeFileSync(join(folder, 'netsplit.js'), "require('./bin/netsplit.js')\n")

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
+const EXERCISE_API = ['lessons/exercises/netsplit.d.ts', 'lessons/exercises/netsplit-judge.d.ts']
+
 /** Each folder of src/ and what it may import besides itself. */
 const LAYERS: { readonly [layer: string]: readonly string[] } = {
   kernel: [],
@@ -11,10 +13,11 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   lab: ['kernel', 'sim', 'protocols', 'check'],
   files: [],
   course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab'],
+  exercise: ['files', 'kernel', 'sim', 'check', 'course', ...EXERCISE_API],
   progress: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course'],
-  tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress'],
-  tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
-  cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'progress', 'tui'],
+  tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress'],
+  tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress', 'tui'],
+  cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress', 'tui'],
 }
 /** The only files directly in src/. They may import from every layer, and nothing imports them. */
 const ENTRY_POINTS = ['src/main.ts']

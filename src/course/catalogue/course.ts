@@ -1,3 +1,4 @@
+import type { ExerciseSummary } from '../exercises/exercise.ts'
 import type { CourseFile } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 
@@ -33,6 +34,7 @@ export type GalleryEntry = CourseFile['gallery'][number]
 /** The whole course, as start-up reads it. */
 export interface CourseIndex {
   readonly tracks: readonly Track[]
+  readonly exercises: readonly ExerciseSummary[]
   readonly gallery: readonly GalleryEntry[]
   readonly misconceptions: Misconceptions
 }

@@ -12,6 +12,15 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
 
 export type ExerciseSummary = Pick<Exercise, 'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules'>
 
+export const exerciseSummary = ({ id, title, about, after, minutes, rules }: Exercise): ExerciseSummary => ({
+  id,
+  title,
+  about,
+  after,
+  minutes,
+  rules,
+})
+
 /** A solution that tests the judge. `breaks` is the rule that it must break, or null if it must pass. */
 export interface Specimen extends TextFile {
   readonly breaks: string | null

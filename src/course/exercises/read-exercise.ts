@@ -70,6 +70,12 @@ export const exerciseFolders = (course: string): readonly string[] =>
     .map(name => join(course, 'exercises', name))
     .filter(folder => findFile(folder, 'exercise.yaml'))
 
+/** The exercises of a course, in their order. Throws ContentError. */
+export const readExercises = (course: string): readonly Exercise[] =>
+  exerciseFolders(course)
+    .map(readExercise)
+    .sort((a, b) => a.order - b.order)
+
 /** The solutions in `right/` and `wrong/`. Throws ContentError. */
 export const readSpecimens = (folder: string, { rules }: Exercise): readonly Specimen[] => {
   const filesOf = (kind: string) =>

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import { allLessons } from '../catalogue/course.ts'
 import { glossarySchema } from '../catalogue/glossary.ts'
+import { exerciseSchema } from '../exercises/exercise-schema.ts'
 import { frontMatterSchema } from '../lesson/front-matter.ts'
 import { misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { quizSchema } from '../quiz/quiz-item.ts'
@@ -16,6 +17,7 @@ const schemas = {
   course: courseSchema,
   lesson: frontMatterSchema,
   lab: labSchema,
+  exercise: exerciseSchema,
   quiz: quizSchema,
   glossary: glossarySchema,
   misconceptions: misconceptionsSchema,
@@ -28,6 +30,7 @@ export const compileCourse = (from: string, to: string): void => {
   mkdirSync(join(to, 'schema'), { recursive: true })
   write(contentFiles.index, course.index)
   write(contentFiles.glossary, course.glossary())
+  write(contentFiles.exercises, course.exercises())
   write(contentFiles.atlas, course.atlas())
   write(contentFiles.labs, course.labs)
   write(contentFiles.firstLabs, course.firstLabs())

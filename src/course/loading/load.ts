@@ -4,6 +4,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { System } from '../atlas/system.ts'
 import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
+import type { Exercise } from '../exercises/exercise.ts'
 import type { ShippedLab } from '../first-format/first-format.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from './content-error.ts'
@@ -23,6 +24,7 @@ export interface Course {
   readonly index: CourseIndex
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
+  exercises(): readonly Exercise[]
   glossary(): readonly GlossaryEntry[]
   /** The real systems. */
   atlas(): readonly System[]
@@ -36,6 +38,7 @@ export interface Course {
 export const contentFiles = {
   index: 'course.json',
   glossary: 'glossary.json',
+  exercises: 'exercises.json',
   labs: 'labs.json',
   atlas: 'atlas.json',
   firstLabs: 'first-labs.json',
@@ -61,6 +64,7 @@ export const openCompiled = (folder: string): Course => {
       if (!allLessons(index).some(lesson => lesson.id === id)) throw noSuchLesson(id, index)
       return read(contentFiles.lesson(id)) as Lesson
     },
+    exercises: () => read(contentFiles.exercises) as readonly Exercise[],
     glossary: () => read(contentFiles.glossary) as readonly GlossaryEntry[],
     atlas: () => read(contentFiles.atlas) as readonly System[],
     firstLabs: () => read(contentFiles.firstLabs) as readonly ShippedLab[],

@@ -7,6 +7,8 @@ import { parseAtlas } from '../atlas/parse-atlas.ts'
 import type { System } from '../atlas/system.ts'
 import type { CourseIndex, LessonSummary } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
+import { exerciseSummary } from '../exercises/exercise.ts'
+import { readExercises } from '../exercises/read-exercise.ts'
 import type { ShippedLab } from '../first-format/first-format.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import {
@@ -123,7 +125,13 @@ export const parseCourse = (
       { file: join(folder, 'course.yaml') },
       `there is no lesson ${lost.lesson} with a goal ${lost.goal}; correct the gallery run ${lost.id}`,
     )
-  const index: CourseIndex = { tracks, gallery, misconceptions: shared.misconceptions }
+  const exercises = readExercises(folder)
+  const index: CourseIndex = {
+    tracks,
+    exercises: exercises.map(exerciseSummary),
+    gallery,
+    misconceptions: shared.misconceptions,
+  }
   const labs = parseLabs(join(folder, 'labs'), laboratory, remember)
   return {
     index,
@@ -132,6 +140,7 @@ export const parseCourse = (
       if (!lesson) throw noSuchLesson(id, index)
       return lesson
     },
+    exercises: () => exercises,
     glossary: () => shared.glossary,
     atlas: () => atlas,
     firstLabs: () => bundled?.firstLabs() ?? readFirstLabs(join(folder, 'first-labs'), laboratory),

@@ -33,6 +33,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     ReturnStatement: node => {
       if (node.argument) wrap(node.argument, ` __meter.returns(${lineOf(node)},(`, '))')
     },
+    // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CallExpression: ({ callee, arguments: [name] }) => {
       if (callee.type === 'Identifier' && callee.name === 'require' && name?.type === 'Literal')
         onImport(String(name.value), lineOf(callee))

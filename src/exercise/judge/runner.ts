@@ -56,7 +56,7 @@ export class Runner {
     const chance = new Chance(seed, `day ${index}`)
     const random: Random = {
       int: (least, most) => chance.between(least, most),
-      pick: items => chance.of(items),
+      pick: items => items[chance.between(0, items.length - 1)]!,
       chance: probability => chance.next() < probability,
     }
     const { day, goodDay = () => ({ ...day(random), faults: [] }) } = this.#judge

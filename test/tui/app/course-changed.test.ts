@@ -53,7 +53,7 @@ describe('a lesson whose files are saved while it is open', () => {
     const { lesson } = trial
     trial.send({
       type: 'course-changed',
-      course: { tracks: [], gallery: [], misconceptions: {} },
+      course: { tracks: [], exercises: [], gallery: [], misconceptions: {} },
       labs: [],
       lessons: [],
     })
