@@ -61,3 +61,8 @@ export const aboutLabels = (presets: readonly Preset[]): string => {
   const used = Object.entries(LABEL_PARTS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
   return [ABOUT_PACELC, ...used.map(([, means]) => means)].join(' ')
 }
+
+export const ABOUT_COMPARISON =
+  'Three real servers, 10 ms apart in network namespaces, went through the same two experiments. The leader was cut off three times for each setting.'
+
+export const comparisonHeading = ({ name }: System, version: string): string => `Compared with ${name} ${version}`

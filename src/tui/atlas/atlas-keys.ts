@@ -3,7 +3,7 @@ import { openExhibit, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { Context } from '../screen/context.ts'
 import type { Turn } from '../screen/turn.ts'
 import type { CompareWith, Comparison, SystemState } from './atlas-state.ts'
-import { PAGES, type Tried, tryNext, tryPreset } from './atlas-state.ts'
+import { pagesOf, type Tried, tryNext, tryPreset } from './atlas-state.ts'
 
 const STEPS: { readonly [action: string]: number } = { next: 1, right: 1, down: 1, previous: -1, left: -1, up: -1 }
 
@@ -31,7 +31,7 @@ export const systemKey = (state: SystemState, key: Pressed, { atlas }: Context):
   if (key.id === 'c') return { state, opens: { kind: 'compare-with', first: tried, at: atlas[0]?.id ?? '' } }
   const index = Number(key.id) - 1
   if (index in tried.system.presets) return { state: { page, tried: tryPreset(tried.system, index) }, front: 'stage' }
-  return { state: { tried, page: moved(page, PAGES.length, key) }, front: 'words' }
+  return { state: { tried, page: moved(page, pagesOf(tried.system).length, key) }, front: 'words' }
 }
 
 export const comparisonKey = ({ sides, row }: Comparison, key: Pressed): Turn<Comparison> => {

@@ -17,8 +17,11 @@ export const tryPreset = (system: System, index: number): Tried => {
 
 export const tryNext = ({ system, preset }: Tried): Tried => tryPreset(system, system.presets.indexOf(preset) + 1)
 
+const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
+export type SystemPage = (typeof PAGES)[number]
+
 /** The pages about a system, in order. */
-export const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut'] as const
+export const pagesOf = (system: System): readonly SystemPage[] => PAGES.filter(page => system[page] !== null)
 
 export type SystemState = { readonly tried: Tried; readonly page: number }
 

@@ -1,5 +1,13 @@
 import type { ReactNode } from 'react'
-import { ABOUT_EVERY_MODEL, ABOUT_OVERLAP, aboutLabels, HEADINGS, type System } from '../../course/atlas/system.ts'
+import {
+  ABOUT_COMPARISON,
+  ABOUT_EVERY_MODEL,
+  ABOUT_OVERLAP,
+  aboutLabels,
+  comparisonHeading,
+  HEADINGS,
+  type System,
+} from '../../course/atlas/system.ts'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { blankLine, type Line, line, spread } from '../line.ts'
 import type { ViewProps } from '../screen/context.ts'
@@ -10,19 +18,24 @@ import { Prose } from '../words/prose.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
 import type { SystemState } from './atlas-state.ts'
-import { PAGES, type Tried } from './atlas-state.ts'
+import { pagesOf, type SystemPage, type Tried } from './atlas-state.ts'
 import { answerCell, mapAt, requestCell } from './results.ts'
-
-type Page = (typeof PAGES)[number]
 
 const paragraph = (...text: readonly Inline[]): Block => ({ kind: 'paragraph', text })
 
-const wordsOf = (system: System, page: Page): readonly Block[] => {
-  if (page === 'settings')
-    return Object.entries(system.settings).map(([name, does]) =>
-      paragraph({ text: name, style: 'code' }, { text: `: ${does}` }),
-    )
-  return [paragraph({ text: page === 'failure' ? system.failure.says : system[page] })]
+const wordsOf = (system: System, page: SystemPage): readonly Block[] => {
+  const heading = (text: string): Block => paragraph({ text, style: 'strong' })
+  if (page === 'comparedWith') {
+    const { version = '', says = '' } = system.comparedWith ?? {}
+    return [heading(comparisonHeading(system, version)), paragraph({ text: says })]
+  }
+  const words =
+    page === 'settings'
+      ? Object.entries(system.settings).map(([name, does]) =>
+          paragraph({ text: name, style: 'code' }, { text: `: ${does}` }),
+        )
+      : [paragraph({ text: page === 'failure' ? system.failure.says : system[page] })]
+  return [heading(HEADINGS[page]), ...words]
 }
 
 /** The settings to choose from. A small screen has room for the chosen one only. Labels stand only where they are explained. */
@@ -61,7 +74,7 @@ const experimentRows = (tried: Tried, isCut: boolean, layout: Layout, theme: The
   return [...rows, blankLine, ...mapAt(experiment, shown, width, MAP_ROWS, theme)]
 }
 
-const stageOf = (tried: Tried, page: Page, layout: Layout, theme: Theme): readonly Line[] => {
+const stageOf = (tried: Tried, page: SystemPage, layout: Layout, theme: Theme): readonly Line[] => {
   const paragraphs = (...texts: readonly string[]): readonly Line[] =>
     texts.flatMap(text => [blankLine, ...wrap(text, layout.stageColumns - 1)])
   const section = (title: string, ...texts: readonly string[]): readonly Line[] => [
@@ -71,6 +84,7 @@ const stageOf = (tried: Tried, page: Page, layout: Layout, theme: Theme): readon
   const { failure, sources } = tried.system
   if (page === 'settings')
     return [...presetRows(tried, layout, theme, true), ...paragraphs(tried.preset.says, aboutLabels([tried.preset]))]
+  if (page === 'comparedWith') return section('How it was compared', ABOUT_COMPARISON)
   if (page === 'leftOut') return section('In every model', ABOUT_EVERY_MODEL, ABOUT_OVERLAP)
   if (page === 'failure')
     return [...section('Source', failure.source), blankLine, ...section('Sources of the other pages', ...sources)]
@@ -80,14 +94,15 @@ const stageOf = (tried: Tried, page: Page, layout: Layout, theme: Theme): readon
 /** A real system: what its documentation says on the left, what its model does on the right. */
 export const SystemScreen = ({ context, state }: ViewProps<SystemState>): ReactNode => {
   const { system, preset } = state.tried
-  const page = PAGES[state.page] ?? PAGES[0]
+  const pages = pagesOf(system)
+  const page = pages[state.page] ?? 'duringPartition'
   const count = system.presets.length
   return (
     <Screen
       context={context}
       title={preset.lab.title}
-      place={<Say style="old">{`page ${state.page + 1} of ${PAGES.length}`}</Say>}
-      words={<Prose blocks={[paragraph({ text: HEADINGS[page], style: 'strong' }), ...wordsOf(system, page)]} />}
+      place={<Say style="old">{`page ${state.page + 1} of ${pages.length}`}</Say>}
+      words={<Prose blocks={wordsOf(system, page)} />}
       stage={stageOf(state.tried, page, layoutOf(context.size), context.theme)}
       keys={[
         ...(count > 1 ? [{ key: `1-${count}`, label: 'choose a setting' }] : []),

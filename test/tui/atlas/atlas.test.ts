@@ -38,6 +38,11 @@ test.each(SIZES)('two systems stand side by side at $columns x $rows', size => {
   expect(shown(trial.press('2'))).toMatch(/last write wins.*\$300 +Lost after an OK +\$300/s)
 })
 
+test('only a system that was compared with real servers has a page about that', () => {
+  expect(shown(pageAbout('zookeeper').press('left'))).toMatch(/page 6 of 6.*Compared with ZooKeeper 3\.8\.0/s)
+  expect(shown(pageAbout('riak').press('left'))).toContain('page 5 of 5')
+})
+
 test('the search finds a system', () => {
   const trial = new Trial(course).press('/ v o l t')
   expect(shown(trial)).toContain('VoltDB')
@@ -63,7 +68,13 @@ test.each(SIZES)('all texts fit at $columns x $rows', size => {
     .flatMap(({ settings, failure, sources, presets, ...system }) => [
       ...[
         Object.entries(settings).map(parts => parts.join(': ')),
-        ...[system.duringPartition, system.withoutPartition, failure.says, system.leftOut].map(text => [text]),
+        ...[
+          system.duringPartition,
+          system.withoutPartition,
+          failure.says,
+          system.leftOut,
+          system.comparedWith?.says ?? '',
+        ].map(text => [text]),
       ].filter(texts => height(texts, wordColumns) > rows),
       ...[[failure.source, 'a heading', ...sources]].filter(texts => height(texts, stageColumns) > rows),
       ...presets.map(({ says }) => says).filter(says => wrap(says, stageColumns - 1).length > 3),

@@ -1,8 +1,10 @@
 import { answerText, type Experiment, withCut, withoutCut } from '../../../course/atlas/experiment.ts'
 import {
+  ABOUT_COMPARISON,
   ABOUT_EVERY_MODEL,
   ABOUT_OVERLAP,
   aboutLabels,
+  comparisonHeading,
   HEADINGS,
   type Preset,
   presetsOf,
@@ -53,6 +55,9 @@ const systemText = (system: System): readonly string[] => [
   ...system.presets.flatMap(presetText),
   ...section(HEADINGS.failure, system.failure.says, `Source: ${system.failure.source}`),
   ...section(HEADINGS.leftOut, system.leftOut, '', ABOUT_EVERY_MODEL),
+  ...(system.comparedWith === null
+    ? []
+    : section(comparisonHeading(system, system.comparedWith.version), ABOUT_COMPARISON, '', system.comparedWith.says)),
   ...section('Sources', ...system.sources),
 ]
 
