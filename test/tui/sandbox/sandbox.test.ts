@@ -1,5 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
+import { labOf } from '../../../src/course/loading/laboratory.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { makeRuns } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundTask } from '../../../src/tui/app/model.ts'
 import { choicesOf, lettered } from '../../../src/tui/sandbox/sandbox-state.ts'
@@ -169,6 +171,16 @@ test('a partition stands in the timeline from the cut to the repair', () => {
     true,
     false,
   ])
+})
+
+test('% tells broken promises from allowed behaviour, and warns of a command that was left out', () => {
+  const trial = atRaft().press('%')
+  const lab = labOf(course.labs.find(({ name }) => name === 'raft')!.lab)
+  const commands = parseScript('k@1 p@1000 b@2000 r@3000 w@3100', lab.names)
+  trial.send({ type: 'swept', runs: makeRuns(lab, { seed: 1, settings: { reads: 'local' }, commands }, 0, 2) })
+  expect(stripVTControlCharacters(trial.rows.join('\n'))).toMatch(
+    /broken promises.*not linearizable.*an old value.*allowed.*does not serve.*k@1 was not carried out in 2/s,
+  )
 })
 
 test('% shows how many of a thousand runs like this one have each finding, and any key goes back', () => {
