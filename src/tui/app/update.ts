@@ -3,6 +3,7 @@ import { incidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { actionOf, type Pressed } from '../keymap.ts'
 import { lessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { areEqual } from '../lesson/lesson-state.ts'
+import { takeawayKey } from '../lesson/takeaway.ts'
 import { sanitize } from '../plain.ts'
 import { quizKey } from '../quiz/quiz-keys.ts'
 import { lookBackKey } from '../review/look-back.ts'
@@ -143,7 +144,10 @@ const onAction = (model: Model, screen: Screen, key: Pressed): Updated => {
 const onScreenKey = (model: Model, screen: Screen, key: Pressed): Updated => {
   switch (screen.kind) {
     case 'lesson':
-      return applyLessonTurn(model, lessonKey(screen.state, key, model.progress))
+      return applyLessonTurn(
+        model,
+        takeawayKey(screen.state, key, model) ?? lessonKey(screen.state, key, model.progress),
+      )
     case 'incident':
       return applyTurn(model, screen.kind, incidentKey(screen.state, key, model))
     case 'sandbox':

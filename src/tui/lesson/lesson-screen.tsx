@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { announced } from '../../lab/story/tell-run.ts'
 import { followingLesson } from '../home/next-lesson.ts'
@@ -26,6 +27,7 @@ import { voteHints } from '../workshop/vote.ts'
 import type { Role } from '../workshop/workshop.ts'
 import { isLastPage, type LessonState, pageOf, stillToCome } from './lesson-state.ts'
 import { repeatsPage } from './prediction-scene.ts'
+import { takeawayView } from './takeaway.ts'
 import { TaskBox, Verdict } from './task.tsx'
 
 /** How far one has come: a dot a page. The first page says how long the lesson takes; in a workshop the key of the sign stands there. */
@@ -113,6 +115,7 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
       more,
     ]
   }
+  if (takesWholeWidth(page)) return [{ key: 'enter', label: next }, more]
   return [
     { key: 'enter', label: task.kind === 'predict' ? 'to the end' : next },
     ...(plays && !running.session.ended ? [{ key: 'space', label: running.playing ? 'stop' : 'run' }] : []),
@@ -211,6 +214,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       ...(vote && task.kind === 'predict' ? [PAGE_BEFORE] : []),
     ),
   }
+  if (takesWholeWidth(page)) return <Screen {...common} {...takeawayView(state, context)} />
   if (state.view === 'timeline' && layout.beside && !theme.isRead) {
     const rows = drawTimeline(storyOf(running), lanesOfRun(running), size.columns - 2, layout.rows, theme)
     return <Screen {...common} whole={rows} />

@@ -63,6 +63,8 @@ export interface LessonState {
   readonly givenSettings: Settings
   /** The timeline in the place of words and map. */
   readonly view: 'page' | 'timeline'
+  /** How many rows of a takeaway are above the screen (default 0). */
+  readonly scrolled?: number
   /** Enter was pressed over an open task: pressed once more it goes on all the same. */
   readonly warned: boolean
   /** The questions as they were left by somebody who has gone back to read something again. */

@@ -2,6 +2,7 @@ import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { type Line, paintLines, plainText } from '../line.ts'
 import { Rows } from '../terminal/rows.tsx'
+import { WordColumns } from '../words/prose.tsx'
 import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
 import type { Context } from './context.ts'
@@ -88,7 +89,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
             flexDirection="column"
             overflowY="hidden"
           >
-            {words}
+            <WordColumns value={props.wordColumns ?? layout.wordColumns}>{words}</WordColumns>
           </Box>
         ) : null}
         {showsStage ? <Rows rows={painted} width={layout.stageColumns} height={rows} /> : null}

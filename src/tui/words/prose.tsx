@@ -1,12 +1,13 @@
 import { Box, Text, Transform } from 'ink'
-import { memo, type ReactNode } from 'react'
+import { createContext, memo, type ReactNode, useContext } from 'react'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
-import { plainText } from '../line.ts'
+import { paintLines } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
+import { Rows } from '../terminal/rows.tsx'
 import { wrap } from '../wrap.ts'
 import { proseLines, signOf, spansOf } from './prose-lines.ts'
-import { Say } from './say.tsx'
+import { Say, useTheme } from './say.tsx'
 
 /** Ink leaves the blank at which a line was broken at the start of the next one. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: styles are escape sequences
@@ -40,6 +41,16 @@ export const Hanging = ({ sign, children }: { readonly sign: ReactNode; readonly
   </Box>
 )
 
+/** The width of the pane that holds the words (default: that of a terminal of 80x24). */
+export const WordColumns = createContext(30)
+
+const Table = ({ block }: { readonly block: Block }): ReactNode => {
+  const theme = useTheme()
+  const columns = useContext(WordColumns)
+  const rows = paintLines(proseLines([block], columns, theme.isRead), theme)
+  return <Rows rows={rows} width={columns} height={rows.length} />
+}
+
 const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
   switch (block.kind) {
     case 'paragraph':
@@ -66,7 +77,7 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
     case 'code':
       return <Say style="accent">{block.lines.map(line => (block.margin ?? '') + sanitizeLine(line)).join('\n')}</Say>
     case 'table':
-      return <Say>{proseLines([block], 30).map(plainText).join('\n')}</Say>
+      return <Table block={block} />
     default:
       return assertNever(block)
   }

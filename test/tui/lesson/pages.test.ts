@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { type Block, textsOf } from '../../../src/course/lesson/prose.ts'
+import { takesWholeWidth } from '../../../src/course/lesson/takeaway.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { pageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentItem } from '../../../src/tui/quiz/quiz-state.ts'
@@ -22,17 +23,12 @@ const SIZES = [
   { columns: 120, rows: 40 },
 ]
 
-const wordsOf = (blocks: readonly Block[]): string =>
-  blocks
-    .map(block =>
-      block.kind === 'code'
-        ? block.lines.join(' ')
-        : textsOf(block)
-            .flat()
-            .map(({ text }) => text)
-            .join(''),
-    )
-    .join(' ')
+/** The cells of a table can wrap side by side, so their words are looked for one by one. */
+const phrasesOf = (block: Block): readonly string[] => {
+  if (block.kind === 'code') return [block.lines.join(' ')]
+  const texts = textsOf(block).map(inlines => inlines.map(({ text }) => text).join(''))
+  return block.kind === 'table' ? texts.flatMap(text => text.split(' ')) : texts
+}
 
 /** The left part of the screen as one text, so that a sentence can be looked for whatever its line breaks. */
 const leftOf = (rows: readonly string[], columns: number): string =>
@@ -44,7 +40,7 @@ const leftOf = (rows: readonly string[], columns: number): string =>
 const missing = (trial: Trial, said: readonly string[]): readonly string[] => {
   const { rows } = trial
   const { columns } = trial.model.size
-  const text = leftOf(rows, columns < 110 ? 32 : 44)
+  const text = leftOf(rows, takesWholeWidth(pageOf(trial.lesson)) ? columns : columns < 110 ? 32 : 44)
   const lost = said.map(one => one.replace(/\s+/g, ' ').trim()).filter(one => !text.includes(one))
   return [
     ...lost,
@@ -75,12 +71,13 @@ const saidBy = (trial: Trial): readonly string[] => {
         : task.kind === 'answer'
           ? [task.prediction.options[task.said]?.say ?? '']
           : []
-  return [page.title, ...page.blocks.map(block => wordsOf([block])), ...asks]
+  return [page.title, ...page.blocks.flatMap(phrasesOf), ...asks]
 }
 
 /** What a machine should say and its card has no room for; keys that are not in the row of keys. */
 const overfull = (trial: Trial): readonly string[] => {
   const { running, task } = trial.lesson
+  if (takesWholeWidth(pageOf(trial.lesson))) return []
   const { keys, views } = pageOf(trial.lesson)
   const { rows } = trial
   const { settings, lab } = running.session
