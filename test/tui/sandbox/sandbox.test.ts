@@ -175,7 +175,7 @@ test('a partition stands in the timeline from the cut to the repair', () => {
 
 test('% tells broken promises from allowed behaviour, and warns of a command that was left out', () => {
   const trial = atRaft().press('%')
-  const lab = labOf(course.labs.find(({ name }) => name === 'raft')!.lab)
+  const lab = labOf(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
   const commands = parseScript('k@1 p@1000 b@2000 r@3000 w@3100', lab.names)
   trial.send({ type: 'swept', runs: makeRuns(lab, { seed: 1, settings: { reads: 'local' }, commands }, 0, 2) })
   expect(stripVTControlCharacters(trial.rows.join('\n'))).toMatch(
