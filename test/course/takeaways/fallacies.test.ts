@@ -20,6 +20,11 @@ takeaway('fallacies/reliable', 'charges once when a reply is lost and the bank i
   expect([reply.status, bank.charges.size]).toEqual([200, 1])
 })
 
+takeaway('fallacies/reliable', 'retries while the bank is busy with the same key, or limits the rate', async load => {
+  const reply = await load(flakyBank(409, 429, 200)).pay('/charges', 'payment-1', '$30')
+  expect(reply.status).toBe(200)
+})
+
 takeaway('fallacies/reliable', 'does not retry a refusal', async load => {
   const reply = await load(flakyBank(402, 200)).pay('/charges', 'payment-1', '$30')
   expect(reply.status).toBe(402)
