@@ -26,13 +26,13 @@ export class Canvas {
   readonly height: number
   readonly #theme: Theme
   readonly #glyphs: (string | undefined)[]
-  readonly #textStyles: Int16Array
   /** Braille bits; without Unicode the code of an ASCII character. */
   readonly #dots: Uint8Array
-  readonly #dotStyles: Int16Array
+  readonly #cellStyles: Int16Array
   readonly #styles: Style[] = []
   readonly #prominence: number[] = []
   readonly #styleIds = new Map<string, number>()
+  #hasWide = false
 
   /** Size in cells. */
   constructor(width: number, height: number, theme: Theme) {
@@ -41,9 +41,8 @@ export class Canvas {
     this.#theme = theme
     const cells = this.width * this.height
     this.#glyphs = new Array<string | undefined>(cells).fill(undefined)
-    this.#textStyles = new Int16Array(cells)
     this.#dots = new Uint8Array(cells)
-    this.#dotStyles = new Int16Array(cells).fill(NOTHING)
+    this.#cellStyles = new Int16Array(cells).fill(NOTHING)
   }
 
   /** Writes at cell (x, y). A wide character that would be cut at an edge is left out. */
@@ -61,10 +60,11 @@ export class Canvas {
 
   #put(x: number, y: number, character: string, width: number, style: number): void {
     const first = y * this.width + x
+    this.#hasWide ||= width > 1
     for (let i = first; i < first + width; i++) {
-      this.#detach(i)
+      if (this.#hasWide) this.#detach(i)
       this.#glyphs[i] = i === first ? character : ''
-      this.#textStyles[i] = style
+      this.#cellStyles[i] = style
     }
   }
 
@@ -120,9 +120,10 @@ export class Canvas {
   #dot(x: number, y: number, style: number, slope: number): void {
     if (x < 0 || y < 0 || x >= this.width * DOTS_ACROSS || y >= this.height * DOTS_DOWN) return
     const cell = (y >> 2) * this.width + (x >> 1)
-    const known = this.#dotStyles[cell] ?? NOTHING
+    if (this.#glyphs[cell] !== undefined) return
+    const known = this.#cellStyles[cell] ?? NOTHING
     const wins = known === NOTHING || (this.#prominence[style] ?? 0) >= (this.#prominence[known] ?? 0)
-    if (wins) this.#dotStyles[cell] = style
+    if (wins) this.#cellStyles[cell] = style
     if (slope === 0) this.#dots[cell] = (this.#dots[cell] ?? 0) | (BITS[x & 1]?.[y & 3] ?? 0)
     else if (wins) this.#dots[cell] = slope === FLAT ? (FLAT_SIGNS.charCodeAt(y & 3) ?? FLAT) : slope
   }
@@ -173,7 +174,7 @@ export class Canvas {
   }
 
   #styleAt(cell: number): number {
-    return (this.#glyphs[cell] === undefined ? this.#dotStyles[cell] : this.#textStyles[cell]) ?? NOTHING
+    return this.#cellStyles[cell] ?? NOTHING
   }
 }
 

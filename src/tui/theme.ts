@@ -23,11 +23,11 @@ export type Tone =
 /** One meaning, or several at once: `['message', 'old']`. */
 export type Style = Tone | readonly Tone[]
 
-/** SGR codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. */
+/** SGR codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. Yellow is not used, because it fades on white. */
 const IN_COLOUR: Readonly<Record<Tone, readonly number[]>> = {
   plain: [],
   ok: [32],
-  unknown: [33],
+  unknown: [35],
   bad: [31],
   fresh: [1],
   old: [2],

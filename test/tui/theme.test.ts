@@ -10,7 +10,7 @@ const ascii = createTheme({ colour: false, unicode: false })
 describe('in colour', () => {
   it('styles by meaning with the sixteen colours of the terminal', () => {
     expect(colour.paint('ok', 'yes')).toBe('\x1b[32myes\x1b[0m')
-    expect(colour.paint('unknown', '?')).toBe('\x1b[33m?\x1b[0m')
+    expect(colour.paint('unknown', '?')).toBe('\x1b[35m?\x1b[0m')
     expect(colour.paint('bad', 'no')).toBe('\x1b[31mno\x1b[0m')
     expect(colour.paint('plain', 'x')).toBe('x')
   })

@@ -40,8 +40,7 @@ workloads:
   buying: { clients: [buyers], ratePerS: 2, every: even, mix: { add: 1 }, keys: [sold], count: 20 }
 charts:
   - title: buyers
-    bars:
-      - { say: came, measure: operations of buyers }
+    rates:
       - { say: got an answer, measure: ok of buyers }
       - { say: gave up, measure: unserved of buyers }
 map:
@@ -78,7 +77,8 @@ story:
   leaves out: ""
   asks add: "An order comes from {client}"
   answered add: "The order from {client} is done"
-  unanswered: "One of the {client} gives up"
+  unanswered read: "A reader gives up // {times} readers give up"
+  unanswered add: "A buyer gives up // {times} buyers give up"
   ledger applied: "{by} writes what it read, plus 1"
   reads: "{node} takes the lock and reads {value}"
   lease ran out: The lock expires

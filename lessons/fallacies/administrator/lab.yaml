@@ -46,8 +46,8 @@ story:
   answered put: "{client} has paid"
   asks add: ""
   answered add: ""
-  refused add: A purchase fails
-  unanswered add: A purchase fails
+  refused add: "A purchase fails // {times} purchases fail"
+  unanswered add: "A purchase fails // {times} purchases fail"
   refused-at-live-node: ""
   now ready: "{node} {accepts|accept} both certs"
   now moved: "{node} {shows|show} the new cert"

@@ -47,7 +47,7 @@ story:
   completes the majority: ""
   asks write: ""
   answered write: ""
-  unanswered: A request gets no answer
+  unanswered: "A request gets no answer // {times} requests get no answer"
   refused-at-live-node: ""
   asks put: The backup starts
   answered put: The backup is done

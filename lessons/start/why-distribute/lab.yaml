@@ -29,8 +29,8 @@ called: { front: front }
 story:
   asks read: ""
   answered read: ""
-  refused read: A request fails
-  unanswered read: A request fails
+  refused read: "A request fails // {times} requests fail"
+  unanswered read: "A request fails // {times} requests fail"
   lost request: "{from} goes on asking {to}"
   lost answer: ""
   refused-at-live-node: ""

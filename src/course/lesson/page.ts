@@ -3,6 +3,7 @@ import { suggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { Block } from './prose.ts'
+import { type Choice, isChoice } from './view-choice.ts'
 
 /** What a page asks of the learner. */
 export type Task =
@@ -21,7 +22,7 @@ export type Task =
 
 /** The pictures that a page can put on the stage. */
 export const VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
-export type ViewName = (typeof VIEWS)[number]
+export type ViewName = (typeof VIEWS)[number] | Choice
 
 /** One page of a lesson: a heading, what it needs of the stage, and words. */
 export interface Page {
@@ -73,7 +74,7 @@ export const PAGE_SETTINGS = {
   show: {
     example: 'show: map bars',
     means:
-      'What is on the stage: `map`, `story`, `bars` for numbers, `tradeoff` for waiting against old reads, `lanes` for order (default `map story`; a page of words only leaves the picture of the page before). `logs` sorts the sentences by the `clock` of each machine, and `ids` groups them by request instead. `causes` marks what can have led to the current sentence. `chatter` adds heartbeats and the like.',
+      'What is on the stage: `map`, `story`, `bars` for numbers, `tradeoff` for waiting against old reads, `lanes` for order (default `map story`; a page of words only leaves the picture of the page before). `logs` sorts the sentences by the `clock` of each machine, and `ids` groups them by request instead. `causes` marks what can have led to the current sentence. `chatter` adds heartbeats and the like. `cards=NAME` picks one of the `cardSets` of the lab, and `chart=ID` a chart for `bars`.',
   },
   id: {
     example: 'id: one-room-left',
@@ -194,14 +195,16 @@ const viewsOf = (settings: PageOptions, file: string, before: Draft | undefined)
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isWordsOnly = [...settings.keys()].every(name => ['show', 'questions', 'id', 'number'].includes(name))
   const named = words(value)
-    .filter(word => word !== 'chatter')
+    .filter(word => word !== 'chatter' && !isChoice(word))
     .map(word => {
       const view = VIEWS.find(name => name === word)
       if (view === undefined)
         throw new ContentError({ file, line }, `"${word}" cannot be shown; ${suggestion(word, [...VIEWS, 'chatter'])}`)
       return view
     })
-  return named.length > 0 ? named : isWordsOnly && before !== undefined ? before.views : USUAL_VIEWS
+  const views = named.length > 0 ? named : isWordsOnly && before !== undefined ? before.views : USUAL_VIEWS
+  const choices = words(value).filter(isChoice)
+  return choices.length === 0 ? views : [...views.filter(view => !isChoice(view)), ...choices]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, before: Draft | undefined): Draft => {

@@ -13,6 +13,7 @@ import { type FrontMatter, frontMatterSchema } from './front-matter.ts'
 import { type Lesson, puzzleLabId } from './lesson.ts'
 import { type Page, parsePages } from './page.ts'
 import { withPuzzleKeys } from './puzzle-page.ts'
+import { chosenIn } from './view-choice.ts'
 
 /** A content file: its name for messages, and its text. */
 export interface TextFile {
@@ -214,6 +215,14 @@ const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
   const wrong = names.asked.find(name => !names.known.includes(name))
   if (wrong !== undefined)
     throw new ContentError({ file, line: page.line }, unknownName(names.what, wrong, names.known))
+  const choices = { cards: Object.keys(lab.cardSets ?? {}), chart: (lab.charts ?? []).flatMap(({ id }) => id ?? []) }
+  for (const [kind, what] of [
+    ['cards', 'card set'],
+    ['chart', 'chart'],
+  ] as const) {
+    const name = chosenIn(page.views, kind).find(one => !choices[kind].includes(one))
+    if (name !== undefined) throw new ContentError({ file, line: page.line }, unknownName(what, name, choices[kind]))
+  }
   const letter = page.keys.find(key => !letters.includes(key))
   if (letter !== undefined) throw new ContentError({ file, line: page.line }, unknownName('key', letter, letters))
 }

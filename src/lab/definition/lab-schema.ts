@@ -199,6 +199,12 @@ export const labSchema = z.strictObject({
     .describe(
       'What the card of a machine says, by role, the most important first: `{x}` is the value of a key, `{queue}` a fact. `{entries|wrap}` may take several lines.',
     ),
+  cardSets: z
+    .record(z.string(), z.record(z.string(), z.array(z.string())))
+    .exactOptional()
+    .describe(
+      'Other `cards` by name, for pages that ask for them with `show: cards=NAME`. Roles that a set leaves out keep their usual card.',
+    ),
   words: z
     .record(z.string(), z.string())
     .exactOptional()

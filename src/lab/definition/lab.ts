@@ -169,8 +169,17 @@ export interface Claim {
   readonly atMost: number | null
 }
 
-/** Numbers of a run: bars below one another, among them fixed ones to compare with, or a table. */
+/** Events that a chart counts over time. */
+export interface LabRate {
+  readonly say: string
+  readonly of: MeasurePick
+}
+
+/** Numbers of a run: rates, bars below one another, among them fixed ones to compare with, or a table. */
 export interface LabChart {
+  readonly id: string | null
+  readonly rates: readonly LabRate[]
+  readonly intervalUs: number
   readonly title: string
   readonly unit: ChartUnit
   readonly bars: readonly { readonly say: string; readonly of: MeasurePick | number }[]

@@ -41,14 +41,41 @@ const table = z
   })
   .describe('The same few measures of several nodes, one below the other.')
 
+const rate = z.strictObject({
+  say: text.describe('What is counted, in a few words.'),
+  measure: z
+    .string()
+    .describe('One of `operations`, `ok`, `fail`, `unserved`, `calls`, `messages` and `lost`, as in `ok of buyers`.'),
+})
+
 export const chartSchema = z
   .strictObject({
+    id: z
+      .string()
+      .regex(/^[a-z][a-z0-9-]*$/, 'a chart is named with lower-case letters, digits and dashes')
+      .exactOptional()
+      .describe('A chart with an id appears only on pages that ask for it: `show: map bars chart=ID`.'),
     title: text.describe('What the chart shows, in a few words.'),
     unit: unit.exactOptional(),
     bars: z.array(bar).min(1).max(12).exactOptional().describe('Numbers to compare, a bar each.'),
     table: table.exactOptional(),
+    rates: z
+      .array(rate)
+      .min(1)
+      .max(3)
+      .exactOptional()
+      .describe('How often things happen, drawn over time and on one scale.'),
+    intervalMs: z
+      .number()
+      .int()
+      .min(1)
+      .exactOptional()
+      .describe('The time that a column of `rates` covers, in ms (default 1000).'),
   })
-  .refine(({ bars, table }) => (bars === undefined) !== (table === undefined), 'a chart has either bars or a table')
+  .refine(
+    ({ bars, table, rates }) => [bars, table, rates].filter(Boolean).length === 1,
+    'a chart has either bars or a table or rates',
+  )
 
 export const tradeoffSchema = z
   .strictObject({

@@ -1,6 +1,7 @@
 import { suggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasure } from '../language/measure-pick.ts'
+import { type MeasurePick, parseMeasure } from '../language/measure-pick.ts'
+import { COUNTED } from '../story/tallies.ts'
 import type { Lab, LabChart, LabTradeoff } from './lab.ts'
 import { type DefinitionPath, LabError, readAt } from './lab-error.ts'
 import type { ChartDefinition, TradeoffDefinition } from './numbers-schema.ts'
@@ -20,9 +21,24 @@ const resolveTable = (
   })),
 })
 
+const readRate = (measure: string, path: DefinitionPath, names: LabNames): MeasurePick => {
+  const pick = readAt(path, () => parseMeasure(measure, names))
+  if (pick.name in COUNTED && pick.statistic === undefined) return pick
+  throw new LabError(
+    path,
+    `"${measure}" has no rate; use one of ${Object.keys(COUNTED).join(', ')}, without a statistic.`,
+  )
+}
+
 /** The charts of a lab. Throws LabError. */
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
-  charts.map(({ title, unit = 'count', bars = [], table }, chart) => ({
+  charts.map(({ id = null, title, unit = 'count', bars = [], table, rates = [], intervalMs = 1000 }, chart) => ({
+    id,
+    rates: rates.map(({ say, measure }, rate) => ({
+      say,
+      of: readRate(measure, ['charts', chart, 'rates', rate, 'measure'], names),
+    })),
+    intervalUs: intervalMs * 1000,
     title,
     unit,
     table: table === undefined ? null : resolveTable(table, ['charts', chart, 'table'], names),

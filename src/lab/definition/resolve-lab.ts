@@ -45,7 +45,15 @@ const lettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly 
 }
 
 /** Refuses cards and names on the map for nobody, which would be a spelling mistake that nobody sees. */
-const checkNamesOnMap = ({ cards, called }: LabDefinition, nodes: Lab['nodes'], roles: readonly string[]): void => {
+const checkNamesOnMap = (
+  { cards, cardSets, called }: LabDefinition,
+  nodes: Lab['nodes'],
+  roles: readonly string[],
+): void => {
+  for (const [name, set] of Object.entries(cardSets ?? {}))
+    for (const role of Object.keys(set))
+      if (!roles.includes(role))
+        throw new LabError(['cardSets', name, role], `there is no role "${role}"; ${suggestion(role, roles)}`)
   for (const role of Object.keys(cards ?? {}))
     if (!roles.includes(role))
       throw new LabError(['cards', role], `there is no role "${role}"; ${suggestion(role, roles)}`)

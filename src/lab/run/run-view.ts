@@ -89,6 +89,9 @@ export class RunView implements ConditionScene {
   get counters(): Counters {
     return this.run.counters
   }
+  get tallies(): RunState['story']['tallies'] {
+    return this.run.story.tallies
+  }
   get settlingUs(): number {
     return this.lab.settlingUs
   }

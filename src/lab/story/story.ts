@@ -5,7 +5,8 @@ import { lookup } from '../../kernel/lookup.ts'
 import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
 import type { Effect, TraceEvent } from '../../kernel/trace.ts'
 import { type Arrow, arrow, arrowsOf, isAmongArrows, type PassedOn, passedOn, wayOf } from './arrows.ts'
-import { namesIn, sentence, type Values } from './sentence.ts'
+import { namesIn, repeatedSentence, type Values } from './sentence.ts'
+import type { Tallies } from './tallies.ts'
 import { endingOf, FINDINGS } from './usual-sentences.ts'
 
 /** One sentence of the story of a run. */
@@ -41,9 +42,10 @@ export interface Story {
   readonly passedOn: readonly PassedOn[]
   /** Each change of what is cut, the latest last: a timeline shows the past as it was. */
   readonly network: readonly { readonly atUs: number; readonly cuts: Cuts }[]
+  readonly tallies: Tallies
 }
 
-export const noStory: Story = { told: [], passedOn: [], network: [] }
+export const noStory: Story = { told: [], passedOn: [], network: [], tallies: new Map() }
 
 /** What the story needs to know of the run. */
 export interface StoryScene {
@@ -242,12 +244,6 @@ export const tellEvent = (story: Story, event: TraceEvent, scene: StoryScene): S
   return told === story.told && passed === story.passedOn ? story : { ...story, told, passedOn: passed }
 }
 
-const inWords = ({ template, values, times, ...line }: Told, cuts: Cuts): StoryLine => {
-  const text = sentence(template, values)
-  const often = times === 2 ? 'twice' : `${times} times`
-  return { cuts, text: times === 1 ? text : text.endsWith('.') ? `${text} (${often})` : `${text}, ${often}`, ...line }
-}
-
 /** A screen that plays asks for the whole story with every frame, and only its end is new. */
 const known = new WeakMap<Told, StoryLine>()
 
@@ -255,7 +251,8 @@ const lineOf = (told: Told, { network }: Story): StoryLine => {
   const cuts = network.findLast(({ atUs }) => atUs <= told.atUs)?.cuts ?? noCuts
   const before = known.get(told)
   if (before?.cuts === cuts) return before
-  const line = inWords(told, cuts)
+  const { template, values, times, ...rest } = told
+  const line = { cuts, text: repeatedSentence(template, values, times), ...rest }
   known.set(told, line)
   return line
 }

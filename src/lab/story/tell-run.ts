@@ -19,6 +19,7 @@ import {
   tellLinks,
   words,
 } from './story.ts'
+import { tallyEvent } from './tallies.ts'
 import { USUAL_SENTENCES } from './usual-sentences.ts'
 
 /** `Alice`, `n1`, `the bank`. */
@@ -75,10 +76,15 @@ const tellFault = ({ story, log, setup: { lab } }: RunState, { cause, atUs, inde
 }
 
 /** The story one event later. */
-export const tellRun = (run: RunState, event: TraceEvent, history: StoryScene['history']): Story =>
-  tellLinks(tellEvent(tellFault(run, event), event, storySceneOf(run.setup, history)), event, (from, to) =>
-    isCut(run.world, from, to),
+export const tellRun = (run: RunState, event: TraceEvent, history: StoryScene['history']): Story => {
+  const story = tellLinks(
+    tellEvent(tellFault(run, event), event, storySceneOf(run.setup, history)),
+    event,
+    (from, to) => isCut(run.world, from, to),
   )
+  const tallies = tallyEvent(story.tallies, run.setup.lab.charts, event)
+  return tallies === story.tallies ? story : { ...story, tallies }
+}
 
 /** The latest sentences of each run. The screen asks for them with every frame, and usually they have not changed. */
 const latest = new WeakMap<
@@ -101,7 +107,8 @@ export const linesOfRun = (
 ): readonly StoryLine[] => {
   const known = latest.get(setup)
   const isKnown =
-    known?.story === story &&
+    known?.story.told === story.told &&
+    known.story.network === story.network &&
     known.findings.length === findings.length &&
     findings.every((one, at) => isToldAlike(one, known.findings[at]))
   if (isKnown) return known.lines

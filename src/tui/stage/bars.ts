@@ -6,6 +6,7 @@ import { PART_BLOCKS } from '../glyphs.ts'
 import { blankLine, type Line, line, spread } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
+import { drawRates, type RatesView, ratesOfRun, readRates } from './rates.ts'
 import { ruleLine } from './story-rows.ts'
 
 /** One bar: what it measures, and how much that is; null where there is nothing to measure yet. */
@@ -24,6 +25,7 @@ export interface BarsView {
   /** The value of a full bar (default the largest). */
   readonly most?: number
   readonly table?: Table
+  readonly rates?: RatesView
 }
 
 const short = (value: number): string =>
@@ -75,16 +77,23 @@ const tableOfRun = (session: Session, { table }: LabChart): Table => {
 
 /** The same numbers for a screen reader, a line for each bar or row. */
 export const readBars = (views: readonly BarsView[]): readonly string[] =>
-  views.flatMap(({ bars, table: [heads = [], ...rows] = [] }) => [
+  views.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
+    ...(rates ? readRates(rates) : []),
     ...bars.map(({ say, shown }) => `${say}: ${shown}`),
     ...rows.map(
       ([say, ...cells]) => `${say}: ${cells.map((cell, column) => `${heads[column + 1]} ${cell}`).join(', ')}`,
     ),
   ])
 
-/** The numbers of a run that its lab wants shown. */
-export const barsOfRun = (session: Session): readonly BarsView[] =>
-  session.lab.charts.map(chart => ({ ...barsOf(session, chart), table: tableOfRun(session, chart) }))
+/** The charts with these ids. A page that names none gets those without an id. */
+export const barsOfRun = (session: Session, ids: readonly string[] = []): readonly BarsView[] =>
+  session.lab.charts
+    .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
+    .map(chart => ({
+      ...barsOf(session, chart),
+      table: tableOfRun(session, chart),
+      ...(chart.rates.length > 0 && { rates: ratesOfRun(session, chart) }),
+    }))
 
 const barsOf = (session: Session, { title, unit, bars }: LabChart): Omit<BarsView, 'table'> => ({
   title,
@@ -130,7 +139,7 @@ export const drawBars = (
   theme: Theme,
 ): Line[] => {
   const rows: Line[] = []
-  for (const { title, bars, most = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of views) {
+  for (const { title, bars, rates, most = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of views) {
     const own = [
       ruleLine(title, rows.length === 0 ? now : '', width, theme),
       ...bars.flatMap(({ say, value, shown }) => [
@@ -138,9 +147,12 @@ export const drawBars = (
         line(barText(value ?? 0, most, width, theme), 'accent'),
       ]),
       ...tableLines(table, width),
+      ...(rates ? drawRates(rates, width, height - rows.length - 1, theme) : []),
     ]
-    // A chart is shown whole or not at all.
+    // A chart is shown whole or not at all. If even the first has no room, its numbers stand alone.
     if (rows.length + own.length <= height) rows.push(...own, blankLine)
+    else if (rows.length === 0 && table.length === 0)
+      rows.push(...own.filter((_, row) => row === 0 || (row % 2 === 1 && row < own.length - 1)), blankLine)
   }
   return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
 }

@@ -1,10 +1,11 @@
 import type { Arrow } from '../../lab/story/arrows.ts'
-import type { StoryLine } from '../../lab/story/story.ts'
+import type { Cuts, StoryLine } from '../../lab/story/story.ts'
 import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
+import { FreeSpace } from './free-space.ts'
 
 /** Somebody with a lane. */
 export interface Lane {
@@ -12,13 +13,20 @@ export interface Lane {
   readonly name: string
 }
 
+/** What is cut, by the index of the lanes. */
+export interface Breaks {
+  /** The lane to the left of each wall. */
+  readonly walls: readonly number[]
+  /** Directed links that no wall accounts for. */
+  readonly links: readonly { readonly from: number; readonly to: number }[]
+}
+
 export interface LanesView {
   /** People at the outside, machines between them. */
   readonly lanes: readonly Lane[]
   /** The lab's own words for what messages carry. */
   readonly words?: { readonly [word: string]: string }
-  /** Lanes between which nothing passes at the time of a sentence: the index of the lane left of the wall. */
-  wallAt(line: StoryLine): number | null
+  breaksOf(cuts: Cuts): Breaks
 }
 
 /** The column of each lane. The names at both ends must not be cut. */
@@ -40,30 +48,44 @@ export const lanesWidth = (lanes: readonly Lane[]): number => {
   return (lanes.length - 1) * Math.max(5, ...steps) + ends + 1
 }
 
-const drawArrow = (
-  canvas: Canvas,
+/** An arrow from the column of its sender to the column of its head. A lost message ends in the first wall on its way. */
+interface Shaft {
+  readonly from: number
+  readonly end: number
+  readonly lost: boolean
+  readonly word: string
+}
+
+const shaftOf = (
   arrow: Arrow,
-  words: LanesView['words'],
-  row: number,
-  at: (id: string) => number | undefined,
-  wall: number | null,
-  style: Style,
-  { glyph }: Theme,
-): void => {
-  const [from, to] = [at(arrow.from), at(arrow.to)]
-  if (from === undefined || to === undefined || from === to) return
-  const right = to > from
-  const crosses = wall !== null && wall > Math.min(from, to) && wall < Math.max(from, to)
-  const end = arrow.lost && crosses ? wall : right ? to - 1 : to + 1
-  const [left, length] = right ? [from + 1, end - from] : [end, from - end]
-  if (length < 1) return
+  view: LanesView,
+  columns: readonly number[],
+  walls: readonly number[],
+): readonly Shaft[] => {
+  const [from, to] = [arrow.from, arrow.to].map(id => columns[view.lanes.findIndex(lane => lane.id === id)])
+  if (from === undefined || to === undefined || from === to) return []
+  const crossed = arrow.lost ? walls.filter(wall => wall < from !== wall < to) : []
+  const end = to > from ? Math.min(to - 1, ...crossed) : Math.max(to + 1, ...crossed)
   const carried = arrow.message.info.word ?? ''
-  const word = sanitizeLine(words?.[carried] ?? carried)
-  const shown = stringWidth(word) + 2 <= length ? word : ''
-  const tone: Style = arrow.lost ? 'bad' : style
-  canvas.text(left, row, glyph.horizontal.repeat(length), tone)
-  canvas.text(right ? from + 2 : from - 1 - stringWidth(shown), row, shown, tone)
-  canvas.text(end, row, arrow.lost ? glyph.lost : right ? glyph.arrowRight : glyph.arrowLeft, tone)
+  return end === from ? [] : [{ from, end, lost: arrow.lost, word: sanitizeLine(view.words?.[carried] ?? carried) }]
+}
+
+/** Arrows can share a row, so lines come first, then heads, and then the words that still fit whole. */
+const drawShafts = (canvas: Canvas, shafts: readonly Shaft[], y: number, style: Style, { glyph }: Theme): void => {
+  const space = new FreeSpace(
+    canvas,
+    shafts.map(({ end }) => ({ x: end, y, width: 1, height: 1 })),
+  )
+  for (const { from, end, lost } of shafts)
+    canvas.text(Math.min(from + 1, end), y, glyph.horizontal.repeat(Math.abs(end - from)), lost ? 'bad' : style)
+  for (const { from, end, lost, word } of shafts) {
+    const tone = lost ? 'bad' : style
+    canvas.text(end, y, lost ? glyph.lost : end > from ? glyph.arrowRight : glyph.arrowLeft, tone)
+    const width = stringWidth(word)
+    const x = end > from ? from + 2 : from - 1 - width
+    if (width + 2 <= Math.abs(end - from) && space.takeFirst([{ x, y, width, height: 1 }]))
+      canvas.text(x, y, word, tone)
+  }
 }
 
 /** The lanes beside the sentences: time runs down, and a message is a level arrow in the row of its sentence. */
@@ -76,7 +98,6 @@ export const drawLanes = (
 ): Line[] => {
   const canvas = new Canvas(width, rows.length + 1, theme)
   const columns = columnsOf(view.lanes, width)
-  const at = (id: string): number | undefined => columns[view.lanes.findIndex(lane => lane.id === id)]
   let free = 0
   for (const [index, { name }] of view.lanes.entries()) {
     const x = (columns[index] ?? 0) - Math.floor(stringWidth(name) / 2)
@@ -85,27 +106,19 @@ export const drawLanes = (
     canvas.text(x, 0, name, 'title')
     free = x + stringWidth(name) + 1
   }
-  let wall: number | null = null
+  let breaks: Breaks = { walls: [], links: [] }
   for (const [index, line] of rows.entries()) {
     const row = index + 1
     const isLater = line !== null && current !== undefined && line.index > current.index
     for (const column of columns) canvas.text(column, row, theme.glyph.vertical, 'old')
-    if (line !== null) {
-      const left = view.wallAt(line)
-      wall = left === null ? null : Math.round(((columns[left] ?? 0) + (columns[left + 1] ?? 0)) / 2)
-    }
-    if (wall !== null) canvas.text(wall, row, theme.glyph.doubleVertical, 'bad')
-    for (const arrow of line?.arrows ?? [])
-      drawArrow(
-        canvas,
-        arrow,
-        view.words,
-        row,
-        at,
-        wall,
-        isLater ? 'old' : line === current ? 'message' : 'plain',
-        theme,
-      )
+    if (line !== null) breaks = view.breaksOf(line.cuts)
+    const walls = breaks.walls.map(left => Math.round(((columns[left] ?? 0) + (columns[left + 1] ?? 0)) / 2))
+    for (const wall of walls) canvas.text(wall, row, theme.glyph.doubleVertical, 'bad')
+    // A single cut is a dashed wall beside the lane that hears nothing, on the side of the sender.
+    for (const { from, to } of breaks.links)
+      canvas.text((columns[to] ?? 0) + Math.sign(from - to), row, theme.glyph.dashedVertical, 'bad')
+    const shafts = line?.arrows.flatMap(arrow => shaftOf(arrow, view, columns, walls)) ?? []
+    drawShafts(canvas, shafts, row, isLater ? 'old' : line === current ? 'message' : 'plain', theme)
   }
   return canvas.lines()
 }

@@ -1,4 +1,6 @@
 import { named } from '../../check/wording.ts'
+import type { ViewName } from '../../course/lesson/page.ts'
+import { chosenIn } from '../../course/lesson/view-choice.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { isOpen, type Operation } from '../../kernel/operation.ts'
@@ -10,9 +12,9 @@ import { isChatter } from '../../lab/story/chatter.ts'
 import { endingOf } from '../../lab/story/usual-sentences.ts'
 import { wallUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../plain.ts'
-import { rememberLast } from '../remember-last.ts'
 import type { Style } from '../theme.ts'
-import type { MapCard, MapCut, MapMessage, MapPerson, MapView } from './map-view.ts'
+import type { MapCard, MapMessage, MapPerson, MapView } from './map-view.ts'
+import { networkOfRun } from './network-of-run.ts'
 import { currentLine, openingUs, type SeenLab } from './running-lab.ts'
 
 const text = (value: Json): string => {
@@ -114,32 +116,39 @@ const withUnread = (view: NodeView, session: Session, id: NodeId): NodeView => {
 }
 
 const tidied = (lines: readonly string[]): readonly string[] =>
-  lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line !== '')
+  lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line.trim() !== '')
 
 /** A machine keeps its view until its next event, which is many frames away. */
-const knownLines = new WeakMap<NodeView, readonly string[]>()
+const knownLines = new WeakMap<
+  NodeView,
+  { readonly templates: readonly string[] | undefined; readonly lines: readonly string[] }
+>()
 
-const linesOf = (lab: Lab, id: NodeId, view: NodeView): readonly string[] => {
+const linesOf = (lab: Lab, id: NodeId, view: NodeView, cards: Lab['cards']): readonly string[] => {
+  const templates = cards[lab.nodes.find(node => node.id === id)?.role ?? '']
   const known = knownLines.get(view)
-  if (known !== undefined) return known
+  if (known !== undefined && known.templates === templates) return known.lines
   const word = wordsOf(lab)
-  const role = lab.nodes.find(node => node.id === id)?.role ?? ''
-  const own = lab.cards[role]?.filter(template => !isVoid(template, view, word))
+  const own = templates?.filter(template => !isVoid(template, view, word))
   const lines = tidied(own?.map(template => filled(template, view, word)) ?? usualLines(view, word))
-  knownLines.set(view, lines)
+  knownLines.set(view, { templates, lines })
   return lines
 }
 
-const cardOf = (session: Session, id: NodeId, marks: Marks): MapCard => {
+/** What a card says when it has nothing else to show. */
+const STATUS_WORDS = { up: 'up', paused: 'frozen', down: 'dead' } as const
+
+const cardOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards']): MapCard => {
   const { lab, event } = session
   const view = withUnread(viewWithClock(session, id), session, id)
   const trouble = troubleOf(session, id)
+  // A dead machine shows nothing of what it holds.
+  const lines = trouble === 'down' ? tidied([lab.words.down ?? '']) : linesOf(lab, id, view, cards)
   return {
     id,
     name: id,
     spot: lab.map[id] ?? { x: 0.5, y: 0.5 },
-    // A dead machine shows nothing of what it holds.
-    lines: trouble === 'down' ? tidied([lab.words.down ?? 'dead']) : linesOf(lab, id, view),
+    lines: lines.length > 0 ? lines : [STATUS_WORDS[session.status(id)]],
     leads: view.authority !== undefined,
     trouble,
     fresh: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
@@ -164,12 +173,12 @@ const latestOf = ({ lab, history }: Session, client: string): Operation | undefi
 /** `waits`, `answered`, ...: how a request stands. */
 const stateOf = (op: Operation | undefined): string => (op === undefined ? '' : isOpen(op) ? 'waits' : endingOf(op))
 
-const personOf = (session: Session, id: NodeId, marks: Marks): MapPerson => {
+const personOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards']): MapPerson => {
   const { lab } = session
   const node = lab.nodes.find(one => one.id === id)
   const op = latestOf(session, id)
   const state = stateOf(op)
-  const template = lab.cards[node?.role ?? '']?.[0]
+  const template = cards[node?.role ?? '']?.[0]
   const word = wordsOf(lab)
   // A lab in which nothing is `""` has answers without a value.
   const got = op?.outcome === 'ok' && (op.kind === 'read' || op.kind === 'get') ? word(text(op.output)) : ''
@@ -196,11 +205,11 @@ const standIn = ({ lab, clients }: Session, id: string): string => {
 }
 
 /** Everybody on the map; a crowd is one person with a count. */
-const peopleOf = (session: Session, marks: Marks): readonly MapPerson[] => {
+const peopleOf = (session: Session, marks: Marks, cards: Lab['cards']): readonly MapPerson[] => {
   const shown = session.clients.filter(id => standIn(session, id) === id)
   return shown.map(first => {
     const crowd = session.clients.filter(id => standIn(session, id) === first)
-    const person = personOf(session, first, marks)
+    const person = personOf(session, first, marks, cards)
     if (crowd.length === 1) return person
     const waiting = crowd.filter(id => stateOf(latestOf(session, id)) === 'waits').length
     return {
@@ -252,36 +261,22 @@ const messagesOf = (running: SeenLab, marks: Marks): readonly MapMessage[] => {
   return [...lostOf(running), ...travelling]
 }
 
-const cutsOf = (session: Session): readonly MapCut[] =>
-  session.servers.flatMap(from =>
-    session.servers.flatMap(to => (from !== to && session.isCut(from, to) ? [{ from, to }] : [])),
-  )
-
-/** Who calls whom: a gateway is configured with the names of what stands behind it. Equals find one another, and have no such names. */
-const callsOf = rememberLast((spec: Session['spec'], servers: readonly NodeId[]): MapView['calls'] =>
-  spec.nodes
-    .filter(({ id }) => servers.includes(id))
-    .flatMap(({ id, config }) => {
-      const named = Object.values(config ?? {}).flat()
-      return servers.filter(to => to !== id && named.includes(to)).map(to => ({ from: id, to }))
-    }),
-)
-
-/** What the map shows of a run at its cursor. */
-export const mapOfRun = (running: SeenLab, marks: Marks = NO_MARKS): MapView => {
+/** What the map shows of a run at its cursor, with the cards that the page has chosen. */
+export const mapOfRun = (running: SeenLab, marks: Marks = NO_MARKS, views: readonly ViewName[] = []): MapView => {
   const { session } = running
   const { lab, servers } = session
+  const [set] = chosenIn(views, 'cards')
+  const cards = set === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[set] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   return {
-    cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, marks)),
-    people: peopleOf(session, marks),
+    cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, marks, cards)),
+    people: peopleOf(session, marks, cards),
     messages: messagesOf(running, marks).map(message => ({
       ...message,
       from: standIn(session, message.from),
       to: standIn(session, message.to),
     })),
-    cuts: cutsOf(session),
-    calls: callsOf(session.spec, servers),
+    ...networkOfRun(session),
     links: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {
         const { selected, letter } = markOf(marks, { type: 'link', from, to })

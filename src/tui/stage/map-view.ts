@@ -58,6 +58,14 @@ export interface MapCut {
   readonly to: string
 }
 
+/** A working link between two that talk to each other. */
+export interface MapWire {
+  readonly from: string
+  readonly to: string
+  /** The median delay of its slower direction. */
+  readonly latencyMs: number
+}
+
 /** A letter that chooses a link. */
 export interface MapLink {
   readonly from: string
@@ -70,8 +78,7 @@ export interface MapView {
   readonly people: readonly MapPerson[]
   readonly messages: readonly MapMessage[]
   readonly cuts: readonly MapCut[]
-  /** Machines of which one calls the other, as its configuration says. */
-  readonly calls: readonly { readonly from: string; readonly to: string }[]
+  readonly wires: readonly MapWire[]
   /** Links that are chosen, or that can be. */
   readonly links: readonly MapLink[]
   /** Names of places, spread over the upper edge from left to right. */

@@ -1,13 +1,27 @@
-import { Canvas, DOTS_ACROSS, DOTS_DOWN } from '../canvas.ts'
-import type { Line } from '../line.ts'
-import type { Style, Theme } from '../theme.ts'
+import { Canvas } from '../canvas.ts'
+import { type Line, plainText } from '../line.ts'
+import { rememberLast } from '../remember-last.ts'
+import { createTheme, type Style, type Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { centre, drawCall, drawCut, drawLink, leaving, levelRow, markLinks, type Point } from './map-links.ts'
-import type { MapCard, MapMessage, MapPerson, MapView } from './map-view.ts'
+import { wrap } from '../wrap.ts'
+import { FreeSpace } from './free-space.ts'
+import { drawCut, drawLink, drawRoute, isSlow, labelRoutes, markLinks, type Point, routesOf } from './map-links.ts'
+import { type DrawnMessage, drawMessages } from './map-messages.ts'
+import type { MapCard, MapPerson, MapView, MapWire } from './map-view.ts'
 import { type Box, type Placed, placeCards, roomIn } from './place-cards.ts'
 import { cutsOf, type Wall } from './walls.ts'
 
-const boxOf = (placed: Placed, id: string): Box | undefined => placed.cards.get(id) ?? placed.people.get(id)
+/** The lines that a card has room for. One that is too wide gives way to the next, but a card never goes blank. */
+const fitted = (lines: readonly string[], { width, height }: Box, { glyph }: Theme): readonly string[] => {
+  const room = width - 2
+  const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
+  if (fitting.length > 0) return fitting
+  const [first = ''] = lines
+  // A count that has grown long does without its label, because half a number would be a wrong one.
+  const count = /^[a-z ]*?(\S*\d\S*)[a-z ]*$/i.exec(first)?.[1]
+  if (count !== undefined && stringWidth(count) <= room) return [count]
+  return [`${plainText(wrap([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]
+}
 
 const drawCard = (canvas: Canvas, card: MapCard, box: Box, theme: Theme): void => {
   const { glyph } = theme
@@ -35,7 +49,7 @@ const drawCard = (canvas: Canvas, card: MapCard, box: Box, theme: Theme): void =
       ]
     : [glyph.topLeft, glyph.topRight, glyph.bottomLeft, glyph.bottomRight, glyph.horizontal, glyph.vertical]
   const { x, y, width, height } = box
-  for (let row = 0; row < height; row++) canvas.text(x, y + row, ' '.repeat(width))
+  for (let row = 1; row < height - 1; row++) canvas.text(x + 1, y + row, ' '.repeat(width - 2))
   canvas.text(x, y, `${topLeft}${level.repeat(width - 2)}${topRight}`, style)
   canvas.text(x, y + height - 1, `${bottomLeft}${level.repeat(width - 2)}${bottomRight}`, style)
   for (let row = 1; row < height - 1; row++) {
@@ -47,197 +61,107 @@ const drawCard = (canvas: Canvas, card: MapCard, box: Box, theme: Theme): void =
   canvas.text(x + 1, y, ` ${name} `, 'title')
   if (mark !== '') canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')
   const text: Style = card.trouble === 'down' ? 'old' : card.fresh ? 'fresh' : 'plain'
-  // What is too wide for a card is left out, and the next line takes its place.
-  const lines = card.lines.filter(line => stringWidth(line) <= roomIn(box)).slice(0, height - 2)
-  for (const [row, line] of lines.entries()) canvas.text(x + 2, y + 1 + row, line, text)
+  for (const [row, line] of fitted(card.lines, box, theme).entries())
+    canvas.text(x + (stringWidth(line) > roomIn(box) ? 1 : 2), y + 1 + row, line, text)
 }
 
-const drawPerson = (canvas: Canvas, person: MapPerson, box: Box, placed: Placed, theme: Theme): void => {
-  const { glyph } = theme
-  const mark = person.letter ?? (person.selected ? glyph.pointer : '')
-  const name = mark === '' ? person.name : `${mark} ${person.name}`
-  const beside = person.beside === null ? undefined : placed.cards.get(person.beside)
-  if (beside) drawTie(canvas, box, name, beside, theme)
-  canvas.text(box.x, box.y, name, person.selected ? ['title', 'accent'] : 'title')
-  // At the edge the words begin further left, because half a number would be a wrong one.
-  const x = Math.max(0, Math.min(box.x, canvas.width - stringWidth(person.says)))
-  canvas.text(x, box.y + 1, person.says, person.style)
-}
+const labelOf = ({ letter, selected, name }: MapPerson, { glyph }: Theme): string =>
+  letter !== null || selected ? `${letter ?? glyph.pointer} ${name}` : name
 
-/** The line from a person to the machine that they talk to, where one runs straight. */
-const drawTie = (canvas: Canvas, box: Box, name: string, beside: Box, { glyph }: Theme): void => {
-  const right = box.x + stringWidth(name) + 1
-  const isLevel = box.y > beside.y && box.y < beside.y + beside.height - 1
-  if (isLevel && beside.x > right) canvas.text(right, box.y, glyph.horizontal.repeat(beside.x - right), 'old')
-  else if (isLevel && beside.x + beside.width < box.x) {
-    const from = beside.x + beside.width
-    canvas.text(from, box.y, glyph.horizontal.repeat(Math.max(0, box.x - from - 1)), 'old')
-  } else if (box.x + 1 >= beside.x && box.x + 1 < beside.x + beside.width) {
-    const [from, to] = box.y > beside.y ? [beside.y + beside.height, box.y] : [box.y + 2, beside.y]
-    for (let y = from; y < to; y++) canvas.text(box.x + 1, y, glyph.vertical, 'old')
+/** People step aside where their name or status would cover something. Returns where the name stands. */
+const drawPerson = (canvas: Canvas, person: MapPerson, { x, y }: Box, space: FreeSpace, theme: Theme): Box => {
+  const write = (text: string, at: Point, style: Style): Box => {
+    const width = stringWidth(text)
+    const wanted = { x: Math.max(0, Math.min(at.x, canvas.width - width)), y: at.y, width, height: 1 }
+    const place = space.takeNear(wanted) ?? wanted
+    canvas.text(place.x, place.y, text, style)
+    return place
   }
+  const name = write(labelOf(person, theme), { x, y }, person.selected ? ['title', 'accent'] : 'title')
+  if (person.says !== '') write(person.says, { x: name.x, y: name.y + 1 }, person.style)
+  return name
 }
+
+/** The solid line from a name to the machine beside it. False where no straight line is free. */
+const drawTie = (canvas: Canvas, name: Box, card: Box, space: FreeSpace, { glyph }: Theme): boolean => {
+  const isLevel = name.y > card.y && name.y < card.y + card.height - 1
+  if (!isLevel && (name.x + 1 < card.x || name.x + 1 >= card.x + card.width)) return false
+  const [left, right] = card.x > name.x ? [name.x + name.width + 1, card.x] : [card.x + card.width, name.x - 1]
+  const [top, bottom] = name.y > card.y ? [card.y + card.height, name.y] : [name.y + 2, card.y]
+  const tie = isLevel
+    ? { x: left, y: name.y, width: Math.max(0, right - left), height: 1 }
+    : { x: name.x + 1, y: top, width: 1, height: bottom - top }
+  if (!space.isFree(tie)) return false
+  const text = isLevel ? glyph.horizontal.repeat(tie.width) : glyph.vertical
+  for (let row = 0; row < tie.height; row++) canvas.text(tie.x, tie.y + row, text, 'old')
+  return true
+}
+
+const wallBox = ({ direction, at }: Wall, { width, height }: Canvas): Box =>
+  direction === 'level' ? { x: 0, y: at, width, height: 1 } : { x: at, y: 0, width: 1, height }
 
 const drawWall = (canvas: Canvas, { direction, at }: Wall, { glyph }: Theme): void => {
   if (direction === 'level') canvas.text(0, at, glyph.double.repeat(canvas.width), 'bad')
   else for (let y = 0; y < canvas.height; y++) canvas.text(at, y, glyph.doubleVertical, 'bad')
 }
 
-interface Trip {
-  readonly tail: Point
-  readonly head: Point
-}
-
-/** Where a message is. One that was lost at a wall lies in it. `lane` tells messages between the same two machines apart. */
-const tripOf = (message: MapMessage, placed: Placed, wall: Wall | undefined, lane: number): Trip | null => {
-  const [from, to] = [boxOf(placed, message.from), boxOf(placed, message.to)]
-  if (!from || !to) return null
-  const level = levelRow(from, to)
-  const [a, b] = [leaving(from, centre(to)), leaving(to, centre(from))]
-  const isFlat = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y)
-  const aside = ({ x, y }: Point): Point =>
-    level !== null ? { x, y: level + lane } : isFlat ? { x, y: y + lane } : { x: x + 2 * lane, y }
-  const [tail, end] = [aside(a), aside(b)]
-  const axis = wall?.direction === 'level' ? 'y' : 'x'
-  const crossing = wall && end[axis] !== tail[axis] ? (wall.at - tail[axis]) / (end[axis] - tail[axis]) : -1
-  const part = message.state === 'lost' && crossing > 0 && crossing < 1 ? crossing : message.part
-  return { tail, head: { x: tail.x + (end.x - tail.x) * part, y: tail.y + (end.y - tail.y) * part } }
-}
-
-/** So many messages between two machines have a row each. More are a queue: they share rows, as long as none covers another. */
-const MOST_ROWS = 4
-
-/** The trips of all messages between the same two machines. What finds no place on the map is left out. */
-const tripsOf = (
-  pair: readonly MapMessage[],
-  placed: Placed,
-  wall: Wall | undefined,
-  rows: number,
-): readonly (Trip & { readonly message: MapMessage })[] => {
-  const taken = new Set<string>()
-  return pair.flatMap((message, index) => {
-    for (let lane = pair.length > MOST_ROWS ? 0 : index; lane < rows; lane++) {
-      const trip = tripOf(message, placed, wall, lane)
-      if (trip === null) return []
-      const cell = `${Math.round(trip.head.x)} ${Math.round(trip.head.y)}`
-      if (pair.length > MOST_ROWS && taken.has(cell)) continue
-      taken.add(cell)
-      return [{ message, ...trip }]
-    }
-    return []
-  })
-}
-
-const FADED_DOTS = 7
-
-const drawTail = (canvas: Canvas, tail: Point, head: Point, style: Style): void => {
-  const dots = ({ x, y }: Point): readonly [number, number] => [(x + 0.5) * DOTS_ACROSS, (y + 0.5) * DOTS_DOWN]
-  const [[x0, y0], [x1, y1]] = [dots(tail), dots(head)]
-  const length = Math.hypot(x1 - x0, y1 - y0)
-  const bright = Math.min(1, (2 * FADED_DOTS) / Math.max(1, length))
-  const [xm, ym] = [x1 + (x0 - x1) * bright, y1 + (y0 - y1) * bright]
-  canvas.line(x0, y0, xm, ym, 'old', { dash: [1, 2] })
-  canvas.line(xm, ym, x1, y1, style, { dash: [1, 1] })
-}
-
-/** Puts the words of a message beside its head, rather not on its tail, where they cover neither a card nor other words. */
-const placeWord = ({ head, tail }: Trip, width: number, taken: readonly Box[], space: Box): Point | undefined => {
-  const [x, y] = [Math.round(head.x), Math.round(head.y)]
-  const [right, left] = [
-    { x: x + 2, y },
-    { x: x - width - 1, y },
-  ]
-  const places = [
-    ...(tail.x > head.x + 1 ? [left, right] : [right, left]),
-    { x: x - Math.floor(width / 2), y: y - 1 },
-    { x: x - Math.floor(width / 2), y: y + 1 },
-  ]
-  const isFree = (place: Point): boolean =>
-    place.x >= 0 &&
-    place.y >= 0 &&
-    place.x + width <= space.width &&
-    place.y < space.height &&
-    !taken.some(
-      box => place.x < box.x + box.width && box.x < place.x + width && place.y >= box.y && place.y < box.y + box.height,
-    )
-  return places.find(isFree)
-}
-
-/** Draws the messages, and returns what now covers the map: cards, people, messages and their words. */
-const drawMessages = (
-  canvas: Canvas,
-  view: MapView,
-  placed: Placed,
-  wall: Wall | undefined,
-  theme: Theme,
-): readonly Box[] => {
-  const space: Box = { x: 0, y: 0, width: canvas.width, height: canvas.height }
-  const taken: Box[] = [...placed.cards.values(), ...placed.people.values()]
-  const pairs = new Map<string, MapMessage[]>()
-  for (const message of view.messages) {
-    const pair = [message.from, message.to].sort().join(' ')
-    const known = pairs.get(pair)
-    if (known === undefined) pairs.set(pair, [message])
-    else known.push(message)
-  }
-  const shown = [...pairs.values()].flatMap(pair => tripsOf(pair, placed, wall, canvas.height))
-  for (const { head } of shown) taken.push({ x: Math.round(head.x), y: Math.round(head.y), width: 1, height: 1 })
-  for (const { message, tail, head } of shown) {
-    const style: Style = message.state === 'lost' ? 'bad' : message.selected ? 'accent' : 'message'
-    const signs = { lost: theme.glyph.lost, held: theme.glyph.paused, travels: theme.glyph.event }
-    const sign = message.letter ?? signs[message.state]
-    drawTail(canvas, tail, head, style)
-    canvas.text(Math.round(head.x), Math.round(head.y), sign, style)
-    const width = stringWidth(message.word)
-    if (width === 0) continue
-    const word = placeWord({ head, tail }, width, taken, space)
-    if (word === undefined) continue
-    taken.push({ ...word, width, height: 1 })
-    canvas.text(word.x, word.y, message.word, style)
-  }
-  return taken
-}
-
-const drawTitles = (canvas: Canvas, titles: readonly string[]): void => {
+const drawTitles = (canvas: Canvas, titles: readonly string[], space: FreeSpace): void => {
   for (const [index, title] of titles.entries()) {
     const room = canvas.width - stringWidth(title)
-    canvas.text(titles.length < 2 ? 0 : Math.round((index / (titles.length - 1)) * room), 0, title, 'old')
+    const x = titles.length < 2 ? 0 : Math.round((index / (titles.length - 1)) * room)
+    canvas.text(x, 0, title, 'old')
+    space.take({ x, y: 0, width: stringWidth(title), height: 1 })
   }
 }
 
-/** The cluster: machines as cards with a fixed place, people beside them, and the messages on their way. */
-export const drawMap = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
-  const canvas = new Canvas(width, height, theme)
-  const placed = placeCards(view, { width, height })
+const knownRoutes = rememberLast((placed: Placed, hasCuts: boolean, ...wires: readonly MapWire[]) =>
+  routesOf(wires, placed, hasCuts),
+)
+
+/** Draws everything, and returns where the messages found room. */
+const paint = (canvas: Canvas, view: MapView, placed: Placed, theme: Theme): readonly DrawnMessage[] => {
   const { walls, links } = cutsOf(view.cuts, placed)
-  drawTitles(canvas, view.titles)
-  for (const call of view.calls) drawCall(canvas, call, placed)
+  const space = new FreeSpace(canvas, [...placed.cards.values(), ...walls.map(wall => wallBox(wall, canvas))])
+  drawTitles(canvas, view.titles, space)
   for (const wall of walls) drawWall(canvas, wall, theme)
-  for (const link of links) drawCut(canvas, link, placed, theme)
   for (const link of view.links) drawLink(canvas, link, placed)
   for (const card of view.cards) {
     const box = placed.cards.get(card.id)
     if (box) drawCard(canvas, card, box, theme)
   }
+  const names = new Map<string, Box>()
   for (const person of view.people) {
     const box = placed.people.get(person.id)
-    if (box) drawPerson(canvas, person, box, placed, theme)
+    if (box) names.set(person.id, drawPerson(canvas, person, box, space, theme))
   }
-  const taken = drawMessages(canvas, view, placed, walls[0], theme)
-  markLinks(canvas, view.links, placed, taken, theme)
+  const dotted = view.wires.filter(wire => {
+    const [name, card] = [names.get(wire.from), placed.cards.get(wire.to)]
+    return !(name && card && !isSlow(wire) && drawTie(canvas, name, card, space, theme))
+  })
+  const routes = knownRoutes(placed, links.length > 0, ...dotted)
+  for (const route of routes) drawRoute(canvas, route)
+  for (const link of links) drawCut(canvas, link, placed, space, theme)
+  const messages = drawMessages(canvas, view, placed, walls[0], space, theme)
+  markLinks(canvas, view.links, placed, space, theme)
+  labelRoutes(canvas, routes, space)
+  return messages
+}
+
+/** The cluster: machines as cards with a fixed place, people beside them, and the messages on their way. */
+export const drawMap = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
+  const canvas = new Canvas(width, height, theme)
+  paint(canvas, view, placeCards(view, canvas), theme)
   return canvas.lines()
 }
 
 /** The id of what lies at this cell of the map: a message before a card, because it lies on top. */
 export const hitOnMap = (view: MapView, width: number, height: number, x: number, y: number): string | null => {
   const placed = placeCards(view, { width, height })
-  const { walls } = cutsOf(view.cuts, placed)
-  const isNear = ({ head }: Trip): boolean => Math.abs(head.x - x) <= 1 && Math.round(head.y) === y
-  const message = view.messages.find(one => {
-    const trip = one.state === 'lost' ? null : tripOf(one, placed, walls[0], 0)
-    return trip !== null && isNear(trip)
-  })
-  if (message?.id !== undefined) return message.id
+  const theme = createTheme({ colour: false, unicode: true })
+  const near = paint(new Canvas(width, height, theme), view, placed, theme).find(
+    ({ message, head }) => message.state !== 'lost' && Math.abs(head.x - x) <= 1 && head.y === y,
+  )
+  if (near !== undefined) return near.message.id
   const boxes = [...placed.cards, ...placed.people]
   const hit = boxes.find(([, box]) => x >= box.x && x < box.x + box.width && y >= box.y && y < box.y + box.height)
   return hit?.[0] ?? null

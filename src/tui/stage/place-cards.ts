@@ -1,3 +1,4 @@
+import { areSame } from '../remember-last.ts'
 import type { MapView, Spot } from './map-view.ts'
 
 /** A rectangle of cells. */
@@ -15,6 +16,8 @@ export interface Placed {
   readonly cards: ReadonlyMap<string, Box>
   readonly people: ReadonlyMap<string, Box>
 }
+
+export const boxOf = (placed: Placed, id: string): Box | undefined => placed.cards.get(id) ?? placed.people.get(id)
 
 type Extent = Pick<Box, 'width' | 'height'>
 
@@ -46,7 +49,7 @@ const PERSON: Extent = { width: 9, height: 2 }
  * Gives every card and every person a fixed place: the same at all times of a run, because it depends only on the size of the stage and
  * on where the lab puts its machines. Cards are as wide as they can be without touching.
  */
-export const placeCards = (view: MapView, space: Extent): Placed => {
+const place = (view: MapView, space: Extent): Placed => {
   const top = view.titles.length > 0 ? 1 : 0
   const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
   const rows = new Set(view.cards.map(card => card.spot.y)).size
@@ -70,4 +73,15 @@ export const placeCards = (view: MapView, space: Extent): Placed => {
     }),
   )
   return { cards, people }
+}
+
+let last: { readonly given: readonly unknown[]; readonly placed: Placed } | undefined
+
+/** The places of cards and people: the same object from frame to frame, so that what is derived from it can be reused. */
+export const placeCards = (view: MapView, space: Extent): Placed => {
+  const given: unknown[] = [space.width, space.height, view.titles.length]
+  for (const { id, spot, lines } of view.cards) given.push(id, spot, lines.length)
+  for (const { id, spot, beside } of view.people) given.push(id, spot, beside)
+  if (last === undefined || !areSame(last.given, given)) last = { given, placed: place(view, space) }
+  return last.placed
 }

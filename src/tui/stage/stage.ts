@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { ViewName } from '../../course/lesson/page.ts'
+import { chosenIn, isChoice } from '../../course/lesson/view-choice.ts'
 import { beside, blankLine, type Line, line } from '../line.ts'
 import { rememberLast } from '../remember-last.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -30,6 +31,10 @@ export const storyOf = (running: SeenLab, title = 'what happened'): StoryView =>
   playing: running.playing,
 })
 
+/** On a wide screen the arrows stay next to their sentences, and the lanes get the spare columns. */
+const WIDEST_SENTENCES = 56
+const WIDEST_LANE = 14
+
 const drawTimelineRows = rememberLast(
   (
     lines: StoryView['lines'],
@@ -39,8 +44,9 @@ const drawTimelineRows = rememberLast(
     height: number,
     theme: Theme,
   ): Line[] => {
-    const right = Math.min(lanesWidth(lanes.lanes), Math.floor(0.6 * width))
-    const left = width - right - 1
+    const least = Math.min(lanesWidth(lanes.lanes), Math.floor(0.6 * width))
+    const left = Math.min(WIDEST_SENTENCES, width - least - 1)
+    const right = Math.max(least, Math.min(width - left - 1, WIDEST_LANE * lanes.lanes.length))
     const rows = storyRows({ lines, current }, left, height - 1, theme)
     const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)
     const told = rows.length === 0 && height > 1 ? [null] : rows.map(({ of }) => of)
@@ -76,13 +82,25 @@ const rowsAboveBars = ({ cards, people }: MapView, rows: number, usual: number):
 /** Whether a page shows numbers where others tell what happened. */
 const hasNumbers = (views: readonly ViewName[]): boolean => views.includes('bars') || views.includes('tradeoff')
 
-const isMapAlone = (views: readonly ViewName[]): boolean => views.length === 1 && views[0] === 'map'
+const isMapAlone = (views: readonly ViewName[]): boolean => views.every(view => view === 'map' || isChoice(view))
+
+/** The height of the map at 80x24, for which cards are written. */
+const USUAL_MAP_ROWS = 11
+/** A heading and two sentences. */
+const SHORTEST_STORY_ROWS = 3
+
+/** On a low screen the story gives up rows, so that the cards keep their lines. */
+const rowsForCards = ({ cards, titles }: MapView, rows: number): number => {
+  const levels = new Set(cards.map(({ spot }) => spot.y)).size
+  const lines = Math.max(1, ...cards.map(card => card.lines.length))
+  return Math.min(levels * (lines + 3) - (titles.length > 0 ? 0 : 1), USUAL_MAP_ROWS, rows - SHORTEST_STORY_ROWS)
+}
 
 /** The rows that the map takes, alone or with the story or numbers below it. */
 const mapRowsOf = (rows: number, view: MapView, views: readonly ViewName[]): number => {
   if (isMapAlone(views)) return rows
   const usual = Math.round(rows * 0.6)
-  return hasNumbers(views) ? rowsAboveBars(view, rows, usual) : usual
+  return hasNumbers(views) ? rowsAboveBars(view, rows, usual) : Math.max(usual, rowsForCards(view, rows))
 }
 
 /** The machines whose card has no room for the first thing that it should say. */
@@ -92,7 +110,7 @@ export const cardsWithoutRoom = (
   views: readonly ViewName[],
 ): readonly { readonly id: string; readonly text: string; readonly room: number }[] => {
   if (!views.includes('map')) return []
-  const view = mapOfRun(running)
+  const view = mapOfRun(running, undefined, views)
   const { cards } = placeCards(view, { width, height: mapRowsOf(rows, view, views) })
   return view.cards.flatMap(({ id, lines: [text = ''] }) => {
     const box = cards.get(id)
@@ -132,15 +150,16 @@ export const drawStage = (
   // Read out loud the run is its story.
   if (theme.isRead) {
     // Numbers change all the time while a run plays.
-    const bars = views.includes('bars') && !running.playing ? readBars(barsOfRun(running.session)) : []
+    const bars =
+      views.includes('bars') && !running.playing ? readBars(barsOfRun(running.session, chosenIn(views, 'chart'))) : []
     const points = views.includes('tradeoff') ? tradeoffOfRun(running.session).map(pointText) : []
     return [...readStory(story, theme), ...[...bars, ...points].map(text => line(text))]
   }
-  const now = `now ${clock(story.nowUs)}${story.nowUs < 100e6 ? ' s' : ''}`
+  const now = `now ${clock(story.nowUs)} s`
   const numbers = (height: number) =>
     views.includes('tradeoff')
       ? drawTradeoff(tradeoffOfRun(running.session), width, height, theme)
-      : drawBars(barsOfRun(running.session), now, width, height, theme)
+      : drawBars(barsOfRun(running.session, chosenIn(views, 'chart')), now, width, height, theme)
   if (!views.includes('map')) {
     if (views.includes('logs')) return drawStory(story, width, rows, theme)
     if (!hasNumbers(views)) return drawTimeline(story, lanes, width, rows, theme)
@@ -149,15 +168,16 @@ export const drawStage = (
     const above = drawn.slice(0, drawn.findLastIndex(one => one.length > 0) + 1)
     return [...above, blankLine, ...drawStory(story, width, rows - above.length - 1, theme)]
   }
-  const view = mapOfRun(running, marks)
+  const view = mapOfRun(running, marks, views)
   const mapRows = mapRowsOf(rows, view, views)
-  const storyHeight = rows - mapRows - 1
+  const gap = rows - mapRows > LEAST_STORY_ROWS ? [blankLine] : []
+  const storyHeight = rows - mapRows - gap.length
   const map = drawMap(view, width, mapRows, theme)
   if (isMapAlone(views)) return map
-  if (hasNumbers(views)) return [...map, blankLine, ...numbers(storyHeight)]
+  if (hasNumbers(views)) return [...map, ...gap, ...numbers(storyHeight)]
   const below =
     wide && lanesWidth(lanes.lanes) <= width / 2
       ? drawTimeline(story, lanes, width, storyHeight, theme)
       : drawStory(story, width, storyHeight, theme)
-  return [...map, blankLine, ...below]
+  return [...map, ...gap, ...below]
 }

@@ -14,12 +14,8 @@ export interface StoryView {
   readonly playing: boolean
 }
 
-/** `0.50`, and `2:14` once a run lasts for minutes. */
-export const clock = (us: number): string => {
-  const seconds = us / 1e6
-  if (seconds < 100) return seconds.toFixed(2)
-  return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
-}
+/** Seconds, `0.50`, however long a run lasts, so that any two times can be compared. */
+export const clock = (us: number): string => (us / 1e6).toFixed(2)
 
 /** A heading over the full width: `what happened ────── 1.03 s ▶`. */
 export const ruleLine = (title: string, end: string, width: number, theme: Theme): Line => {
@@ -33,27 +29,33 @@ export const ruleLine = (title: string, end: string, width: number, theme: Theme
 export const storyRule = (view: StoryView, width: number, theme: Theme): Line => {
   const seconds = clock(view.nowUs)
   const state = view.playing ? theme.glyph.playing : theme.glyph.paused
-  return ruleLine(view.title, `${seconds}${seconds.includes(':') ? '' : ' s'} ${state}`, width, theme)
+  return ruleLine(view.title, `${seconds} s ${state}`, width, theme)
 }
 
-/** Columns before a sentence: the mark of the moment, the time, a blank. */
-const TIME_COLUMNS = 7
+const LEAST_TIME_COLUMNS = 5
 
 const styleOf = (one: StoryLine, index: number, current: number): Style =>
   index > current ? 'old' : index === current || one.kind === 'finding' ? 'strong' : 'plain'
 
 /** A sentence with its time, in as many rows as it needs. */
-const rowsOf = (one: StoryLine, index: number, current: number, width: number, theme: Theme): readonly Line[] => {
+const rowsOf = (
+  one: StoryLine,
+  index: number,
+  current: number,
+  timeColumns: number,
+  width: number,
+  theme: Theme,
+): readonly Line[] => {
   const style = styleOf(one, index, current)
   const mark = index === current ? theme.glyph.now : ' '
   const found: Line =
     one.kind === 'finding'
       ? [{ text: `${theme.glyph.note} `, style: index > current ? 'old' : one.good ? 'ok' : 'bad' }]
       : []
-  const texts = wrap([{ text: one.text, style }], width - TIME_COLUMNS - lineWidth(found))
+  const texts = wrap([{ text: one.text, style }], width - timeColumns - 2 - lineWidth(found))
   const head: Line = [
     { text: mark, style: 'accent' },
-    { text: clock(one.atUs).padStart(TIME_COLUMNS - 2), style: 'old' },
+    { text: clock(one.atUs).padStart(timeColumns), style: 'old' },
     { text: ' ' },
     ...found,
   ]
@@ -76,12 +78,15 @@ export const storyRows = (
   // A sentence takes a row at least, so those further from the cursor have no room. A long run has hundreds.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
+  const timeColumns = Math.max(LEAST_TIME_COLUMNS, clock(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
   const rows = near.flatMap((one, at) =>
-    rowsOf(one, first + at, view.current, width, theme).map((text, row): StoryRow & { readonly index: number } => ({
-      text,
-      of: row === 0 ? one : null,
-      index: first + at,
-    })),
+    rowsOf(one, first + at, view.current, timeColumns, width, theme).map(
+      (text, row): StoryRow & { readonly index: number } => ({
+        text,
+        of: row === 0 ? one : null,
+        index: first + at,
+      }),
+    ),
   )
   // Some of what comes next can be seen below the cursor where the learner has stepped back.
   const last = rows.findLastIndex(row => row.index <= Math.max(0, view.current))

@@ -46,6 +46,7 @@ const wallBetween = (one: readonly Box[], other: readonly Box[]): Wall | null =>
 
 /** Shows a partition as a wall where one straight line separates the sides; every other link that is cut is named. */
 export const cutsOf = (cuts: readonly MapCut[], placed: Placed): Cuts => {
+  if (cuts.length === 0) return { walls: [], links: [] }
   const isCut = (from: string, to: string): boolean => cuts.some(cut => cut.from === from && cut.to === to)
   const links = cuts
     .filter(({ from, to }) => from < to || !isCut(to, from))
@@ -57,6 +58,7 @@ export const cutsOf = (cuts: readonly MapCut[], placed: Placed): Cuts => {
   const boxes = (side: readonly string[]): readonly Box[] => side.flatMap(id => placed.cards.get(id) ?? [])
   const wall = wallBetween(boxes(first), boxes(second))
   if (wall === null) return { walls: [], links }
-  const parted = ({ from, to }: MapCut): boolean => first.includes(from) !== first.includes(to)
+  const parted = ({ from, to }: MapCut): boolean =>
+    ids.includes(from) && ids.includes(to) && first.includes(from) !== first.includes(to)
   return { walls: [wall], links: links.filter(link => link.oneWay || !parted(link)) }
 }

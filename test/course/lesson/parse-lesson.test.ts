@@ -126,6 +126,8 @@ describe('pages', () => {
       'at: alicia.write ok',
       /^lesson\.md:23: .*there is no node "alicia"/,
     ],
+    ['an unknown card set', 'keys: w', 'show: cards=logs', /^lesson\.md:11: the lab has no card set "logs"/],
+    ['an unknown chart', 'keys: w', 'show: bars chart=load', /^lesson\.md:11: the lab has no chart "load"/],
     ['a key that the lab has not', 'keys: w', 'keys: v', /^lesson\.md:11: the lab has no key "v"; it has w, i$/],
     [
       'a prediction that is not answered',

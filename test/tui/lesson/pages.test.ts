@@ -88,7 +88,7 @@ const overfull = (trial: Trial): readonly string[] => {
   const labels = [...lab.keys, ...switches]
     .filter(({ letter }) => keys.includes(letter))
     .map(({ letter, label }) => `${letter} ${label}`)
-  const cards = mapOfRun(running).cards.flatMap(({ lines }) => lines.slice(0, 1))
+  const cards = mapOfRun(running, undefined, views).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
     ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !rows.at(-2)?.includes(label)),
     ...(views.includes('map') && task.kind !== 'questions' ? cards : []).filter(

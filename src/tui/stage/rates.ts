@@ -1,0 +1,83 @@
+import type { LabChart } from '../../lab/definition/lab.ts'
+import { presentNodes } from '../../lab/language/node-set.ts'
+import type { Session } from '../../lab/session/session.ts'
+import { KEPT_INTERVALS } from '../../lab/story/tallies.ts'
+import { bars } from '../glyphs.ts'
+import { type Line, line, spread } from '../line.ts'
+import type { Theme } from '../theme.ts'
+
+interface Series {
+  readonly say: string
+  readonly isBad: boolean
+  readonly total: number
+  /** Events in each of the latest intervals. The last interval is not over yet. */
+  readonly counts: readonly number[]
+}
+
+/** Rates over time, on one scale. */
+export interface RatesView {
+  readonly intervalUs: number
+  /** How many intervals have begun, and how many a whole run has. */
+  readonly begun: number
+  readonly planned: number
+  readonly series: readonly Series[]
+}
+
+export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
+  const begun = Math.floor(session.nowUs / intervalUs) + 1
+  const first = Math.max(0, begun - KEPT_INTERVALS)
+  const series = rates.map((rate): Series => {
+    const nodes = rate.of.of ? presentNodes(rate.of.of, session) : [...session.servers, ...session.clients]
+    const counts = new Array<number>(begun - first).fill(0)
+    for (const tally of session.tallies.get(rate) ?? [])
+      if (tally.interval >= first)
+        counts[tally.interval - first] = nodes.reduce((sum, node) => sum + (tally.counts.get(node) ?? 0), 0)
+    const isBad = ['fail', 'unserved', 'lost'].includes(rate.of.name)
+    return { say: rate.say, isBad, total: session.measure(rate.of) ?? 0, counts }
+  })
+  return { intervalUs, begun, planned: Math.ceil(session.lab.untilUs / intervalUs), series }
+}
+
+const READ_INTERVALS = 20
+
+/** The latest intervals for a screen reader. */
+export const readRates = ({ series, intervalUs }: RatesView): readonly string[] =>
+  series.map(
+    ({ say, total, counts }) =>
+      `${say}: ${total} in all; every ${intervalUs / 1e6} s: ${counts.slice(-READ_INTERVALS).join(', ')}`,
+  )
+
+const TALLEST = 5
+
+/** A column chart for each series, above one time axis. It scrolls when the run outgrows the width. */
+export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
+  const { series, begun, planned, intervalUs } = view
+  const slots = Math.min(width, KEPT_INTERVALS, Math.max(planned, begun))
+  const first = Math.max(0, begun - slots)
+  const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-slots)))
+  const rows = Math.max(1, Math.min(TALLEST, Math.floor((height - 1) / series.length) - 1))
+  const blocks = bars(theme.unicode)
+  const edge = (slot: number): number => Math.round((slot * width) / slots)
+  const rowOf = ({ counts, isBad }: Series, level: number): Line => {
+    const cells = counts.slice(-slots).map((count, slot) => {
+      const eighths = Math.ceil((count * rows * 8) / Math.max(1, peak)) - level * 8
+      return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(slot + 1) - edge(slot))
+    })
+    // The unfinished interval is faint, so that it is not taken for a drop.
+    return [
+      { text: cells.slice(0, -1).join(''), style: isBad ? 'bad' : 'accent' },
+      { text: cells.at(-1) ?? '', style: 'old' },
+    ]
+  }
+  const [from, to] = [`${(first * intervalUs) / 1e6} s `, ` ${((first + slots) * intervalUs) / 1e6} s`]
+  const scale = peak === 0 ? '' : ` peak ${Number(((peak * 1e6) / intervalUs).toPrecision(3))} a second `
+  const rule = theme.glyph.horizontal.repeat(Math.max(0, width - from.length - to.length - scale.length))
+  const half = Math.floor(rule.length / 2)
+  return [
+    ...series.flatMap(one => [
+      spread(line(one.say), line(`${one.total} in all`, 'strong'), width, theme),
+      ...Array.from({ length: rows }, (_, row) => rowOf(one, rows - 1 - row)),
+    ]),
+    line(`${from}${rule.slice(0, half)}${scale}${rule.slice(half)}${to}`, 'old'),
+  ]
+}

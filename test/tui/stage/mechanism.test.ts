@@ -1,0 +1,162 @@
+import { describe, expect, test } from 'vitest'
+import { parsePages } from '../../../src/course/lesson/page.ts'
+import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
+import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
+import { repeatedSentence } from '../../../src/lab/story/sentence.ts'
+import { plainText } from '../../../src/tui/line.ts'
+import { layoutOf } from '../../../src/tui/screen/layout.ts'
+import { barsOfRun, readBars } from '../../../src/tui/stage/bars.ts'
+import { drawMap } from '../../../src/tui/stage/map.ts'
+import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
+import { type RunningLab, stageLab, withSession } from '../../../src/tui/stage/running-lab.ts'
+import { drawStage } from '../../../src/tui/stage/stage.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { registry } from '../../lab/mini-labs.ts'
+
+const theme = createTheme({ colour: false, unicode: true })
+const client = { protocol: 'client', config: { timeoutMs: 200, servers: ['n1'] } }
+const three: LabDefinition = {
+  id: 'test/three',
+  title: 'Three servers',
+  nodes: { 'n1..n3': { role: 'store' }, alice: { role: 'client', at: 'n1' } },
+  roles: { store: { protocol: 'raft' }, client },
+  network: { latencyMs: 5 },
+  untilMs: 6000,
+}
+const loners = { roles: { store: { protocol: 'register' }, client } }
+
+const runOf = (changes: Partial<LabDefinition>, ms = 100) => {
+  const running = stageLab(resolveLab({ ...three, ...changes }, registry))
+  return withSession(running, running.session.advanceTo(ms * 1000))
+}
+
+const picture = (running: RunningLab, show = 'map', columns = 80, rows = 24) => {
+  const [page] = parsePages(`## Page\nshow: ${show}\n\nWords.`, 'lesson.md', 1)
+  return drawStage(running, layoutOf({ columns, rows }), theme, undefined, page?.views).map(plainText).join('\n')
+}
+
+describe('links', () => {
+  const wiresOf = (running: RunningLab) => mapOfRun(running).wires.map(({ from, to }) => `${from}-${to}`)
+
+  test('join those who talk, unless they are cut', () => {
+    expect(wiresOf(runOf({}, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])
+    expect(wiresOf(runOf({ script: 'cut(n1|n2)@10' }))).toEqual(['n1-n3', 'n2-n3', 'alice-n1'])
+    expect(wiresOf(runOf(loners))).toEqual(['alice-n1'])
+    expect(picture(runOf({}, 0))).toMatch(/[⠁-⣿]/)
+    expect(picture(runOf(loners))).not.toMatch(/[⠁-⣿]/)
+  })
+
+  test('show their delay when they are slow', () => {
+    expect(picture(runOf({ network: { latencyMs: 75 } }))).toContain('75 ms')
+    expect(picture(runOf({}))).not.toContain(' ms')
+  })
+
+  test('show a cut between a person and a machine', () => {
+    expect(picture(runOf({ script: 'cut(alice>n1)@10' }))).toContain('╳→')
+  })
+
+  test('show every cut in the timeline', () => {
+    expect(picture(runOf({ script: 'cut(n1|n2|n3)@10' }), 'story')).toMatch(/║.*║/)
+    expect(picture(runOf({ script: 'cut(n1|n3)@10' }), 'story')).toMatch(/│╎ +│ +╎│/)
+  })
+})
+
+test('a message covers no card, status or cut anywhere on its way', () => {
+  const view = mapOfRun(runOf({ script: 'cut(n2>n3)@10 write(alice x)@99' }, 99))
+  const draw = (messages: typeof view.messages) =>
+    drawMap({ ...view, messages }, 46, 11, theme)
+      .map(plainText)
+      .join('')
+  const still = draw([])
+  expect(still).toMatch(/waits.*╳/)
+  for (const from of ['alice', 'n3'])
+    for (let part = 0; part <= 1; part += 0.05) {
+      const drawn = draw([
+        { id: 'm', from, to: 'n2', part, word: 'vote?', state: 'travels', selected: false, letter: null },
+      ])
+      expect(drawn).toContain('●')
+      expect([...still].filter((sign, at) => /[\w╳←→]/.test(sign) && drawn[at] !== sign)).toEqual([])
+    }
+})
+
+describe('cards', () => {
+  test('show the set that the page chooses', () => {
+    const running = runOf({ cards: { store: ['usual'] }, cardSets: { terms: { store: ['term {currentTerm}'] } } })
+    expect(picture(running, 'cards=terms')).toMatch(/term 0.*what happened/s)
+    expect(picture(running)).toContain('usual')
+    expect(() => runOf({ cardSets: { terms: { stork: [] } } })).toThrow('there is no role "stork"')
+  })
+
+  test.each([
+    [' ', 'up'],
+    ['has now taken 1456', '1456'],
+    ['waits for everybody', 'waits'],
+  ])('do not go blank on "%s"', (text, shown) => {
+    expect(picture(runOf({ cards: { store: [text] } }))).toContain(shown)
+  })
+
+  test('keep their lines on the smallest screen', () => {
+    expect(picture(runOf({ cards: { store: ['first', 'second', 'third'] } }), 'map story', 60, 18)).toContain('third')
+  })
+})
+
+describe('rates', () => {
+  const chartOf = (...measures: string[]) => [
+    { id: 'load', title: 'load', rates: measures.map(measure => ({ say: measure, measure })) },
+  ]
+  const outage = (...measures: string[]) =>
+    runOf(
+      {
+        ...loners,
+        script: 'crash(n1)@1990 restart(n1)@3990',
+        workloads: { load: { clients: ['alice'], ratePerS: 4, every: 'even', mix: { read: 1 }, keys: ['x'] } },
+        charts: chartOf(...measures),
+      },
+      5990,
+    )
+
+  test('show a collapse and a recovery, on the page that asks for them', () => {
+    const running = outage('ok of alice')
+    expect(picture(running, 'bars chart=load')).toMatch(/█{15} {16}█{15}\n0 s ─+ peak 4 a second ─+ 6 s/)
+    expect(picture(running, 'bars')).not.toContain('load')
+    expect(readBars(barsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
+  })
+
+  test.each(['operations', 'ok', 'unserved', 'calls of n1', 'messages of n1', 'lost'])(
+    'of %s add up to the measure, also after going back',
+    measure => {
+      const { session } = outage(measure)
+      for (const moment of [session, session.seek({ us: 3e6 })]) {
+        const series = barsOfRun(moment, ['load'])[0]?.rates?.series[0]
+        expect(series?.total).toBeGreaterThan(0)
+        expect(series?.counts.reduce((sum, count) => sum + count)).toBe(series?.total)
+      }
+    },
+  )
+
+  test('are refused for a measure that counts nothing', () => {
+    expect(() => runOf({ charts: chartOf('latency') })).toThrow('"latency" has no rate')
+  })
+})
+
+describe('the story', () => {
+  test('keeps one time format in a long run', () => {
+    const running = runOf({ ...loners, script: 'crash(n2)@73740 crash(n3)@302000' }, 302_000)
+    expect(picture(running, 'map story')).toMatch(/302\.00 s.*\n {2}73\.74 .*\n▸302\.00 /)
+  })
+
+  test('stays near its arrows on a wide screen, whose words are whole', () => {
+    const drawn = picture(runOf({}, 1000), 'story', 200, 55)
+    expect(drawn).toContain('vote?')
+    expect(drawn).not.toMatch(/[^v]ote\?|\S {56,}│/)
+  })
+
+  test.each([
+    ['An order fails // {times} orders fail', 1, 'An order fails'],
+    ['An order fails // {times} orders fail', 58, '58 orders fail'],
+    ['An order fails', 58, 'An order fails (58 times)'],
+    ['n1 asks // again', 2, 'n1 asks // again, twice'],
+  ])('folds "%s", told %i times', (template, times, text) => {
+    expect(repeatedSentence(template, {}, times)).toBe(text)
+  })
+})
