@@ -55,19 +55,24 @@ gallery:
 tracks:
   - id: start
     title: Start here
+    about: Why one click can charge you twice, and why we spread a system over several machines all the same.
     lessons: [one-click, why-distribute]
   - id: cap
     title: CAP
+    about: When a partition splits the network, a database must choose between consistency and availability. You cut the network and see what each choice costs.
     lessons: [consistency, availability, partition-tolerance, cp-or-ap, the-ca-myth, misconceptions]
   - id: pacelc
     title: PACELC
+    about: Even on a healthy network, consistency costs latency. You measure that trade-off, and sort real databases by the choices they make.
     lessons: [latency-or-consistency, four-quadrants, why-it-matters]
   - id: base
     title: BASE
+    about: Databases that keep answering and let their replicas catch up later. You meet stale reads and conflicts, and learn when you need ACID instead.
     lessons:
       [basically-available, soft-state, eventual-consistency, conflict-resolution, acid-or-base, tunable-consistency]
   - id: challenges
     title: The five challenges
+    about: Messages get lost, clocks disagree, parts fail on their own, and no two runs are alike. You learn to design for that, and to debug it.
     lessons:
       [
         unreliable-network,
@@ -80,11 +85,14 @@ tracks:
       ]
   - id: failures
     title: Failures
+    about: Networks split, and machines crash, drop messages, run late or lie. You cause each kind of failure, and find out what it takes to survive it.
     lessons: [symmetric-partition, asymmetric-partition, crash, omission, timing, too-late, byzantine, proof-of-work]
   - id: fallacies
     title: The eight fallacies
+    about: Eight false assumptions about networks. You break a system that was built on each of them, and then repair it.
     lessons:
       [reliable, latency, bandwidth, secure, behind-the-firewall, topology, administrator, transport-cost, homogeneous]
   - id: onward
     title: Onward
+    about: Consensus with Raft, transactions across machines, and a game day on which you are on call.
     lessons: [raft, transactions, game-day]

@@ -23,7 +23,7 @@ keys:
   b: { do: write(bob x), label: Bob writes }
   r: { do: read(alice x), label: Alice reads }
   s: { do: read(bob x), label: Bob reads }
-  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut 2 and 3, tells: You cut n1 and n2 off }
+  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut n1 and n2 off, tells: You cut n1 and n2 off }
   i: { do: cut(n4), label: cut n4 off }
   h: { do: heal, label: heal the network }
   k: { do: crash(n2), label: kill n2 }

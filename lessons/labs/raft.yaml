@@ -18,12 +18,14 @@ verdicts: [linearizable]
 workloads:
   writer: { clients: [c1], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [x], startMs: 600 }
   reader: { clients: [c2], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [x], startMs: 600 }
+cards:
+  store: ["term {currentTerm}", "{entries|wrap}"]
 keys:
   w: { do: write(alice x), label: Alice writes }
   b: { do: write(bob x), label: Bob writes }
   r: { do: read(alice x), label: Alice reads }
   s: { do: read(bob x), label: Bob reads }
-  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut 2 and 3, tells: You cut n1 and n2 off }
+  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut n1 and n2 off, tells: You cut n1 and n2 off }
   i: { do: cut(leader), label: cut the leader off }
   o: { do: "cut(leader>others)", label: the leader only hears, tells: "The leader hears, but cannot send" }
   h: { do: heal, label: heal the network }
@@ -76,6 +78,5 @@ knobs:
       off: { label: nobody, without: [c1, c2] }
       on: { label: one writes and one reads }
 map:
-  - "alice n1     n3     c2 "
-  - "                   n4  "
-  - "c1    n2     n5    bob "
+  - "alice n1    n3    n5    c2 "
+  - "c1    n2          n4    bob"

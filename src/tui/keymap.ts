@@ -55,12 +55,12 @@ const bind = (scope: Scope, keys: string, action: Action, says: string): Binding
 /** The keys that mean the same everywhere. Behaviour, help and documentation come from this table; all other letters belong to the lab. */
 export const keymap: readonly Binding[] = [
   bind('everywhere', '?', 'help', 'this list'),
-  bind('everywhere', 'escape', 'back', 'back; it never quits'),
+  bind('everywhere', 'escape', 'back', 'leave this screen; it never quits'),
   bind('everywhere', 'q ctrl+c', 'quit', 'quit'),
   bind('lab', 'up', 'up', 'the sentence before or after'),
   bind('lab', 'down', 'down', 'the sentence before or after'),
   bind('everywhere', 'enter', 'next', 'next page, or open'),
-  bind('everywhere', 'backspace', 'previous', 'the page before'),
+  bind('everywhere', 'backspace', 'previous', 'the previous page'),
   bind('everywhere', 'tab', 'view', 'the next view, such as the timeline'),
   bind('everywhere', '/', 'search', 'search lessons and words'),
   bind('lab', 'space', 'run', 'run or stop'),

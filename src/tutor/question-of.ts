@@ -3,32 +3,43 @@ import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { labOf } from '../course/loading/laboratory.ts'
 import type { Course } from '../course/loading/load.ts'
+import type { QuizItem } from '../course/quiz/quiz-item.ts'
 import type { ItemSource } from '../course/quiz/quiz-topic.ts'
 import { predictionItem } from '../course/review/answered.ts'
 import { beliefsIn } from '../course/review/beliefs.ts'
 import type { Message } from '../tui/app/message.ts'
-import { turnTo } from '../tui/lesson/lesson-state.ts'
+import { pageOf, turnTo } from '../tui/lesson/lesson-state.ts'
 import { filedItem } from '../tui/quiz/filed-items.ts'
 import type { PosedItem } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
-/** A prediction as a question, with the picture that stood beside it in its lesson. */
-const askedAgain = (lesson: Lesson, prediction: string): PosedItem => {
+/** A prediction comes with the picture that stood beside it in its lesson, or else with a map. */
+const withScene = (lesson: Lesson, asked: QuizItem): PosedItem => {
+  if (asked.kind !== 'run') return asked
+  const { prediction } = asked
   const lab = labOf(lesson.lab)
-  const item = filedItem(lesson, lab, { kind: 'run', id: predictionItem(prediction), prediction, misconceptions: [] })
-  const page = lesson.pages.findIndex(({ task }) => task.kind === 'predict' && task.prediction === prediction)
-  return page < 0 ? item : { ...item, isCompact: true, scene: turnTo(lesson, lab, page, foldProgress([]), null) }
+  const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
+    ...pageOf({ lesson, page: 0 }),
+    task: { kind: 'predict', prediction },
+    views: ['map', 'story'],
+  }
+  const pages = [...lesson.pages, page]
+  const scene = turnTo({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
+  return { ...filedItem(lesson, lab, asked), isCompact: true, scene }
 }
 
 /** The question of a quiz: an item of a lesson, or one out of a run that is made for it. Throws when the lesson has no such item. */
 export const questionOf = (course: Course, source: ItemSource): PosedItem => {
   if (source.kind === 'run') return drawItem(source.draws, source.seed)
+  const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
+  if (standalone) return standalone
   const lesson = course.lesson(source.lesson)
   const prediction = labOf(lesson.lab).predictions.find(({ id }) => predictionItem(id) === source.item)
-  if (prediction) return askedAgain(lesson, prediction.id)
+  if (prediction)
+    return withScene(lesson, { kind: 'run', id: source.item, prediction: prediction.id, misconceptions: [] })
   const item = lesson.quiz.find(({ id }) => id === source.item)
   if (!item) throw new Error(`the lesson ${source.lesson} has no question ${source.item}`)
-  return filedItem(lesson, labOf(lesson.lab), item)
+  return withScene(lesson, item)
 }
 
 /** Looks up the questions of a track that the learner first got wrong. */

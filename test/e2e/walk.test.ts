@@ -15,8 +15,6 @@ const press = async (terminal: RunningTerminal, keys: string, then: string | Reg
   await terminal.until(then)
 }
 
-const SURE = 'How sure'
-
 /** Whatever answers an item of a kind at all. */
 const answerTo = (item: QuizItem): string => {
   switch (item.kind) {
@@ -34,8 +32,7 @@ const answerTo = (item: QuizItem): string => {
 const answerAll = async (terminal: RunningTerminal, items: readonly QuizItem[]): Promise<void> => {
   for (const item of items) {
     await terminal.until(/answer|choose a line|mark all|put them in order|type a number/)
-    await press(terminal, answerTo(item), SURE)
-    await press(terminal, '2', 'enter next')
+    await press(terminal, answerTo(item), 'enter next')
     terminal.send('\r')
   }
   await terminal.until(/right|answered/)
@@ -54,8 +51,9 @@ const solve = async (terminal: RunningTerminal, lesson: Lesson, id: string): Pro
 /** Does what the page asks for, and turns it. */
 const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): Promise<void> => {
   const task = lesson.pages[index]?.task
-  // The next lesson follows.
-  const after = index + 1 === lesson.pages.length ? ' 1/' : ` ${index + 2}/${lesson.pages.length}`
+  // The first lesson ends at home, and any other leads to the next.
+  const end = lesson.id === 'start/one-click' ? 'Start here' : ' 1/'
+  const after = index + 1 === lesson.pages.length ? end : ` ${index + 2}/${lesson.pages.length}`
   // The page turns by itself once the run is over; enter goes to its end.
   if (task?.kind === 'predict') await press(terminal, '1', /to the end|You said/)
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')

@@ -25,6 +25,9 @@ export interface LessonSummary {
 export interface Track {
   readonly id: string
   readonly title: string
+  readonly about?: string | undefined
+  /** The ids of its standalone questions. Answers to them are saved under the id of the track. */
+  readonly quizItems?: readonly string[]
   readonly lessons: readonly LessonSummary[]
 }
 
@@ -41,3 +44,12 @@ export interface CourseIndex {
 
 export const allLessons = (course: CourseIndex): readonly LessonSummary[] =>
   course.tracks.flatMap(track => track.lessons)
+
+/** The questions of a lesson, or the standalone ones of a track. */
+export type QuestionSet = Pick<LessonSummary, 'id' | 'title' | 'quizItems' | 'predictions'>
+
+export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =>
+  tracks.flatMap(({ id, lessons, quizItems = [] }) => [
+    { id, title: 'Mixed questions', quizItems, predictions: [] },
+    ...lessons,
+  ])

@@ -15,6 +15,8 @@ export type Happening =
       readonly certainty: Certainty
       /** 1 for the first time that this item was answered. Only first attempts count for calibration. */
       readonly attempt: number
+      /** Where it was asked: the id of a topic, `review` or `retry`. Absent on the way through a lesson. */
+      readonly quiz?: string
     }
   | {
       readonly kind: 'predicted'
@@ -97,6 +99,7 @@ const table: Table = {
     right: isTruthValue,
     certainty: isCertainty,
     attempt: isCount,
+    quiz: value => value === undefined || isText(value),
   },
   predicted: {
     lesson: isText,

@@ -5,7 +5,15 @@ import { checkLesson, type LessonCheck, refusedParts, type ScreenRules } from '.
 import { attempt, ContentError } from './content-error.ts'
 import { createLaboratory } from './laboratory.ts'
 import type { Course } from './load.ts'
-import { checkReferences, parseLabs, readCourseFile, readLessonFiles, readShared, type Shared } from './parse-course.ts'
+import {
+  checkReferences,
+  parseLabs,
+  readCourseFile,
+  readLessonFiles,
+  readShared,
+  readTrackQuizzes,
+  type Shared,
+} from './parse-course.ts'
 
 /** A part of a course that is checked by itself: a lesson, or the labs of no lesson. */
 export interface CoursePart {
@@ -28,9 +36,10 @@ export const partsToCheck = (folder: string, rules: Rules): readonly CoursePart[
     const shared = readShared(dirname(track), rules.bundled)
     return [lessonPart(`${basename(track)}/${basename(place)}`, folder, shared, rules)]
   }
-  const { tracks } = readCourseFile(folder)
+  const course = readCourseFile(folder)
   const shared = readShared(folder, rules.bundled)
-  const ids = tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))
+  readTrackQuizzes(folder, course, shared)
+  const ids = course.tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))
   const labs = join(folder, 'labs')
   return [
     ...ids.map(id => lessonPart(id, join(folder, id), shared, rules)),

@@ -32,6 +32,7 @@ export const compileCourse = (from: string, to: string): void => {
   write(contentFiles.glossary, course.glossary())
   write(contentFiles.exercises, course.exercises())
   write(contentFiles.atlas, course.atlas())
+  write(contentFiles.trackQuizzes, course.trackQuizzes())
   write(contentFiles.labs, course.labs)
   write(contentFiles.firstLabs, course.firstLabs())
   for (const { id } of allLessons(course.index)) write(contentFiles.lesson(id), course.lesson(id))

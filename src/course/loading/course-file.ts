@@ -7,7 +7,16 @@ export const courseSchema = z.strictObject({
   gallery: z
     .array(z.strictObject({ id, title: z.string().min(1), about: z.string().min(1), lesson: z.string(), goal: id }))
     .default([]),
-  tracks: z.array(z.strictObject({ id, title: z.string().min(1), lessons: z.array(id).min(1) })).min(1),
+  tracks: z
+    .array(
+      z.strictObject({
+        id,
+        title: z.string().min(1),
+        about: z.string().min(1).optional(),
+        lessons: z.array(id).min(1),
+      }),
+    )
+    .min(1),
 })
 
 export type CourseFile = z.infer<typeof courseSchema>

@@ -7,6 +7,7 @@ import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import type { Exercise } from '../exercises/exercise.ts'
 import type { ShippedLab } from '../first-format/first-format.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
 /** A lab of no lesson: `lessons/labs/NAME.yaml`. */
@@ -25,6 +26,8 @@ export interface Course {
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
   exercises(): readonly Exercise[]
+  /** The standalone questions of each track, by its id. */
+  trackQuizzes(): TrackQuizzes
   glossary(): readonly GlossaryEntry[]
   /** The real systems. */
   atlas(): readonly System[]
@@ -40,6 +43,7 @@ export const contentFiles = {
   glossary: 'glossary.json',
   exercises: 'exercises.json',
   labs: 'labs.json',
+  trackQuizzes: 'track-quizzes.json',
   atlas: 'atlas.json',
   firstLabs: 'first-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
@@ -66,6 +70,7 @@ export const openCompiled = (folder: string): Course => {
     },
     exercises: () => read(contentFiles.exercises) as readonly Exercise[],
     glossary: () => read(contentFiles.glossary) as readonly GlossaryEntry[],
+    trackQuizzes: () => read(contentFiles.trackQuizzes) as TrackQuizzes,
     atlas: () => read(contentFiles.atlas) as readonly System[],
     firstLabs: () => read(contentFiles.firstLabs) as readonly ShippedLab[],
     get labs() {

@@ -21,6 +21,8 @@ import {
 } from '../lesson/parse-lesson.ts'
 import { textsOf } from '../lesson/prose.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
+import type { TrackQuizzes } from '../quiz/track-quiz.ts'
+import { parseTrackQuiz } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 import { type CourseFile, courseSchema } from './course-file.ts'
 import { type Course, noSuchLesson, type SandboxLab } from './load.ts'
@@ -105,9 +107,10 @@ export const parseCourse = (
   const shared = readShared(folder, bundled, remember)
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), laboratory, remember)
   const lessons = new Map<string, Lesson>()
+  const quizzes = readTrackQuizzes(folder, course, shared)
   const tracks = course.tracks.map(track => ({
-    id: track.id,
-    title: track.title,
+    ...track,
+    quizItems: (quizzes[track.id] ?? []).map(({ id }) => id),
     lessons: track.lessons.map(name => {
       const id = `${track.id}/${name}`
       const files = readLessonFiles(id, join(folder, id))
@@ -142,11 +145,20 @@ export const parseCourse = (
     },
     exercises: () => exercises,
     glossary: () => shared.glossary,
+    trackQuizzes: () => quizzes,
     atlas: () => atlas,
     firstLabs: () => bundled?.firstLabs() ?? readFirstLabs(join(folder, 'first-labs'), laboratory),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(own => own.name === name))],
   }
 }
+
+export const readTrackQuizzes = (folder: string, { tracks }: CourseFile, { misconceptions }: Shared): TrackQuizzes =>
+  Object.fromEntries(
+    tracks.map(({ id }) => {
+      const place = join(folder, id)
+      return [id, findFile(place, 'quiz.yaml') ? parseTrackQuiz(readText(place, 'quiz.yaml'), misconceptions) : []]
+    }),
+  )
 
 const readFirstLabs = (folder: string, laboratory: Laboratory): readonly ShippedLab[] =>
   filesIn(folder, ['.yaml']).map(name => {

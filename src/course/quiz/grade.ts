@@ -3,6 +3,7 @@ import type { QuizItem } from './quiz-item.ts'
 
 /** How sure the learner was: 1 a guess, 2 fairly sure, 3 sure. */
 export const GUESS = 1
+export const FAIRLY_SURE: Certainty = 2
 export const SURE = 3
 
 export type Certainty = 1 | 2 | 3

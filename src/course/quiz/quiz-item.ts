@@ -14,6 +14,7 @@ const option = z.strictObject({
   misconception,
 })
 const options = 'The answers to choose from.'
+const code = z.string().min(1).optional().describe('Code to show beside the question, at most 12 lines of 44 columns.')
 
 const shared = {
   id: z
@@ -31,12 +32,14 @@ const shared = {
 const single = z.strictObject({
   ...shared,
   kind: z.literal('single').describe('Which of three to six answers is right?'),
+  code,
   options: z.array(option).min(3).max(6).describe(options),
 })
 
 const multiple = z.strictObject({
   ...shared,
   kind: z.literal('multiple').describe('Which of three to seven answers are right?'),
+  code,
   options: z.array(option).min(3).max(7).describe(options),
 })
 

@@ -1,4 +1,4 @@
-import { allLessons, type CourseIndex, type LessonSummary } from '../catalogue/course.ts'
+import { allLessons, type CourseIndex, type QuestionSet, questionSets } from '../catalogue/course.ts'
 import { DRAWN_KINDS, type DrawnKind } from '../drawn/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { GUESS, SURE } from './grade.ts'
@@ -16,19 +16,19 @@ export interface QuizTopic {
   readonly id: string
   readonly title: string
   readonly about: string
-  readonly lessons: readonly LessonSummary[]
+  readonly lessons: readonly QuestionSet[]
   /** Kinds of questions from fresh runs; empty for a topic of lessons. */
   readonly draws: readonly DrawnKind[]
   /** Its result is told by track, by lesson, or as a whole. */
   readonly by: 'track' | 'lesson' | 'kind'
 }
 
-const countOf = (lessons: readonly LessonSummary[]): string => {
+const countOf = (lessons: readonly QuestionSet[]): string => {
   const questions = lessons.reduce((sum, lesson) => sum + lesson.quizItems.length, 0)
-  return `${questions} questions out of ${lessons.length === 1 ? 'one lesson' : `${lessons.length} lessons`}. What you have not answered, or missed, comes first.`
+  return `${questions} questions. What you have not answered, or missed, comes first. You can stop at any time and continue later.`
 }
 
-const lessonTopic = (id: string, title: string, lessons: readonly LessonSummary[], by: QuizTopic['by']): QuizTopic => ({
+const lessonTopic = (id: string, title: string, lessons: readonly QuestionSet[], by: QuizTopic['by']): QuizTopic => ({
   id,
   title,
   about: countOf(lessons),
@@ -57,8 +57,8 @@ export const quizTopics = (course: CourseIndex): readonly QuizTopic[] => [
       by: 'kind',
     }),
   ),
-  ...course.tracks.map(track => lessonTopic(track.id, track.title, track.lessons, 'lesson')),
-  lessonTopic('everything', 'Everything', allLessons(course), 'track'),
+  ...course.tracks.map(track => lessonTopic(track.id, track.title, questionSets([track]), 'lesson')),
+  lessonTopic('everything', 'Everything', questionSets(course.tracks), 'track'),
 ]
 
 /** A topic by its id; a lesson's id is one as well. Undefined where there is none. */
@@ -83,19 +83,19 @@ const settled = (progress: Progress, lesson: string, item: string): number => {
 }
 
 /** A lesson's questions, the least settled first, otherwise in an order that hangs on the lesson alone. */
-const ordered = (lesson: LessonSummary, progress: Progress): readonly ItemSource[] =>
+const ordered = (lesson: QuestionSet, progress: Progress): readonly ItemSource[] =>
   shuffledOrder(lesson.quizItems.length, lesson.id)
     .map(index => lesson.quizItems[index] ?? '')
     .map(item => ({ item, settled: settled(progress, lesson.id, item) }))
     .sort((a, b) => a.settled - b.settled)
     .map(({ item }) => ({ kind: 'lesson', lesson: lesson.id, item }))
 
-/** The questions of a topic's lessons, one of each lesson in turn, so that whoever stops early has met them all. */
-export const topicItems = (topic: QuizTopic, progress: Progress): readonly ItemSource[] => {
-  const rows = topic.lessons.map(lesson => ordered(lesson, progress))
-  const most = Math.max(0, ...rows.map(row => row.length))
-  return Array.from({ length: most }, (_, k) => rows.flatMap(row => row[k] ?? [])).flat()
-}
+/** The questions of a topic. Those of each lesson are spread evenly, so that somebody who stops early has met every lesson. */
+export const topicItems = (topic: QuizTopic, progress: Progress): readonly ItemSource[] =>
+  topic.lessons
+    .flatMap(lesson => ordered(lesson, progress).map((source, at, all) => ({ source, place: at / all.length })))
+    .sort((a, b) => a.place - b.place)
+    .map(({ source }) => source)
 
 /** The lesson under which answers to questions from fresh runs are saved. */
 export const drawnLesson = (kind: DrawnKind): string => `runs/${kind}`
@@ -111,7 +111,7 @@ export const drawnSource = (topic: QuizTopic, at: number, progress: Progress): I
 /** What the result counts an answer under. */
 export const groupOf = (topic: QuizTopic, course: CourseIndex, source: ItemSource): string => {
   if (source.kind === 'run') return DRAWN_KINDS.find(({ name }) => name === source.draws)?.title ?? source.draws
-  const track = course.tracks.find(({ lessons }) => lessons.some(({ id }) => id === source.lesson))
+  const track = course.tracks.find(one => questionSets([one]).some(({ id }) => id === source.lesson))
   if (topic.by === 'track') return track?.title ?? source.lesson
   return topic.lessons.find(({ id }) => id === source.lesson)?.title ?? source.lesson
 }

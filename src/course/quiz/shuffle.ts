@@ -5,7 +5,7 @@ const hash32 = (text: string): number => {
   return hash >>> 0
 }
 
-/** The numbers 0 to count - 1 in an order that depends on nothing but `salt`: the same item keeps its order on a retry. */
+/** The numbers 0 to count - 1 in an order that depends on nothing but `salt`. */
 export const shuffledOrder = (count: number, salt: string): number[] =>
   Array.from({ length: count }, (_, index) => index)
     .map(index => ({ index, draw: hash32(`${salt}/${index}/${count}`) }))

@@ -1,4 +1,4 @@
-import type { LessonSummary } from '../catalogue/course.ts'
+import type { QuestionSet } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { type Certainty, GUESS } from '../quiz/grade.ts'
 
@@ -19,7 +19,7 @@ export interface Answered {
 export const predictionItem = (prediction: string): string => `prediction:${prediction}`
 
 /** What the learner has answered in these lessons. Questions that have since left the course are ignored. */
-export const answeredIn = (lessons: readonly LessonSummary[], progress: Progress): readonly Answered[] =>
+export const answeredIn = (lessons: readonly QuestionSet[], progress: Progress): readonly Answered[] =>
   lessons.flatMap(({ id: lesson, predictions, quizItems }) => {
     const done = lessonProgress(progress, lesson)
     const answersTo = (item: string): readonly Attempt[] => done.answers.get(item)?.history ?? []

@@ -1,5 +1,5 @@
 import { type FSRSState, fsrs, Rating } from 'ts-fsrs'
-import { allLessons, type CourseIndex } from '../catalogue/course.ts'
+import { type CourseIndex, questionSets } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { SURE } from '../quiz/grade.ts'
 import { type Answered, type Attempt, answeredIn, needsReview } from './answered.ts'
@@ -35,4 +35,4 @@ const scheduled = ({ lesson, item, attempts }: Answered): Scheduled => {
 
 /** When each mistake comes back. The schedule is not stored: it follows from the answers in the journal. */
 export const scheduleOf = (course: CourseIndex, progress: Progress): readonly Scheduled[] =>
-  answeredIn(allLessons(course), progress).filter(needsReview).map(scheduled)
+  answeredIn(questionSets(course.tracks), progress).filter(needsReview).map(scheduled)

@@ -2,6 +2,7 @@ import { edit } from '../edit.ts'
 import { lessonRecorded } from '../lesson/lesson-keys.ts'
 import { type LessonState, withChanges } from '../lesson/lesson-state.ts'
 import { quizRecorded } from '../quiz/quiz-keys.ts'
+import { withAnswers } from '../quiz/resume.ts'
 import { posed } from '../quiz/topic-quiz.ts'
 import { RUN, showFound } from '../sandbox/sandbox-state.ts'
 import type { Of } from './message.ts'
@@ -27,7 +28,7 @@ export const onRecorded = (model: Model, { happenings, progress, notice }: Of<'r
 }
 
 export const onPosed = (model: Model, { source, item }: Of<'question-posed'>): Model =>
-  tell(model, 'quiz', state => posed(state, source, item))
+  tell(model, 'quiz', state => posed(state, source, item, model.progress))
 
 export const onSwept = (model: Model, { runs }: Of<'swept'>): Model =>
   tell(model, 'sandbox', state =>
@@ -53,7 +54,7 @@ export const onNearer = (model: Model, { soFar: { doing, run, why } }: Of<'neare
 export const onCourseChanged = (model: Model, { course, labs, lessons }: Of<'course-changed'>): Model => {
   const changed = (state: LessonState): LessonState => {
     const found = lessons.find(({ lesson }) => lesson.id === state.lesson.id)
-    return found === undefined ? state : withChanges(state, found.lesson, found.lab, model.progress)
+    return found === undefined ? state : withAnswers(withChanges(state, found.lesson, found.lab, model.progress), model)
   }
   return { ...tell(model, 'lesson', changed), course, labs, notice: null, left: model.left && changed(model.left) }
 }

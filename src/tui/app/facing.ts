@@ -4,6 +4,7 @@ import { isPlaying, type Model, runOn, shownScreen } from './model.ts'
 const placeOf = (model: Model): string => {
   const screen = shownScreen(model)
   const { kind } = screen
+  if (kind === 'quiz') return `${kind} ${screen.state.at} ${screen.state.source === null} ${!screen.state.scene}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { page, task } = screen.state
   // On a projector the picture that has reached the goal stays up.
@@ -24,6 +25,6 @@ export const facing = (before: Model, next: Model, isTick: boolean): Model => {
     !isTick &&
     (sessionOf(before) !== sessionOf(next) ||
       (isPlaying(next) && !isPlaying(before)) ||
-      isSweeping(before) !== isSweeping(next))
+      (isSweeping(next) && !isSweeping(before)))
   return acts ? { ...next, front: 'stage' } : next
 }

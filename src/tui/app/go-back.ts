@@ -6,8 +6,7 @@ import { closed, type Model, type Screen, shownScreen, withShown } from './model
 /** Whether escape goes to the screen, which may have a selection or a step to take back first. */
 export const takesEscape = (screen: Screen): boolean => {
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'
-  if (screen.kind !== 'lesson') return screen.kind === 'sandbox' || screen.kind === 'quiz'
-  return screen.state.task.kind === 'questions' && screen.state.task.quiz?.question.phase === 'certainty'
+  return screen.kind === 'sandbox' || screen.kind === 'quiz'
 }
 
 /** Leaves the screen that is shown. Lessons, incidents and sandboxes are kept, to go on where they stood. */
@@ -19,6 +18,8 @@ export const goBack = (model: Model): Model => {
   return edit(closed(model), draft => {
     if (screen.kind === 'lesson')
       draft.left = isLastPage(screen.state) ? null : { ...screen.state, running: pause(screen.state.running) }
+    if (screen.kind === 'lesson' && screen.state.page > 0 && !isLastPage(screen.state))
+      draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     if (screen.kind === 'incident') draft.leftIncidents[screen.state.outage.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return
     draft.sandboxes[screen.state.name] = screen.state

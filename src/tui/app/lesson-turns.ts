@@ -2,7 +2,9 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import { followingLesson } from '../home/next-lesson.ts'
 import { expectedRun } from '../lesson/expected-run.ts'
 import type { LessonTurn } from '../lesson/lesson-keys.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageLeft, pageOf, turnTo } from '../lesson/lesson-state.ts'
+import { withAnswers } from '../quiz/resume.ts'
 import { trackEndedBy } from '../review/look-back.ts'
 import { withVotes } from '../workshop/vote.ts'
 import { applyTurn } from './apply-turn.ts'
@@ -10,10 +12,12 @@ import type { Of, Updated } from './message.ts'
 import { closed, HOME, type Model, opened, withWorkshop } from './model.ts'
 import { openIncident } from './open.ts'
 
+const resumed = (state: LessonState, model: Model): LessonState => withAnswers(withVotes(state, model), model)
+
 /** Like `applyTurn`, with what only a lesson can ask for. */
 export const applyLessonTurn = (model: Model, turn: LessonTurn): Updated => {
   if (turn.incident !== undefined) return [openIncident(model, turn.incident), []]
-  const state = withVotes(turn.state, model)
+  const state = resumed(turn.state, model)
   const [next, effects] = applyTurn(withWorkshop(model, turn.workshop ?? {}), 'lesson', { ...turn, state })
   const [shown, more] = turn.finishes ? onward(next, state.lesson.id) : [next, []]
   return [shown, [...effects, ...more]]
@@ -40,7 +44,7 @@ export const onLessonOpened = (model: Model, { lesson, lab, shows, page }: Of<'l
   const at = page === undefined ? pageLeft(lesson, model.progress) : chosenPage(lesson, page)
   // Solving the goal before this page can take a second or two. Somebody who just resumes a lesson should not wait for that.
   const joinsGroup = page !== undefined || model.workshop.role !== 'alone' || lesson.pages[at - 1]?.skipped
-  const state = withVotes(
+  const state = resumed(
     turnTo(lesson, lab, at, model.progress, joinsGroup ? expectedRun(lesson, lab, at) : null),
     model,
   )

@@ -142,5 +142,6 @@ export const isPlaying = (model: Model): boolean => {
   const screen = shownScreen(model)
   if (isTooSmall(model.size) || model.code !== null || model.workshop.sign !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.outage.nowMs
+  if (screen.kind === 'quiz') return screen.state.scene?.running.playing ?? false
   return runOn(screen)?.playing ?? false
 }

@@ -6,6 +6,7 @@ import { areEqual } from '../lesson/lesson-state.ts'
 import { takeawayKey } from '../lesson/takeaway.ts'
 import { sanitize } from '../plain.ts'
 import { quizKey } from '../quiz/quiz-keys.ts'
+import { tickScene } from '../quiz/scene.ts'
 import { lookBackKey } from '../review/look-back.ts'
 import { reschedule } from '../review/review.ts'
 import { sandboxClick, sandboxKey } from '../sandbox/sandbox-keys.ts'
@@ -151,7 +152,7 @@ const onScreenKey = (model: Model, screen: Screen, key: Pressed): Updated => {
     case 'incident':
       return applyTurn(model, screen.kind, incidentKey(screen.state, key, model))
     case 'sandbox':
-      return applyTurn(model, screen.kind, sandboxKey(screen.state, key))
+      return applyTurn(model, screen.kind, sandboxKey(screen.state, key, model))
     case 'go-to':
       return applyTurn(model, screen.kind, goToKey(screen.state, key, model))
     case 'look-back':
@@ -198,6 +199,7 @@ const onTick = (model: Model, realMs: number): Updated => {
   const screen = shownScreen(model)
   if (screen.kind === 'lesson') return applyLessonTurn(model, tickLesson(screen.state, elapsedMs, model.progress))
   if (screen.kind === 'incident') return applyTurn(model, screen.kind, tickIncident(screen.state, elapsedMs))
+  if (screen.kind === 'quiz') return applyTurn(model, screen.kind, { state: tickScene(screen.state, elapsedMs) })
   if (screen.kind !== 'sandbox') return [model, []]
   return [withShown(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }

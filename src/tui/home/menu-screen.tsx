@@ -61,7 +61,10 @@ const stageOf = ({ context, state, covered, left }: MenuScreenProps, menu: MenuV
   }
   if (entry === undefined) return []
   const title = theme.isRead ? cursor : [line(entry.label.trim(), 'title')]
-  return [...title, blankLine, ...wrap(entry.about, layout.stageColumns)]
+  return [...title, blankLine, ...entry.about.split('\n').flatMap(text => wrap(text, layout.stageColumns))].slice(
+    0,
+    layout.rows + 1,
+  )
 }
 
 /** A list on the left, what it is about on the right. */

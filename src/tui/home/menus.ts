@@ -10,6 +10,7 @@ import { savedResult } from '../incident/incident-state.ts'
 import { keymap, type Scope, shownKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageOf } from '../lesson/lesson-state.ts'
+import { sanitizeLine } from '../plain.ts'
 import { lookBackEntries } from '../review/look-back.ts'
 import { reviewEntries } from '../review/review.ts'
 import type { Context } from '../screen/context.ts'
@@ -83,11 +84,14 @@ const PLACES: Entries = [
   { value: 'glossary', label: 'Words', about: 'The words of the field, each in a sentence or two.' },
 ]
 
-const trackEntry = ({ course, progress, theme }: Context, { id, title, lessons }: Track): Entries[number] => ({
+const trackEntry = ({ course, progress, theme }: Context, { id, title, about, lessons }: Track): Entries[number] => ({
   value: `track ${id}`,
   label: title.padEnd(Math.max(...course.tracks.map(track => track.title.length))),
   mark: lessons.map(lesson => signOf(lesson, progress, theme)).join(''),
-  about: lessons.map(({ title, minutes }) => `${title} (${minutes} min)`).join(' · '),
+  about: [
+    ...(about ? [sanitizeLine(about), ''] : []),
+    ...lessons.map(({ title, minutes }) => `${title} (${minutes} min)`),
+  ].join('\n'),
 })
 
 const todayEntry = ({ progress, nowMs, theme }: Context): Entries[number] => {

@@ -22,7 +22,8 @@ export const nextLesson = (course: CourseIndex, progress: Progress): LessonSumma
 
 /** The lesson that enter opens at the end of this one. A group stays together, so nobody skips a lesson that they have finished before. */
 export const followingLesson = ({ course, progress, workshop }: Context, id: string): LessonSummary | undefined => {
-  if (workshop.role === 'alone') return lessonAfter(course, progress, id)
   const lessons = allLessons(course)
+  // A newcomer starts in the first lesson, and has not seen home yet.
+  if (workshop.role === 'alone') return id === lessons[0]?.id ? undefined : lessonAfter(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]
 }

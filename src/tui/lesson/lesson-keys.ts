@@ -1,6 +1,6 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
-import type { Certainty } from '../../course/quiz/grade.ts'
+import { FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
@@ -156,9 +156,6 @@ export const goOn = (state: LessonState, progress: Progress): LessonTurn => {
   return turnPage(state, 1, progress)
 }
 
-/** Nobody is asked how sure they are of a prediction. */
-export const FAIRLY_SURE: Certainty = 2
-
 /** A digit answers a prediction, and nothing else is asked. */
 export const predict = (state: LessonState, digit: number): LessonTurn => {
   const { task, lesson } = state
@@ -198,7 +195,7 @@ const questionsKey = (state: LessonState, { id, action }: Pressed, progress: Pro
   if (isBack) return state.page > 0 ? turnPage(state, -1, progress) : { state }
   if (isAsking) return answerQuestion(state, id, progress)
   if (action === 'next') return goOn(state, progress)
-  const again = task.quiz === null && id === '!' ? startQuiz(wrongOnes(task.results)) : undefined
+  const again = task.quiz === null && id === '!' ? startQuiz(wrongOnes(task.results), { id: 'retry' }) : undefined
   return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }
 }
 

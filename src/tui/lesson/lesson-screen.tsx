@@ -9,7 +9,7 @@ import { announced } from '../../lab/story/tell-run.ts'
 import { followingLesson } from '../home/next-lesson.ts'
 import type { Line } from '../line.ts'
 import { isUntouched } from '../quiz/question.ts'
-import { escapeHint, QuestionWords, questionKeys, questionStage } from '../quiz/question-screen.tsx'
+import { QuestionWords, questionKeys, questionStage, submitKeys } from '../quiz/question-screen.tsx'
 import { drawWrong, wrongOnes } from '../quiz/result.tsx'
 import { LOOK_BACK, trackEndedBy } from '../review/look-back.ts'
 import type { ViewProps } from '../screen/context.ts'
@@ -83,7 +83,8 @@ const keysOf = (state: LessonState, page: Page): readonly KeyHint[] => {
   return labKeys(running.session.lab, page.keys, running.session.settings)
 }
 
-const PAGE_BEFORE: KeyHint = { key: 'backspace', label: 'page before' }
+const PAGE_BEFORE: KeyHint = { key: 'backspace', label: 'previous page' }
+const LEAVE: KeyHint = { key: 'esc', label: 'leave lesson' }
 
 /** The keys that mean the same everywhere, as far as they do something on this page. */
 const fixedKeysOf = (state: LessonState, beside: boolean, following: string | null): readonly KeyHint[] => {
@@ -95,9 +96,10 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
   // The row is full where a run can be started again, and where there are tips.
   const isRoomy = task.kind !== 'goal' && !canRestart
   const more: KeyHint = { key: '?', label: page.more.length > 0 && isRoomy ? 'more about this' : 'more' }
+  const back = state.page > 0 ? [PAGE_BEFORE, LEAVE] : [LEAVE]
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
-    return [escapeHint(task.quiz), ...(isUntouched(task.quiz.question) ? [PAGE_BEFORE] : []), more]
-  if (task.kind === 'predict' && !task.saved) return [{ key: 'esc', label: 'back' }, more]
+    return [...submitKeys(task.quiz), ...(isUntouched(task.quiz.question) ? back : [LEAVE]), more]
+  if (task.kind === 'predict' && !task.saved) return [...back, more]
   if (task.kind === 'puzzle') {
     const { days } = task.puzzle
     const starts = days.length > 0 && task.results.length === 0 ? 'try every day' : 'run'
@@ -112,6 +114,7 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
             { key: '!', label: 'again' },
           ]),
       running.playing ? { key: '+', label: 'faster' } : { key: '← →', label: 'step' },
+      ...back,
       more,
     ]
   }
@@ -130,6 +133,7 @@ const fixedKeysOf = (state: LessonState, beside: boolean, following: string | nu
     ...(beside && page.views.includes('story') && task.kind !== 'questions'
       ? [{ key: 'tab', label: view === 'page' ? 'timeline' : 'page' }]
       : []),
+    ...back,
     more,
   ]
 }
@@ -208,11 +212,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       whyWrong(state, page),
     aside: task.kind === 'predict' ? task.switches : null,
     keys: vote?.keys ?? keysOf(state, page),
-    fixedKeys: fixedKeysOf(state, layout.beside, following).toSpliced(
-      -1,
-      0,
-      ...(vote && task.kind === 'predict' ? [PAGE_BEFORE] : []),
-    ),
+    fixedKeys: fixedKeysOf(state, layout.beside, following),
   }
   if (takesWholeWidth(page)) return <Screen {...common} {...takeawayView(state, context)} />
   if (state.view === 'timeline' && layout.beside && !theme.isRead) {

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { type OptionFeedback, optionTexts, SURE } from '../../course/quiz/grade.ts'
-import { blankLine, type Line, type Span } from '../line.ts'
+import { blankLine, type Line, line, type Span } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { Layout } from '../screen/layout.ts'
@@ -12,7 +12,8 @@ import { Say, useTheme } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
 import { drawFigure } from './figure.ts'
 import type { FiledItem } from './filed-items.ts'
-import { CERTAINTIES, currentItem, type QuizState } from './quiz-state.ts'
+import { MARKS } from './question.ts'
+import { currentItem, type QuizState } from './quiz-state.ts'
 
 const ASKS = {
   single: 'answer',
@@ -26,18 +27,19 @@ const ASKS = {
 export const questionKeys = (quiz: QuizState): readonly KeyHint[] => {
   const { question, feedback } = quiz
   if (feedback !== null) return []
-  if (question.phase === 'certainty') return Object.entries(CERTAINTIES).map(([key, label]) => ({ key, label }))
   const item = currentItem(quiz)
-  const digits = question.shown.map((_, index) => index + 1).join(' ')
+  const digits = `1-${question.shown.length}`
   const asks: KeyHint = { key: item.kind === 'estimate' ? '0-9' : digits, label: ASKS[item.kind] }
-  return item.kind === 'multiple' || item.kind === 'estimate' ? [asks, { key: 'enter', label: 'done' }] : [asks]
+  const marks = MARKS.map(({ key, label, certainty }) => ({
+    key,
+    label: `[${certainty === question.certainty ? 'x' : ' '}] ${label}`,
+  }))
+  return [asks, ...marks]
 }
 
-/** What escape does: it first takes an answer back. */
-export const escapeHint = ({ question }: QuizState): KeyHint => ({
-  key: 'esc',
-  label: question.phase === 'certainty' ? 'another answer' : 'back',
-})
+/** An answer of several keys ends with enter. */
+export const submitKeys = ({ question: { form } }: QuizState): readonly KeyHint[] =>
+  form === 'multiple' || form === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
 /** What an answer was worth. Of several right ones, one that was left out deserves no tick. */
 const signOf = ({ right, chosen }: OptionFeedback, { question }: QuizState, { glyph }: Theme): Span =>
@@ -165,7 +167,6 @@ export const QuestionWords = ({ quiz, beside }: { readonly quiz: QuizState; read
         <Say style={feedback === null ? 'strong' : 'plain'}>{sanitizeLine(item.stem)}</Say>
       </Flowing>
       {answers()}
-      {question.phase === 'certainty' ? <Say style="strong">How sure are you?</Say> : null}
       {item.kind === 'line' || !beside ? <Reasons quiz={quiz} again={beside ? null : comesBack(quiz)} /> : null}
     </Box>
   )
@@ -200,7 +201,10 @@ export const questionStage = (quiz: QuizState, layout: Layout, theme: Theme): re
   const item = currentItem(quiz)
   if (item.kind !== 'line') {
     const figure = item.figure === undefined ? [] : [...drawFigure(item.figure, layout.stageColumns, theme), blankLine]
-    return [...figure, ...(layout.beside ? drawReasons(quiz, layout, theme) : drawJudged(quiz, layout, theme))]
+    const told = layout.beside ? drawReasons(quiz, layout, theme) : drawJudged(quiz, layout, theme)
+    const code =
+      'code' in item && item.code ? [...item.code.trimEnd().split('\n'), ''].map(text => line(sanitizeLine(text))) : []
+    return [...figure, ...(told.length === 0 || code.length + told.length <= layout.rows ? code : []), ...told]
   }
   const choosable = new Map(item.options.map((option, index) => [option.line, index]))
   const code = item.code.replace(/\n$/, '').split('\n')

@@ -1,4 +1,5 @@
 import type { Answer, Certainty } from '../../course/quiz/grade.ts'
+import { FAIRLY_SURE, GUESS, SURE } from '../../course/quiz/grade.ts'
 
 /** How a question is answered: choose one, mark several, name the steps in order, or type a number. */
 export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
@@ -11,8 +12,9 @@ export interface Question {
   /** What was chosen so far, by its number in the file; for steps in the order in which they were named. */
   readonly picked: readonly number[]
   readonly typed: string
-  /** First the answer, then how sure one is; then it is stored. */
-  readonly phase: 'answer' | 'certainty' | 'stored'
+  /** Fairly sure, unless the learner marks the answer before giving it. */
+  readonly certainty: Certainty
+  readonly phase: 'answer' | 'stored'
 }
 
 /** The question as it stands after a key, and the answer once it is complete. */
@@ -26,6 +28,7 @@ export const ask = (form: QuestionForm, shown: readonly number[]): Question => (
   shown,
   picked: [],
   typed: '',
+  certainty: FAIRLY_SURE,
   phase: 'answer',
 })
 
@@ -42,9 +45,17 @@ const answerOf = ({ form, shown, picked, typed }: Question): Answer | null => {
 
 const waiting = (question: Question): Asked => ({ question, answered: null })
 
-/** On to how sure one is, once there is an answer. */
-const complete = (question: Question): Asked =>
-  waiting(answerOf(question) === null ? question : { ...question, phase: 'certainty' })
+const complete = (question: Question): Asked => {
+  const answer = answerOf(question)
+  if (answer === null) return waiting(question)
+  return { question: { ...question, phase: 'stored' }, answered: { answer, certainty: question.certainty } }
+}
+
+/** The keys that mark an answer. A second press takes the mark away. */
+export const MARKS = [
+  { key: 's', label: 'sure', certainty: SURE },
+  { key: 'g', label: 'a guess', certainty: GUESS },
+] as const
 
 const pick = (question: Question, digit: number): Asked => {
   const { form, shown, picked } = question
@@ -63,12 +74,8 @@ const pick = (question: Question, digit: number): Asked => {
 export const answerKey = (question: Question, key: string): Asked => {
   const { phase, form } = question
   if (phase === 'stored') return waiting(question)
-  if (phase === 'certainty') {
-    const answer = answerOf(question)
-    if (key === 'escape' || key === 'backspace') return waiting({ ...question, picked: [], phase: 'answer' })
-    if (answer === null || !/^[123]$/.test(key)) return waiting(question)
-    return { question: { ...question, phase: 'stored' }, answered: { answer, certainty: Number(key) as Certainty } }
-  }
+  const mark = MARKS.find(one => one.key === key)?.certainty
+  if (mark !== undefined) return waiting({ ...question, certainty: mark === question.certainty ? FAIRLY_SURE : mark })
   if (key === 'enter') return complete(question)
   if (key === 'backspace')
     return waiting({ ...question, typed: question.typed.slice(0, -1), picked: question.picked.slice(0, -1) })

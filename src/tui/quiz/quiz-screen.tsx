@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import type { LessonSummary } from '../../course/catalogue/course.ts'
 import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import { outlookAt } from '../../course/review/due.ts'
 import { stageOf } from '../lesson/lesson-screen.tsx'
@@ -8,12 +9,14 @@ import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import { REVIEW } from '../review/review.ts'
 import type { ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Style, Theme } from '../theme.ts'
-import { Say, useTheme } from '../words/say.tsx'
+import { Say } from '../words/say.tsx'
 import { wrap } from '../wrap.ts'
-import { escapeHint, QuestionWords, questionKeys, questionStage } from './question-screen.tsx'
+import { QuestionWords, questionKeys, questionStage, submitKeys } from './question-screen.tsx'
+import type { QuizState } from './quiz-state.ts'
 import { CERTAINTIES } from './quiz-state.ts'
 import { metMisconceptions, resultRows, savedUnder, type TopicQuiz } from './topic-quiz.ts'
 
@@ -27,16 +30,16 @@ const Sure = ({ results }: Pick<TopicQuiz, 'results'>): ReactNode =>
     )
   })
 
-/** How many were right, group by group, and how sure the learner was. */
+/** How many were right, group by group, and how sure the learner was. A tick would seem to agree with a title that is a fallacy. */
 const Result = ({ state }: { readonly state: TopicQuiz }): ReactNode => {
-  const { glyph } = useTheme()
   const right = state.results.filter(result => result.right).length
   return (
     <Box flexDirection="column" rowGap={1}>
       <Say style="title">{`${right} of ${state.results.length} right`}</Say>
       <Box flexDirection="column">
+        <Say style="old">{`Your score by ${state.topic.by}:`}</Say>
         {resultRows(state).map(({ group, marks }) => (
-          <Say key={group}>{`${marks.map(mark => (mark ? glyph.ok : glyph.bad)).join('')} ${group}`}</Say>
+          <Say key={group}>{`${marks.filter(Boolean).length}/${marks.length} ${group}`}</Say>
         ))}
       </Box>
       <Box flexDirection="column">
@@ -64,42 +67,63 @@ const resultStage = (state: TopicQuiz, course: CourseIndex, layout: Layout, them
   return rows
 }
 
+/** A question that has no picture of its own is shown with what its lesson was about. */
+const drawQuestion = (
+  quiz: QuizState,
+  lesson: LessonSummary | undefined,
+  layout: Layout,
+  theme: Theme,
+): readonly Line[] => {
+  const stage = questionStage(quiz, layout, theme)
+  if (stage.length > 0 || lesson === undefined) return stage
+  return [
+    line('The lesson behind this question', 'old'),
+    blankLine,
+    ...wrap(sanitizeLine(lesson.about), layout.stageColumns),
+  ]
+}
+
+const fixedKeysOf = ({ quiz, source, scene }: TopicQuiz): readonly KeyHint[] => {
+  if (source === null) return [{ key: 'enter', label: 'leave the quiz' }]
+  const stop = { key: 'esc', label: 'stop for now' }
+  if (quiz === null) return [stop]
+  return quiz.feedback === null
+    ? [...submitKeys(quiz), stop]
+    : [{ key: 'enter', label: scene ? 'explain' : 'next' }, stop]
+}
+
 /** A quiz outside the lessons. */
 export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
-  const { quiz, source, topic, results } = state
-  const layout = layoutOf(context.size)
-  const isAsking = quiz !== null && quiz.feedback === null
-  const scene = isAsking ? state.scene : undefined
+  const { quiz, source, sources, topic, scene, at } = state
+  const { size, theme, course } = context
+  const layout = layoutOf(size)
   const isReview = topic === REVIEW
-  const lesson = isReview && source !== null && allLessons(context.course).find(({ id }) => id === savedUnder(source))
-  const place = `question ${results.length + 1}${isReview ? ` of ${state.sources.length}` : ''}`
+  const lesson = allLessons(course).find(({ id }) => id === (source === null ? topic.id : savedUnder(source)))
+  const place = `question ${at + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
+  const common = {
+    context,
+    title: lesson ? `${isReview ? 'Review' : 'Quiz'} on "${lesson.title}"` : topic.title,
+    place: source === null ? null : <Say style="old">{place}</Say>,
+    fixedKeys: fixedKeysOf(state),
+  }
+  if (source === null)
+    return (
+      <Screen
+        {...common}
+        notice={context.notice ?? (isReview ? outlookAt(context.schedule, context.nowMs) : null)}
+        words={<Result state={state} />}
+        stage={resultStage(state, course, layout, theme)}
+        keys={[]}
+      />
+    )
+  if (quiz === null) return <Screen {...common} words={<Say style="old">The run is being made.</Say>} keys={[]} />
   return (
     <Screen
-      context={context}
-      title={lesson ? `${topic.title}: ${lesson.title}` : topic.title}
-      place={source === null ? null : <Say style="old">{place}</Say>}
-      notice={context.notice ?? (isReview && source === null ? outlookAt(context.schedule, context.nowMs) : null)}
-      words={
-        quiz !== null ? (
-          <QuestionWords quiz={quiz} beside={layout.beside} />
-        ) : source === null ? (
-          <Result state={state} />
-        ) : (
-          <Say style="old">The run is being made.</Say>
-        )
-      }
-      stage={
-        quiz === null
-          ? resultStage(state, context.course, layout, context.theme)
-          : scene
-            ? stageOf(scene, pageOf(scene), context.size, context.theme)
-            : questionStage(quiz, layout, context.theme)
-      }
-      keys={quiz === null ? [] : questionKeys(quiz)}
-      fixedKeys={[
-        ...(isAsking ? [] : [{ key: 'enter', label: 'next' }]),
-        quiz === null ? { key: 'esc', label: 'back' } : escapeHint(quiz),
-      ]}
+      {...common}
+      words={<QuestionWords quiz={quiz} beside={layout.beside || scene !== undefined} />}
+      aside={scene?.task.kind === 'predict' ? scene.task.switches : null}
+      stage={scene ? stageOf(scene, pageOf(scene), size, theme) : drawQuestion(quiz, lesson, layout, theme)}
+      keys={scene && quiz.feedback ? [{ key: 'space', label: 'play the run again' }] : questionKeys(quiz)}
     />
   )
 }

@@ -1,13 +1,21 @@
+import type { Progress } from '../../course/learner/progress.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
 import { type Answer, type Certainty, type Grade, grade, optionTexts } from '../../course/quiz/grade.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
+import { predictionItem } from '../../course/review/answered.ts'
+import { areSame } from '../remember-last.ts'
 import type { FiledItem } from './filed-items.ts'
 import { ask, type Question } from './question.ts'
 
-/** A quiz under way: one item a screen, certainty asked, feedback at once. */
+/** A quiz under way: one item a screen, feedback at once. */
 export interface QuizState {
   readonly items: readonly FiledItem[]
   readonly at: number
+  /** How often each item was asked before, which decides the order of its options. Null until that has been looked up. */
+  readonly repeats: readonly number[] | null
+  /** What answers are saved with: the id of a topic, `review` or `retry`. */
+  readonly id?: string
   readonly question: Question
   /** The answer while it is being saved; feedback waits until it is on disk. */
   readonly saving: { readonly answer: Answer; readonly certainty: Certainty } | null
@@ -23,7 +31,7 @@ export interface Result {
   readonly certainty: Certainty
 }
 
-/** The words for how sure one is, by the key that says so. */
+/** The words for how sure one is. */
 export const CERTAINTIES: { readonly [certainty in Certainty]: string } = { 1: 'a guess', 2: 'fairly sure', 3: 'sure' }
 
 const formOf = (item: FiledItem): Question['form'] => {
@@ -32,22 +40,31 @@ const formOf = (item: FiledItem): Question['form'] => {
   return item.kind === 'multiple' ? 'multiple' : 'single'
 }
 
-/** Options are shuffled once an item: the order depends on the item alone, so a retry shows the same. Lines of code keep theirs. */
-export const orderOf = (item: FiledItem): readonly number[] => {
+/** The order of the options: the same for everybody, and different each time that the item is repeated. Lines of code keep theirs. */
+export const orderOf = (item: FiledItem, repeats = 0): readonly number[] => {
   const count = optionTexts(item).length
   if (item.kind === 'line') return Array.from({ length: count }, (_, index) => index)
-  const order = shuffledOrder(count, item.id)
-  const solved = item.kind === 'order' && order.every((step, index) => step === index)
-  return solved ? order.toReversed() : order
+  const onPage =
+    item.predicts && item.id === predictionItem(item.predicts.id) ? shuffledOrder(count, item.predicts.id) : []
+  const before = repeats === 0 ? onPage : orderOf(item, repeats - 1)
+  const isSolved = (order: readonly number[]): boolean =>
+    item.kind === 'order' && order.every((step, at) => step === at)
+  const drawn = shuffledOrder(count, repeats === 0 ? item.id : `${repeats} ${item.id}`)
+  const candidates = [drawn, drawn.toReversed(), [...drawn.slice(1), ...drawn.slice(0, 1)]]
+  return candidates.find(order => !isSolved(order) && !areSame(order, before)) ?? drawn
 }
 
-const questionOf = (item: FiledItem): Question => ask(formOf(item), orderOf(item))
-
-/** Begins a quiz; undefined when there is no item. */
-export const startQuiz = (items: readonly FiledItem[], at = 0): QuizState | undefined => {
+/** Begins a quiz, or goes on with one at the item `at`; undefined when there is no such item. */
+export const startQuiz = (items: readonly FiledItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
+  const { at = 0, repeats = null, results = [] } = from
   const item = items[at]
-  return item && { items, at, question: questionOf(item), saving: null, feedback: null, results: [] }
+  if (item === undefined) return undefined
+  const question = ask(formOf(item), orderOf(item, repeats?.[at]))
+  return { ...from, items, at, repeats, results, question, saving: null, feedback: null }
 }
+
+export const attemptsAt = (progress: Progress, lesson: string, { id }: FiledItem): number =>
+  lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
 export const currentItem = (quiz: QuizState): FiledItem => {
   const item = quiz.items[quiz.at]
@@ -73,7 +90,4 @@ export const showFeedback = (quiz: QuizState): QuizState => {
 }
 
 /** The next item; undefined after the last. */
-export const nextItem = (quiz: QuizState): QuizState | undefined => {
-  const next = startQuiz(quiz.items, quiz.at + 1)
-  return next && { ...next, results: quiz.results }
-}
+export const nextItem = (quiz: QuizState): QuizState | undefined => startQuiz(quiz.items, { ...quiz, at: quiz.at + 1 })

@@ -1,5 +1,6 @@
 import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
+import { latestPass } from '../../course/quiz/latest-pass.ts'
 import {
   drawnLesson,
   drawnSource,
@@ -11,7 +12,7 @@ import {
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { FiledItem } from './filed-items.ts'
-import { currentItem, type QuizState, type Result, startQuiz } from './quiz-state.ts'
+import { attemptsAt, currentItem, type QuizState, type Result, startQuiz } from './quiz-state.ts'
 
 /** A prediction comes with its page, whose stage is shown beside the question. */
 export type PosedItem = FiledItem & { readonly scene?: LessonState }
@@ -30,7 +31,7 @@ export interface TopicQuiz {
   readonly results: readonly TopicResult[]
 }
 
-interface TopicResult extends Result {
+interface TopicResult extends Omit<Result, 'item'> {
   readonly group: string
   /** What a wrong answer suggests that the learner believes, by the names in `misconceptions.yaml`. */
   readonly misconceptions: readonly string[]
@@ -50,7 +51,7 @@ const sourceAt = (
 ): ItemSource | null => sources[at] ?? drawnSource(topic, at, progress) ?? null
 
 /** Begins a quiz; its first question is still to be made. */
-export const startTopic = (topic: QuizTopic, progress: Progress, sources = topicItems(topic, progress)): TopicQuiz => ({
+export const startTopic = (topic: QuizTopic, progress: Progress, sources: readonly ItemSource[]): TopicQuiz => ({
   topic,
   sources,
   at: 0,
@@ -58,6 +59,21 @@ export const startTopic = (topic: QuizTopic, progress: Progress, sources = topic
   quiz: null,
   results: [],
 })
+
+/** Goes on with a quiz that was left unfinished, or else begins it. */
+export const resumeTopic = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+  const all = topicItems(topic, progress)
+  const pass = latestPass(topic.lessons, topic.id, progress).map(({ lesson, item, right, certainty }) => {
+    const source: ItemSource = { kind: 'lesson', lesson, item }
+    return { source, right, certainty, group: groupOf(topic, course, source), misconceptions: [] }
+  })
+  const done = pass.map(({ source }) => source)
+  const isOpen = (one: ItemSource): boolean =>
+    !done.some(({ lesson, item }) => 'item' in one && one.lesson === lesson && one.item === item)
+  const open = all.filter(isOpen)
+  if (open.length === 0) return startTopic(topic, progress, all)
+  return { ...startTopic(topic, progress, open), sources: [...done, ...open], at: done.length, results: pass }
+}
 
 export const pose = ({ source }: TopicQuiz): readonly AppEffect[] =>
   source === null ? [] : [{ type: 'pose-question', source }]
@@ -67,8 +83,11 @@ const awaits = (state: TopicQuiz, source: ItemSource): boolean =>
   state.quiz === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
 
 /** The question is there. */
-export const posed = (state: TopicQuiz, source: ItemSource, item: PosedItem): TopicQuiz =>
-  awaits(state, source) ? { ...state, quiz: startQuiz([item]) ?? null, scene: item.scene } : state
+export const posed = (state: TopicQuiz, source: ItemSource, item: PosedItem, progress: Progress): TopicQuiz => {
+  if (!awaits(state, source)) return state
+  const repeats = [attemptsAt(progress, savedUnder(source), item)]
+  return { ...state, quiz: startQuiz([item], { id: state.topic.id, repeats }) ?? null, scene: item.scene }
+}
 
 /** On from an answered question to the next one, or to the result. */
 export const nextQuestion = (state: TopicQuiz, course: CourseIndex, progress: Progress): TopicQuiz => {
@@ -94,6 +113,7 @@ export const nextQuestion = (state: TopicQuiz, course: CourseIndex, progress: Pr
 export const stopTopic = (state: TopicQuiz, course: CourseIndex, progress: Progress): TopicQuiz => ({
   ...(state.quiz?.feedback ? nextQuestion(state, course, progress) : state),
   source: null,
+  scene: undefined,
   quiz: null,
 })
 

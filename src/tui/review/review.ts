@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { questionSets } from '../../course/catalogue/course.ts'
 import type { QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { answeredIn, needsReview } from '../../course/review/answered.ts'
 import { dueAt, outlookAt, ROUND } from '../../course/review/due.ts'
@@ -16,7 +16,7 @@ export const REVIEW: QuizTopic = {
 }
 
 const hasMistakes = ({ course, progress }: Context): boolean =>
-  answeredIn(allLessons(course), progress).some(needsReview)
+  answeredIn(questionSets(course.tracks), progress).some(needsReview)
 
 /** Asks for a new schedule, if there is anything to schedule. */
 export const reschedule = (context: Context): readonly AppEffect[] =>

@@ -4,7 +4,9 @@ import type { Selection } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { wordsOfCommand } from '../../lab/story/command-words.ts'
 import type { Pressed } from '../keymap.ts'
+import type { Context } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import type { Turn } from '../screen/turn.ts'
 import { type LabTurn, labAction, labLetter } from '../stage/lab-keys.ts'
 import { pause, play, type RunningLab, withSession } from '../stage/running-lab.ts'
@@ -109,12 +111,24 @@ const nearestKey = (state: SandboxState, nearest: Nearest, { id, action }: Press
   return change(state, { mode: RUN, running }, notice)
 }
 
-/** What a key does in the sandbox. Any of them takes the stage back from a sweep. */
-export const sandboxKey = (state: SandboxState, key: Pressed): SandboxTurn => {
+const hasMenu = ({ mode, selection }: SandboxState): boolean =>
+  mode.kind === 'findings' || (mode.kind === 'run' && selection !== null)
+
+/** What a key does in the sandbox. Where words and stage take turns, a digit never chooses from a menu that is out of sight. */
+export const sandboxKey = (state: SandboxState, key: Pressed, { front, size, theme }: Context): SandboxTurn => {
+  const isHidden = front === 'stage' && !layoutOf(size).beside && !theme.isRead
+  const turn = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : modeKey(state, key)
+  if (turn.state.mode.kind === 'letters') return { ...turn, front: 'stage' }
+  // The timeline would cover the menu.
+  return hasMenu(turn.state) ? { ...turn, state: { ...turn.state, view: 'page' }, front: 'words' } : turn
+}
+
+/** Any key takes the stage back from a sweep. */
+const modeKey = (state: SandboxState, key: Pressed): SandboxTurn => {
   switch (state.mode.kind) {
     case 'sweep':
       if (key.action === 'sweep' || key.action === 'back') return change(state, { mode: RUN })
-      return sandboxKey({ ...state, mode: RUN }, key)
+      return modeKey({ ...state, mode: RUN }, key)
     case 'findings':
     case 'search':
       return nearestKey(state, state.mode, key)
@@ -133,7 +147,7 @@ const runKey = (state: SandboxState, { id, action }: Pressed): SandboxTurn => {
   if (action === 'nearest') return change(paused, { selection: null, mode: { kind: 'findings', part: 0 } })
   if (action === 'back' && state.selection === null && state.view === 'page') return { state: paused, leaves: 'back' }
   if (action === 'back') return change(state, { selection: null, view: 'page' })
-  if (action === 'view') return change(state, { view: state.view === 'page' ? 'timeline' : 'page' })
+  if (action === 'view') return change(state, { selection: null, view: state.view === 'page' ? 'timeline' : 'page' })
   const running = state.replaced.at(-1)
   if (action === 'undo' && running !== undefined && !state.running.session.canUndo) {
     const replaced = state.replaced.slice(0, -1)

@@ -1,27 +1,24 @@
 import { Box } from 'ink'
-import { memo, type ReactNode, useMemo } from 'react'
-import type { Knob, LabKey } from '../../lab/definition/lab.ts'
+import { type ReactNode, useMemo } from 'react'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import { possibleCommands, type Selection } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { wordsOfCommand } from '../../lab/story/command-words.ts'
 import { FINDINGS_IN_GENERAL } from '../../lab/story/usual-sentences.ts'
-import { labKeys } from '../lesson/lesson-screen.tsx'
-import { type Line, paintLines } from '../line.ts'
+import { paintLines } from '../line.ts'
 import { sanitizeLine } from '../plain.ts'
 import type { ViewProps } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { type Layout, layoutOf } from '../screen/layout.ts'
+import type { Size } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { turnsSwitch } from '../stage/lab-keys.ts'
 import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { drawStage, drawTimeline, storyOf, useSeen } from '../stage/stage.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { Rows } from '../terminal/rows.tsx'
 import { Choices } from '../words/choices.tsx'
-import { Flowing, Hanging } from '../words/prose.tsx'
+import { Hanging } from '../words/prose.tsx'
 import { Say, useTheme } from '../words/say.tsx'
-import { wrap } from '../wrap.ts'
+import { drawControls, footerKeys } from './controls.ts'
 import { Exhibit } from './exhibit.tsx'
 import { type Nearest, nearestChoices } from './nearest.ts'
 import { CHOICES, choicesOf, lettered, type SandboxState } from './sandbox-state.ts'
@@ -95,73 +92,6 @@ const Chosen = ({
   )
 }
 
-const HOW = 'Press enter to choose a machine, a message or a link.'
-
-const KEYS_IN_FOOTER = 4
-
-interface DoneProps {
-  /** A lab without switches has room for the keys that the footer leaves out. */
-  readonly keys: readonly LabKey[]
-  readonly switches: readonly { readonly knob: Knob; readonly value: string; readonly isUsual: boolean }[]
-  readonly lines: readonly Line[]
-  readonly columns: number
-}
-
-/** What every switch is set to, with its key, and what was done to the run. What is not as the lab has it stands out. */
-const Done = memo(
-  ({ keys, switches, lines, columns }: DoneProps): ReactNode => (
-    <Box flexDirection="column" rowGap={1}>
-      <Flowing>
-        <Say>{HOW}</Say>
-      </Flowing>
-      {keys.length + switches.length === 0 ? null : (
-        <Box flexDirection="column">
-          {keys.map(({ letter, label }) => (
-            <Hanging key={letter} sign={<Say style="key">{`${letter} `}</Say>}>
-              <Say>{sanitizeLine(label)}</Say>
-            </Hanging>
-          ))}
-          {switches.map(({ knob, value, isUsual }) => (
-            <Hanging key={knob.name} sign={<Say style="key">{`${knob.key ?? ' '} `}</Say>}>
-              <Say style="old">{`${sanitizeLine(knob.label)}: `}</Say>
-              <Say style={isUsual ? 'plain' : 'strong'}>{value}</Say>
-            </Hanging>
-          ))}
-        </Box>
-      )}
-      <Rows rows={paintLines(lines, useTheme())} width={columns} height={lines.length} />
-    </Box>
-  ),
-)
-
-/** How the lab is set, and the latest of what was done to the run, as one would note it down: `0.5 s cut n1 n2 | n3 n4 n5`. */
-const doneIn = ({ lab, log, settings }: Pick<Session, 'lab' | 'log' | 'settings'>, layout: Layout): DoneProps => {
-  const done = log
-    .filter(
-      ({ isPartOfKey, state, atUs }) =>
-        !isPartOfKey && state === 'done' && atUs !== null && atUs >= lab.openAtMs * 1000,
-    )
-    .filter(({ command }) => !turnsSwitch(lab, command.do))
-    .slice(-layout.rows)
-    .map(({ command, atUs }) => `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${wordsOfCommand(lab, command.do)}`)
-    .map(text => wrap(sanitizeLine(text), layout.wordColumns))
-  const switches = lab.knobs.map(knob => ({
-    knob,
-    value: sanitizeLine(knob.values.find(({ name }) => name === settings[knob.name])?.label ?? ''),
-    isUsual: settings[knob.name] === knob.initial,
-  }))
-  const rowsOf = (text: string, columns = layout.wordColumns): number => wrap(text, columns).length
-  const keys = switches.length === 0 ? lab.keys.slice(KEYS_IN_FOOTER, KEYS_IN_FOOTER + CHOICES) : []
-  const labels = [...keys.map(({ label }) => label), ...switches.map(({ knob, value }) => `${knob.label}: ${value}`)]
-  const rows = labels.map(label => rowsOf(label, layout.wordColumns - 2))
-  let free = layout.rows - rowsOf(HOW) - rows.reduce((sum, count) => sum + count, 0) - 2
-  const first = done.findLastIndex(({ length }) => {
-    free -= length
-    return free < 0
-  })
-  return { keys, switches, lines: done.slice(first + 1).flat(), columns: layout.wordColumns }
-}
-
 /** The sentences that have to do with the one at the cursor. */
 const withCauses = (story: StoryView, session: Session): StoryView => {
   const line = story.lines[story.current]
@@ -171,7 +101,7 @@ const withCauses = (story: StoryView, session: Session): StoryView => {
   return { ...story, title: 'causes and effects only (l: all)', lines, current: lines.indexOf(line) }
 }
 
-const keysOf = (state: SandboxState): readonly KeyHint[] => {
+const keysOf = (state: SandboxState, size: Size): readonly KeyHint[] => {
   const { running, selection, mode, without } = state
   const { session } = running
   if (mode.kind === 'findings') return [{ key: '0-9', label: 'choose' }]
@@ -189,8 +119,7 @@ const keysOf = (state: SandboxState): readonly KeyHint[] => {
       { key: '↑ ↓', label: 'choose another' },
       { key: '← →', label: 'messages, links, machines' },
     ]
-  const letter = [...session.lab.keys.map(key => key.letter), ...session.lab.knobs.flatMap(knob => knob.key ?? [])]
-  return labKeys(session.lab, letter, session.settings).slice(0, KEYS_IN_FOOTER)
+  return footerKeys(session, size)
 }
 
 /** What only the sandbox can do, as far as there is room. */
@@ -243,11 +172,11 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
           { key: 'u', label: 'undo' },
         ]
       : []),
-    { key: 'esc', label: isFree ? 'back' : 'close' },
+    { key: 'esc', label: isFree && mode.kind === 'run' && without === null && view === 'page' ? 'leave' : 'close' },
     ...(isFree && without === null ? moreKeys(state) : []),
     { key: '?', label: 'more' },
   ]
-  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: keysOf(state), fixedKeys }
+  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: keysOf(state, size), fixedKeys }
   const isWhole = mode.kind !== 'sweep' && view === 'timeline' && layout.beside && !theme.isRead
   const rows = useMemo(() => {
     if (mode.kind === 'sweep') return drawSweep(mode, layout, theme)
@@ -258,7 +187,10 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
     return drawStage(seen, layout, theme, story, ['map', 'story'], marks)
   }, [seen, session, layout, size, theme, selection, mode, causes, isWhole])
   const { lab, log, settings } = session
-  const done = useMemo(() => doneIn({ lab, log, settings }, layout), [lab, log, settings, layout])
+  const controls = useMemo(
+    () => paintLines(drawControls({ lab, log, settings }, size, theme), theme),
+    [lab, log, settings, size, theme],
+  )
   if (isWhole) return <Screen {...common} whole={rows} />
   return (
     <Screen
@@ -269,7 +201,7 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
         ) : selection === null && state.exhibit !== undefined && !session.canUndo ? (
           <Exhibit entry={state.exhibit} />
         ) : selection === null ? (
-          <Done {...done} />
+          <Rows rows={controls} width={layout.wordColumns} height={controls.length} />
         ) : (
           <Chosen state={state} selection={selection} rows={layout.rows} />
         )

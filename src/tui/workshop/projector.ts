@@ -1,11 +1,11 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { Pressed } from '../keymap.ts'
-import { FAIRLY_SURE, goOn, type LessonTurn, lessonKey, openGoal } from '../lesson/lesson-keys.ts'
+import { goOn, type LessonTurn, openGoal } from '../lesson/lesson-keys.ts'
 import { type LessonState, pageOf, type TaskState } from '../lesson/lesson-state.ts'
 import { nextStep } from '../lesson/tips.ts'
 import { sanitizeLine } from '../plain.ts'
-import { answerKey, isUntouched } from '../quiz/question.ts'
+import { isUntouched } from '../quiz/question.ts'
 import type { Front } from '../screen/layout.ts'
 
 /** The leader need not answer a question to get past it. */
@@ -40,17 +40,15 @@ export const reasonHints = (task: TaskState) => {
   return key === '' ? null : { says: null, keys: [{ key, label: 'why that answer is right or wrong' }] }
 }
 
-/** The leader may skip a question, is not asked how sure they are, and can have every option explained. */
+/** The leader may skip a question, and can have every option explained. */
 export const questionKey = (state: LessonState, key: Pressed, progress: Progress): LessonTurn | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
   if (key.action === 'next' && isUnanswered(state)) return goOn(state, progress)
   const option = judgedOptions(task)[Number(key.id) - 1]
-  if (option !== undefined)
-    return {
-      state,
-      notice: sanitizeLine(`${key.id} is ${option.right ? 'right' : 'wrong'}: "${option.say}" ${option.why}`),
-    }
-  if (answerKey(task.quiz.question, key.id).question.phase !== 'certainty') return null
-  return lessonKey(lessonKey(state, key, progress).state, { id: `${FAIRLY_SURE}`, action: undefined }, progress)
+  if (option === undefined) return null
+  return {
+    state,
+    notice: sanitizeLine(`${key.id} is ${option.right ? 'right' : 'wrong'}: "${option.say}" ${option.why}`),
+  }
 }

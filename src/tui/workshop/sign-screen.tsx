@@ -55,7 +55,7 @@ const posterOf = ({ workshop }: Context, state: LessonState): Poster => {
     keys: [
       { key: '0-9', label: 'code' },
       { key: '#', label: 'done or help' },
-      { key: 'backspace', label: 'page before' },
+      { key: 'backspace', label: 'previous page' },
     ],
   }
 }

@@ -16,3 +16,9 @@ test('every lesson of a track can be read on home, in its own row', () => {
     trial.choose(`track ${id}`)
   }
 })
+
+test('home says what each track is about', () => {
+  const trial = new Trial(course)
+  for (const { id, about } of course.index.tracks)
+    expect(trial.send({ type: 'highlighted', value: `track ${id}` }).rows.join()).toContain(about!.slice(0, 30))
+})

@@ -36,7 +36,7 @@ const page = (trial: Trial, number: number): Trial => {
 /** Question after question, each answered. */
 const question = (trial: Trial, number: number): Trial => {
   page(trial, 9)
-  for (const keys of ['1 3 enter', '1 enter 2 enter', '1 2 3 4 5 2 enter', '4 2 enter 1 enter', '1 3 enter'].slice(
+  for (const keys of ['s 1 enter', '1 enter enter', '1 2 3 4 5 enter', 'g 4 2 enter enter', 's 1 enter'].slice(
     0,
     number - 1,
   ))
@@ -77,13 +77,13 @@ const SCREENS: { readonly [name: string]: (trial: Trial) => Trial } = {
   'an answer': trial => page(trial, 4),
   'words only': trial => page(trial, 5),
   'one of several answers': trial => question(trial, 1),
-  'how sure': trial => question(trial, 1).press('1'),
-  'an answer that was wrong': trial => question(trial, 1).press('2 3'),
+  'marked as sure': trial => question(trial, 1).press('s'),
+  'an answer that was wrong': trial => question(trial, 1).press('s 2'),
   'several answers': trial => question(trial, 2).press('1 2'),
   'an order': trial => question(trial, 3).press('2 1'),
   'a number': trial => question(trial, 4).press('4 2'),
   'a line of code': trial => question(trial, 5),
-  'a line that was wrong': trial => question(trial, 5).press('1 3'),
+  'a line that was wrong': trial => question(trial, 5).press('s 1'),
   'a quiz': trial => trial.choose('quiz').choose('runs'),
   'the end of a quiz': trial => trial.choose('quiz').choose('trial').press('1 2 escape'),
   topics: trial => trial.choose('quiz'),

@@ -71,12 +71,13 @@ it('on a question page the list behind ? offers nothing for the hidden run', () 
   expect(trial.press('escape').press('1 3 w space u').lesson.running).toBe(running)
 })
 
-it('a lesson is finished once its last page is seen, and enter goes on to the next', () => {
+it('a lesson is finished once its last page is seen, and the first one ends at home', () => {
   const trial = answered().press('enter enter')
   expect(lessonProgress(trial.model.progress, ID).status).toBe('finished')
   const { title } = course.lesson('trial/again')
-  expect(textOf(trial)).toContain(`next: ${title}`)
-  expect(trial.press('enter').lesson.lesson.title).toBe(title)
+  expect(textOf(trial)).toContain('enter all lessons')
+  expect(trial.press('enter').screen.kind).toBe('home')
+  expect(trial.choose('continue').lesson.lesson.title).toBe(title)
 })
 
 const never = (): never => {

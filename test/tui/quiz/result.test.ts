@@ -5,6 +5,6 @@ import { Trial } from '../app/trial.ts'
 it('the result says which belief was behind a wrong answer, and what is true', () => {
   const trial = new Trial(readCourse('test/trial-course')).choose('quiz').choose('trial/again')
   const answer = trial.rows.find(row => row.includes('It was not carried out.')) ?? ''
-  trial.press(`${/\d/.exec(answer)?.[0]} 3 enter`)
+  trial.press(`${/\d/.exec(answer)?.[0]} enter`)
   expect(trial.rows.join('\n')).toContain('If no answer comes, nothing was done.')
 })

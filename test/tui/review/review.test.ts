@@ -83,13 +83,18 @@ const surprised = (): { trial: Trial; said: string } => {
   return { trial, said: prediction.options[wrong]?.say ?? 'no such option' }
 }
 
-test('a wrong prediction is counted on home the next day, and is asked again beside its picture', () => {
+test('a wrong prediction is counted on home the next day, and is asked again with its run', () => {
   const { trial } = surprised()
   expect(textOf(trial.choose('review'))).toContain('The next review is tomorrow.')
   trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
   expect(textOf(trial)).toContain('Review 1 question')
   expect(textOf(trial.choose('review'))).toMatch(/question 1 of 1.*what will happen/s)
-  expect(textOf(trial.press('1 3 enter'))).toContain('Nothing is due now.')
+  expect(textOf(trial.press('1'))).toMatch(/what happened/)
+  const start = textOf(trial)
+  expect(textOf(trial.play())).not.toBe(start)
+  expect(trial.screen).toMatchObject({ state: { scene: { running: { playing: false, session: { ended: true } } } } })
+  expect(textOf(trial.press('space'))).toBe(start)
+  expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')
   expect(textOf(trial.press('enter'))).toContain('Review (nothing due)')
 })
 

@@ -83,7 +83,7 @@ describe('in the room', () => {
   it('the projector judges an answer at once, and explains any option', () => {
     const page = bundledCourse.lesson('cap/consistency').pages.findIndex(({ task }) => task.kind === 'questions') + 1
     const trial = at(1, 'leader').openLesson('cap/consistency', page)
-    expect(screen(trial.press('1'))).not.toContain('How sure')
+    expect(screen(trial.press('1'))).toContain('why that answer')
     expect(screen(trial.press('3'))).toMatch(/3 is (right|wrong): "/)
   })
 

@@ -1,0 +1,121 @@
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { withRole } from '../../../src/tui/app/model.ts'
+import { currentItem, orderOf } from '../../../src/tui/quiz/quiz-state.ts'
+import { readCourse } from '../../support/read-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'quiz-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+cpSync('test/trial-course', folder, { recursive: true })
+const withQuestions = (...items: object[]) => {
+  writeFileSync(join(folder, 'trial', 'quiz.yaml'), JSON.stringify({ items }))
+  return readCourse(folder)
+}
+const options = ['latency', 'bandwidth', 'cost'].map((say, at) => ({ say, why: 'It waits.', right: at === 0 }))
+const loop = { id: 'loop', kind: 'single', stem: 'Which fallacy?', code: 'for id in ids: fetch(id)', options }
+const course = withQuestions(loop)
+const LESSON = 'trial/letters'
+
+const textOf = (trial: Trial) => trial.rows.join('\n')
+const quizOf = ({ screen }: Trial) => {
+  if (screen.kind === 'quiz') return screen.state.quiz
+  return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
+}
+const KEYS = { single: '1', multiple: '1 enter', order: '1 2 3 4 5 6', number: '1 enter' }
+const answer = (trial: Trial, count = 99) => {
+  for (let done = 0; done < count && quizOf(trial); done++) {
+    trial.press(KEYS[quizOf(trial)!.question.form])
+    while (quizOf(trial)?.feedback) trial.press('enter')
+  }
+  return trial
+}
+/** As after a restart: nothing is left but the progress. */
+const restarted = (trial: Trial) => {
+  trial.model = { ...new Trial(course).model, progress: trial.model.progress }
+  return trial
+}
+
+test('the questions of a lesson resume after a restart, and so does their score', () => {
+  const trial = answer(new Trial(course).openLesson(LESSON, 9), 2)
+  expect(textOf(restarted(trial).openLesson(LESSON))).toContain('Question 3 of 6')
+  const score = textOf(answer(trial))
+  expect(score).toMatch(/\d of 6 right/)
+  answer(trial.press('!'), 1)
+  expect(textOf(restarted(trial).openLesson(LESSON))).toBe(score)
+})
+
+test('a quiz shows its length, resumes, asks each question once, and then starts afresh', () => {
+  const trial = answer(new Trial(course).openLesson(LESSON, 9), 2)
+  const reopen = () => textOf(restarted(trial).choose('quiz').choose('trial'))
+  for (let pass = 0; pass < 2; pass++) {
+    expect(reopen()).toContain('question 1 of 8')
+    answer(trial, 3)
+    expect(reopen()).toContain('question 4 of 8')
+    expect(textOf(answer(trial))).toMatch(/\d of 8 right/)
+    expect(new Set(trial.happenings.slice(-8).map(one => 'item' in one && one.lesson + one.item)).size).toBe(8)
+  }
+  expect(textOf(trial)).toContain(`/6 ${course.lesson(LESSON).title}`)
+  expect(textOf(trial)).not.toContain('✓')
+})
+
+test('every repeat has another order than the one before, and never gives the steps away', () => {
+  for (const item of course.lesson(LESSON).quiz) {
+    if (item.kind !== 'single' && item.kind !== 'order') continue
+    for (let repeats = 1; repeats < 40; repeats++) {
+      const order = orderOf(item, repeats)
+      expect(order).not.toEqual(orderOf(item, repeats - 1))
+      if (item.kind === 'order') expect(order).not.toEqual(order.toSorted())
+    }
+  }
+})
+
+test.each([
+  ['alone', 1],
+  ['participant', 0],
+  ['leader', 0],
+] as const)("a retry keeps the order of the leader's notes only in a workshop: %s", (role, repeats) => {
+  const trial = new Trial(course)
+  trial.model = withRole(trial.model, role)
+  const quiz = quizOf(answer(trial.openLesson(LESSON, 9)).press('!'))!
+  expect(orderOf(currentItem(quiz), 1)).not.toEqual(orderOf(currentItem(quiz)))
+  expect(quiz.question.shown).toEqual(orderOf(currentItem(quiz), repeats))
+})
+
+test('a question outside its lesson says what the lesson was about', () => {
+  const { id, title, about } = course.lesson('trial/again')
+  const text = textOf(new Trial(course).choose('quiz').choose(id))
+  expect(text).toContain(`Quiz on "${title}"`)
+  expect(text).toContain(about.slice(0, 30))
+})
+
+test('a standalone question is asked with its code, saved, and reviewed in another order', () => {
+  const trial = new Trial(course).choose('quiz').choose('trial')
+  expect(textOf(trial)).toContain(loop.code)
+  const { shown } = quizOf(trial)!.question
+  expect(trial.press('g 1').happenings).toMatchObject([{ lesson: 'trial', item: 'loop', certainty: 1 }])
+  trial.model = { ...restarted(trial).model, nowMs: trial.model.nowMs + 3 * 86_400_000 }
+  expect(textOf(trial.choose('review'))).toContain(loop.stem)
+  expect(quizOf(trial)!.question.shown).not.toEqual(shown)
+})
+
+test('a faulty standalone question is refused with its place', () => {
+  expect(() => withQuestions(loop, loop)).toThrow(/quiz.yaml:1.*two questions/)
+  expect(() => withQuestions({ id: 'a', kind: 'run', prediction: 'b' })).toThrow(/quiz.yaml:1.*no lab/)
+  expect(() => withQuestions({ ...loop, misconceptions: ['unheard-of'] })).toThrow(/quiz.yaml:1.*unheard-of/)
+})
+
+test.each([3, 9])('the footer of page %i says what backspace and escape do', page => {
+  const trial = new Trial(course).openLesson(LESSON, page)
+  expect(trial.rows.at(-1)).toMatch(/backspace previous page +esc leave lesson/)
+  expect(trial.press('backspace').lesson.page).toBe(page - 2)
+  expect(trial.press('escape').screen.kind).toBe('home')
+})
+
+test('where the footer has no room for escape, home says what it did', () => {
+  const trial = new Trial(course).openLesson(LESSON, 5)
+  expect(trial.rows.at(-1)).toContain('backspace previous page')
+  expect(textOf(trial.press('escape'))).toMatch(/You left the lesson.*backspace/)
+})

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { findLab } from '../../../src/course/labs/labs.ts'
+import { makeRuns } from '../../../src/lab/sweep/lab-runs.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const SMALL = { columns: 60, rows: 18 }
+const USUAL = { columns: 80, rows: 24 }
+const open = (name: string, size = USUAL) => new Trial(course, size).choose('sandbox').choose(name)
+const textOf = (trial: Trial) => trial.rows.join('\n')
+
+test.each([SMALL, USUAL])('every key of every lab is on the screen at $columns x $rows', size => {
+  for (const { name } of course.labs) {
+    const text = textOf(open(name, size))
+    for (const { letter, label } of findLab(course, name).keys)
+      expect(text).toContain(`${letter} ${label.slice(0, 12)}`)
+  }
+})
+
+test('on a small screen a menu comes to the front, and a hidden one takes no digit', () => {
+  const trial = open('raft', SMALL).press('w enter')
+  expect(textOf(trial)).toContain('1 crash it')
+  const { session } = trial.sandbox.running
+  expect(textOf(trial.press('tab 1'))).toContain('1 crash it')
+  expect(trial.sandbox.running.session).toBe(session)
+  expect(textOf(trial.press('1 *'))).toContain('The nearest run in which')
+})
+
+test('the timeline makes way for a menu', () => {
+  expect(textOf(open('raft').press('tab enter'))).toContain('1 crash it')
+})
+
+test('the cards of Raft show the entries of their logs', () => {
+  const trial = open('raft').press('w space').play()
+  const { session } = trial.sandbox.running
+  const entries = session.view(session.servers[0]!).facts.find(({ label }) => label === 'entries')!.value
+  expect(entries).not.toBe('empty')
+  expect(textOf(trial)).toContain(entries)
+})
+
+test('a sweep warns of a command that was not carried out', () => {
+  const trial = open('raft').press('k %')
+  const { mode } = trial.sandbox
+  if (mode.kind !== 'sweep') throw new Error('no sweep')
+  const runs = makeRuns(mode.task.lab, mode.task.choice, 0, 2)
+  expect(textOf(trial.send({ type: 'swept', runs }))).toMatch(/was not carried out/)
+})
