@@ -61,7 +61,7 @@ const saidBy = (trial: Trial): readonly string[] => {
   }
   if (task.kind === 'puzzle') {
     const { puzzle } = task
-    return [wordsOf(page.blocks), ...[puzzle, ...puzzle.steps, ...puzzle.days].map(({ say }) => say)]
+    return [...page.blocks.flatMap(phrasesOf), ...[puzzle, ...puzzle.steps, ...puzzle.days].map(({ say }) => say)]
   }
   const asks =
     task.kind === 'goal'
