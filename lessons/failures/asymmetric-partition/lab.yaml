@@ -174,6 +174,9 @@ goals:
           when: n1 is leader and measure term of n1 = 1,
           now: "now: term {term of n1}",
         }
+    lost:
+      - when: measure term of n1 >= 2
+        because: n1 saw n3's higher term and stepped down.
     tips:
       - Watch n3's term. What will n1 do when it learns of it?
       - With PreVote, n3 never hears a majority say yes, so its term stays at 1.
@@ -192,6 +195,9 @@ goals:
       - { say: n2 leads, when: n2 is leader }
       - { say: after just one election, when: measure term = 2, now: "now: term {term}" }
       - { say: Bob has a ticket, when: bob.write ok }
+    lost:
+      - when: measure term >= 3
+        because: That is a second election, so the first one was wasted.
     tips:
       - Who can win an election, and what is it waiting for?
       - n1 has to step down, and n3, n4 and n5 must not raise the term.

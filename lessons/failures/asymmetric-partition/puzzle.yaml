@@ -41,7 +41,8 @@ puzzle:
   say: Stop the cluster unnoticed
   steps:
     - say: all are stuck in pre-vote
-      when: n1,n2,n3 is pre-candidate
+      # All three can also be in pre-vote for a moment before a successful election.
+      when: n1,n2,n3 is pre-candidate and knob n1-n3=broken and knob n3-n2=broken
     - say: the alarm stays silent
       when: >-
         not (knob n3-n1=broken or knob n2-n3=broken

@@ -182,6 +182,9 @@ goals:
     steps:
       - { say: Alice's $300 is confirmed, when: alice.write#2 ok }
       - { say: then Bob sells for $200, when: see stale-read by bob }
+    lost:
+      - when: n2 has price=300
+        because: The new price has reached n2, so no leader can miss it now.
     tips:
       - Bob always asks a leader. Can a leader have missed a write?
       - n2 takes over with the last price that reached it.

@@ -12,8 +12,9 @@ script: write(alice price 200)@300
 openAtMs: 1000
 untilMs: 4000
 map:
-  - "  n1        n2        n3 "
-  - "alice     carol      bob "
+  - " n1                   n3 "
+  - "alice      n2         bob"
+  - "          carol          "
 titles: [Frankfurt, Tokyo, Sydney]
 cards:
   store: ["{price}"]
@@ -36,7 +37,7 @@ keys:
     do: >-
       write(alice price 300)
       read(bob price)@when(alice.write#2 returned or alice.write#2 unknown)+5
-      read(carol price)@when(alice.write#2 returned or alice.write#2 unknown)+10
+      read(carol price)@when(alice.write#2 returned or alice.write#2 unknown)+2
     label: a new price
     tells: The shop opens
   p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Sydney }
