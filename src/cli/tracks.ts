@@ -11,13 +11,14 @@ export interface LessonRow {
   readonly minutes: number
   /** How many of each the lesson has. */
   readonly goals: number
-  readonly puzzles: number
   readonly quizItems: number
   readonly predictions: number
   readonly claims: number
   readonly status: LessonStatus
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
+  /** 1 if the lesson ends with a puzzle, otherwise 0. */
+  readonly puzzles: number
 }
 
 export interface TrackRow {
@@ -40,12 +41,12 @@ export const tracksOf = async (context: Context): Promise<readonly TrackRow[]> =
       title: lesson.title,
       minutes: lesson.minutes,
       goals: lesson.goals.length,
-      puzzles: Number(lesson.hasPuzzle),
       quizItems: lesson.quizItems.length,
       predictions: lesson.predictions.length,
       claims: lesson.claims.length,
       status: lessonProgress(progress, lesson.id).status,
       teaches: lesson.teaches,
+      puzzles: Number(lesson.hasPuzzle),
     })),
   }))
 }

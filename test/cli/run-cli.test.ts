@@ -103,6 +103,7 @@ describe('list and lab --list', () => {
       'claims',
       'status',
       'teaches',
+      'puzzles',
     ])
   })
 

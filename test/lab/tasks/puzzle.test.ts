@@ -11,8 +11,8 @@ import { isOutOfReach } from '../../../src/lab/tasks/lost-goal.ts'
 const read = file => parseLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLaboratory())
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
-const troubles = (lab, change, letters = lab === shop ? 'wpkd' : 'ro') =>
-  puzzleTroubles(labOf({ ...lab, puzzle: { ...lab.puzzle, ...change } }), [...letters])
+const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>
+  puzzleTroubles(labOf({ ...lab, puzzle: { ...lab.puzzle, ...change } }), letters.split(' '))
     .map(({ message }) => message)
     .join('\n')
 const asking = when => ({ steps: [{ say: 'it', when }] })
@@ -37,7 +37,7 @@ it.each([
 })
 
 it('refuses a solution that the page cannot perform', () => {
-  expect(troubles(shop, {}, 'wd')).toContain('the page offers no key p')
+  expect(troubles(shop, {}, 'w d')).toContain('the page offers no key p')
   expect(() => troubles(shop, { solution: 'crash(bank)@0' })).toThrow('can only press keys')
   expect(() => troubles(shop, { solution: 'w@5 d@0' })).toThrow('list the keys in order')
   expect(() => troubles(days, { solution: 'd@0' })).toThrow('only sets switches')

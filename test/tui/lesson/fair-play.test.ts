@@ -1,0 +1,115 @@
+import { expect, it } from 'vitest'
+import { parseLesson } from '../../../src/course/lesson/parse-lesson.ts'
+import { createLaboratory, labOf } from '../../../src/course/loading/laboratory.ts'
+import { readLessonFiles } from '../../../src/course/loading/parse-course.ts'
+import { goalTroubles } from '../../../src/lab/tasks/goal.ts'
+import { readCourse } from '../../support/read-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const ID = 'trial/again'
+const course = readCourse('test/trial-course')
+const { puzzle, ...files } = readLessonFiles(ID, `test/trial-course/${ID}`)
+
+const LAB = `
+nodes: { alice: { role: client }, n1: { role: store } }
+roles: { client: { protocol: client }, store: { protocol: server } }
+untilMs: 3000
+keys: { w: write(alice x), p: cut(alice|n1), k: crash(n1) }
+knobs:
+  retries: { key: r, restarts: true, values: { none: {}, two: { set: { client.retries: 2 } } } }
+  ids: { key: i, values: { no: {}, yes: { set: { client.idempotencyKeys: true } } } }
+goals:
+  - id: once
+    say: One write
+    steps:
+      - { say: it is done, when: alice ok and knob ids=yes and knob retries=two }
+      - { say: only one, when: measure calls <= 1, now: "{calls} calls" }
+    lost: [{ when: did crash, because: Nobody restarts n1. }]
+    tips: [Alice has to retry., She needs ids., "Press r, i and w."]
+    solution: { knobs: { retries: two, ids: "yes" }, do: w@10 }
+predictions:
+  - id: cut
+    ask: What happens?
+    run: { knobs: { retries: two }, do: p@100 w@200 }
+    options:
+      - { say: Silence, why: Right., truth: alice unknown }
+      - { say: An OK, why: The request never arrives. }
+      - { say: A no, why: Only a server can refuse. }
+`
+
+const lessonWith = (pages, more = {}) => {
+  const lesson = { ...files.lesson, text: files.lesson.text.replace(/^## .*/ms, pages) }
+  return parseLesson({ ...files, lesson, lab: { ...files.lab, text: LAB }, ...more }, createLaboratory())
+}
+const open = pages => new Trial({ ...course, lesson: () => lessonWith(pages) }).openLesson(ID)
+const goal = (start = '') => open(`## Goal\ngoal: once\nkeys: w k r i\nstart: ${start}\n`)
+const prediction = () => open('## Ask\npredict: cut\n\n## Answer\nanswer: cut\n\nThe request never arrives at n1.\n')
+
+it('a run stops at the event that loses its goal, says why, and can go on', () => {
+  const trial = goal('w@10 w@100 w@200').press('space').play()
+  expect(trial.model.notice).toMatch(/^"only one" is out of reach now \(2 calls\)/)
+  expect(trial.rows.join()).toContain('✗ only one')
+  expect(trial.press('space').play().lesson.running.session.history).toHaveLength(3)
+  expect(goal().press('k').model.notice).toMatch(/^Nobody restarts n1/)
+})
+
+it('a solution must not pass through a dead end', () => {
+  const lab = labOf(lessonWith('## Page\n', { lab: { ...files.lab, text: LAB.replace('did crash', 'did write') } }).lab)
+  expect(goalTroubles(lab, lab.goals[0]).join()).toContain('counts as lost')
+})
+
+it('space is recommended only when there is something to run', () => {
+  expect(goal().press('r').model.notice).toBe('retries: two. Back at the start.')
+  expect(goal('w@10').press('r').model.notice).toContain('Space lets time run')
+})
+
+it('no tip leads to a switch that is set already', () => {
+  const trial = goal().press('t')
+  expect(trial.lesson.task.hint).toBe('Alice has to retry.')
+  expect(trial.press('r').lesson.task.hint).toBe('"retries" is set right. Now think about "ids".')
+})
+
+it('writes that set a page up are done and not told, also after a restart', () => {
+  const trial = open('## Page\nkeys: w\nstart: write(alice x)@0\n')
+  for (const { running } of [trial.lesson, trial.press('!').lesson]) {
+    expect(running.session.history).toMatchObject([{ outcome: 'ok' }])
+    expect(running.story).toEqual([])
+  }
+})
+
+it('a prediction shows its switches and its first fault, and nothing of the outcome', () => {
+  const { rows, lesson } = prediction()
+  expect(rows.at(-3)).toContain('retries: two')
+  expect(lesson.running.session.isCut('alice', 'n1')).toBe(true)
+  expect(lesson.running.session.history).toEqual([])
+})
+
+it.each([
+  [1, ''],
+  [2, 'About your answer: Only a server can refuse.'],
+])('a wrong answer is explained unless the page says the same (%i)', (option, says) => {
+  const trial = prediction()
+  expect(
+    trial
+      .press(`${trial.lesson.task.order.indexOf(option) + 1} enter`)
+      .rows.at(-3)
+      .trim(),
+  ).toBe(says)
+})
+
+it('"More" keeps the picture of its page', () => {
+  const trial = open('## Page\nshow: lanes\n\nWords.\n\n### More\n\nMore words.\n')
+  const stage = () => trial.rows.slice(2, -3).map(row => row.slice(34))
+  const before = stage()
+  expect(trial.press('?').choose('about').rows.join()).toContain('More words.')
+  expect(stage()).toEqual(before)
+})
+
+it.each([
+  ['## Page\n', { puzzle }, 'no page sets this puzzle'],
+  ['## Page\npuzzle:\n', {}, 'no puzzle to show'],
+  ['## Page\npuzzle:\n\n## Later\n', { puzzle }, 'make this page the last one'],
+  ['## Page\npuzzle:\nkeys: d\n', { puzzle }, 'cannot offer the key d'],
+])('a puzzle and its page belong together: %j', (pages, more, sentence) => {
+  expect(() => lessonWith(pages, more)).toThrow(sentence)
+})
