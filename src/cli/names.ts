@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { puzzleLabId } from '../course/lesson/lesson.ts'
 import { type Course, isLabFile } from '../course/loading/load.ts'
 import { suggestion } from '../kernel/suggestion.ts'
 import { sanitizeLine } from '../tui/plain.ts'
@@ -30,7 +31,8 @@ export const trackAndLessonIds = ({ index }: Course): readonly string[] =>
 
 export const labNames = async (course: Course): Promise<readonly string[]> => {
   const { labRows } = await import('../course/labs/labs.ts')
-  return labRows(course).map(({ name }) => name)
+  const puzzles = course.index.tracks.flatMap(({ lessons }) => lessons.filter(({ hasPuzzle }) => hasPuzzle))
+  return [...labRows(course).map(({ name }) => name), ...puzzles.map(({ id }) => puzzleLabId(id))]
 }
 
 /** Throws unless the word is a run code, or the name or file of a lab. */
