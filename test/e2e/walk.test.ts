@@ -30,8 +30,8 @@ const answerTo = (item: QuizItem): string => {
 }
 
 const answerAll = async (terminal: RunningTerminal, items: readonly QuizItem[]): Promise<void> => {
-  for (const item of items) {
-    await terminal.until(/answer|choose a line|mark all|put them in order|type a number/)
+  for (const [index, item] of items.entries()) {
+    await terminal.until(`Question ${index + 1} of`)
     await press(terminal, answerTo(item), 'enter next')
     terminal.send('\r')
   }
