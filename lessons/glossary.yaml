@@ -23,6 +23,14 @@ entries:
     says: Machines compare their copies, two at a time, and exchange what differs. It mends whatever lost messages and cuts have left behind.
     see: [eventual-consistency, read-repair]
     source: Demers et al. 1987
+  - id: authentication
+    term: authentication
+    says: Checking who is asking or answering, for example by a password, a certificate or a signature.
+    see: [authorisation]
+  - id: authorisation
+    term: authorisation
+    says: Deciding whether a known caller may do what it asks for.
+    see: [authentication, least-privilege]
   - id: availability
     term: availability (CAP)
     says: Every running machine answers every request without an error. One refusal breaks it, and there is no time limit. A percentage of uptime measures something else.
@@ -62,6 +70,10 @@ entries:
     says: A node can do anything, even tell different nodes different things. Nobody has to hack it. A flipped bit or a bug is enough.
     see: [pbft, quorum]
     source: Lamport, Shostak, Pease 1982
+  - id: cache
+    term: cache
+    says: A place that keeps answers so that they can be reused without fetching them again. It saves time and traffic, but its answers can be stale.
+    see: [ttl]
   - id: cap
     term: CAP theorem
     says: If messages between machines can be lost, no store can promise both linearizable reads and writes, and an answer from every running machine. The theorem says nothing about speed or about weaker promises.
@@ -174,6 +186,10 @@ entries:
     term: duplicate delivery
     says: One message arrives twice, because the network copied it or, far more often, because the sender sent it again.
     see: [deduplication, retry]
+  - id: egress
+    term: egress
+    says: Traffic that leaves a network. Cloud providers usually bill it by the gigabyte.
+    see: [bandwidth]
   - id: election
     term: election
     says: How a group chooses a new leader. In Raft, a follower that hears nothing for its election timeout asks for votes in a new term.
@@ -225,6 +241,10 @@ entries:
     says: A decision can no longer be undone. Votes of more than two thirds guarantee that. Proof of work only makes it less and less likely to be undone.
     see: [pbft]
     source: Buterin, Griffith 2017
+  - id: firewall
+    term: firewall
+    says: A filter between networks that passes or drops traffic by rules, mostly about addresses and ports. It does not see traffic that stays on one side.
+    see: [zero-trust]
   - id: game-day
     term: game day
     says: An exercise in which somebody breaks a system on purpose, so that the team can practise finding and repairing the fault.
@@ -318,6 +338,10 @@ entries:
     term: majority
     says: More than half. Any two majorities of one group share a member, so they cannot decide against each other. Whoever waits for a majority waits for the faster half.
     see: [quorum]
+  - id: man-in-the-middle
+    term: man in the middle
+    says: An attacker who sits between two parties and poses as each to the other, in order to read or change their messages.
+    see: [certificate]
   - id: message-loss
     term: message loss
     says: A message that never arrives. The sender cannot tell it from a slow one, from a dead receiver, or from a lost answer.
@@ -348,6 +372,10 @@ entries:
   - id: non-determinism
     term: non-determinism
     says: The same input can lead to different runs, for example because messages or threads take their turns in another order.
+  - id: nonce
+    term: nonce
+    says: A number used once. A receiver that remembers the nonces of signed messages can refuse a replay. A retry with a new nonce counts as a new request.
+    see: [replay, idempotency-key]
   - id: ntp
     term: NTP
     says: The Network Time Protocol. A machine asks servers for the time, and assumes that each answer took half the round trip. If one way is slower, its clock ends up wrong by half the difference.
@@ -438,7 +466,7 @@ entries:
     see: [sequence-number]
   - id: replay
     term: replay
-    says: A genuine message that somebody records and sends again. Encryption and signatures do not stop it, but a number and a time in each message do.
+    says: A genuine message that somebody records and sends again. Encryption and signatures do not stop it, but a nonce and a timestamp in each message do.
     see: [deduplication]
     source: Denning, Sacco 1981
   - id: replica
@@ -470,6 +498,10 @@ entries:
     term: sequence number
     says: A number that grows with each message of a sender. A gap means that a message is lost or late, and a number that comes twice means a duplicate. The number alone prevents nothing. The receiver has to remember which ones it has had.
     see: [deduplication, reordering]
+  - id: serialisation
+    term: serialisation
+    says: Turning data in memory into bytes that can be sent or stored, for example as JSON. The receiver has to parse them again.
+    see: [bandwidth]
   - id: service-discovery
     term: service discovery
     says: How a caller finds out which addresses serve a name just now, from a registry that instances keep up to date or from DNS. Its answer is always about the past.
@@ -479,6 +511,10 @@ entries:
     says: Concurrent values that a store keeps side by side until a reader merges them.
     see: [lww]
     source: DeCandia et al. 2007
+  - id: signature
+    term: signature
+    says: A value computed from a message and a private key. Anybody with the public key can check who signed the message, and that it is unchanged.
+    see: [certificate, replay]
   - id: simplex-partition
     term: asymmetric (simplex) partition
     says: Messages pass in one direction and are lost in the other.
@@ -515,6 +551,10 @@ entries:
     says: An answer, an action or a clock outside the time that was promised, too late or too early. Where no time was promised there is none.
     see: [lease, omission]
     source: Cristian 1991
+  - id: tls
+    term: TLS
+    says: Transport Layer Security, the protocol that encrypts connections such as those of HTTPS. It stops a man in the middle only if the client checks the server's certificate.
+    see: [certificate, mutual-tls]
   - id: token-bucket
     term: token bucket
     says: A limit on a rate. A bucket fills evenly, and each message takes something out. If it is empty, the sender waits or is refused. Its size is the largest burst.
