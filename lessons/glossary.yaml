@@ -92,6 +92,10 @@ entries:
     says: A statement that a key belongs to a name, signed by somebody whom the reader trusts. It helps only if the reader checks the signature, the name, and that the other side holds the key.
     see: [mutual-tls]
     source: RFC 8446, section 4.4
+  - id: chaos-engineering
+    term: chaos engineering
+    says: Injecting faults into a running system on purpose, to find out whether it copes.
+    see: [game-day]
   - id: check-quorum
     term: CheckQuorum
     says: A leader that has heard from no majority for an election timeout steps down, and nodes that hear a leader ignore candidates.
@@ -178,6 +182,10 @@ entries:
     says: The difference between an old version and the current one. It is small if little has changed, and useless to anybody with another version.
     see: [entity-tag]
     source: RFC 3229
+  - id: distributed-tracing
+    term: distributed tracing
+    says: Recording the steps of one request across services. Each step, or span, names the one that called it, so their order needs no clock.
+    see: [correlation-id]
   - id: dns
     term: DNS
     says: The Domain Name System, which turns a name into addresses. Clients cache an answer for its time to live, and are not told when it changes.
@@ -223,6 +231,10 @@ entries:
     term: failover
     says: Another machine takes over from one that seems dead. The old one may still be running.
     see: [fencing-token, split-brain]
+  - id: failure-detector
+    term: failure detector
+    says: The part of a system that suspects a machine of having crashed, usually because its heartbeats have stopped. Without a limit on delays it can be wrong.
+    see: [heartbeat, phi-accrual]
   - id: fallacies
     term: the eight fallacies
     says: Eight assumptions about networks that everyone makes once. Joy and Lyon named four, Deutsch made them seven in 1994, Gosling added the eighth.
@@ -254,10 +266,18 @@ entries:
     says: From time to time each machine tells another one what it knows. After a few rounds everybody knows it, and no machine is in charge. What has been deleted comes back, unless the deletion is told as well or old news can be recognised.
     see: [soft-state]
     source: Demers et al. 1987
+  - id: graceful-degradation
+    term: graceful degradation
+    says: Offering less when a part fails, instead of failing as a whole. A shop shows a page without its reviews.
+    see: [circuit-breaker, fallback]
   - id: happened-before
     term: happened before
     says: The order that messages make. Within a node, earlier comes before later; a message is sent before it is received; and so on along every chain. Two events with no chain between them are concurrent.
     source: Lamport 1978
+  - id: head-of-line-blocking
+    term: head-of-line blocking
+    says: Messages that have arrived wait for an earlier one that is late or lost, because they must be handled in order.
+    see: [sequence-number]
   - id: health-check
     term: health check
     says: A program asks a server at regular times if it is there. A server that misses several in a row gets no more requests until it answers again. The check finds machines that are dead or cut off, and it can take a slow one for a dead one.
@@ -351,6 +371,10 @@ entries:
     says: An overload that stays after its cause has gone, because the overload feeds itself, for instance through retries.
     see: [retry, retry-budget]
     source: Bronson et al., HotOS 2021
+  - id: model-checking
+    term: model checking
+    says: Trying every order of the steps of a small system, to find one that breaks a rule.
+    see: [simulation-testing]
   - id: monotonic-clock
     term: monotonic clock
     says: A clock that nobody can set, so it never goes back. Use it to measure how long something takes. You cannot compare its readings between machines.
@@ -380,11 +404,19 @@ entries:
     term: NTP
     says: The Network Time Protocol. A machine asks servers for the time, and assumes that each answer took half the round trip. If one way is slower, its clock ends up wrong by half the difference.
     source: RFC 5905
+  - id: observability
+    term: observability
+    says: How well you can tell what a system is doing from its logs, metrics, traces and profiles.
+    see: [distributed-tracing]
   - id: omission
     term: omission failure
     says: A process that is up leaves out part of what it should send or receive. It does not crash, and health checks say that it is alive.
     see: [end-to-end-count]
     source: Perry, Toueg 1986
+  - id: optimistic-concurrency
+    term: optimistic concurrency
+    says: Working without a lock, checking for a conflict at the write, and retrying if there was one. It beats locking only while conflicts are rare.
+    see: [compare-and-set]
   - id: orchestrator
     term: orchestrator
     says: A system such as Kubernetes that decides where the instances of a service run, replaces those that fail, and keeps the list of their addresses.
@@ -429,6 +461,10 @@ entries:
     term: percentile (p95, p99)
     says: 95, or 99, of 100 answers take less than this time. Calls that were given up are not in it, so count them separately.
     see: [timeout]
+  - id: pessimistic-locking
+    term: pessimistic locking
+    says: Taking a lock before reading, so that others wait until the write is done. A holder that freezes holds up everybody.
+    see: [optimistic-concurrency, lease]
   - id: phi-accrual
     term: phi-accrual detector
     says: A failure detector that says how unusual a silence is, judged by recent gaps between heartbeats. At phi 1 it expects one gap in 10 to be this long, at phi 2 one in 100.
@@ -455,6 +491,10 @@ entries:
     term: quorum
     says: How many nodes must take part before something counts. With N copies, W for a write and R for a read, R + W > N makes every read ask at least one node that took the latest finished write.
     see: [majority]
+  - id: race-condition
+    term: race condition
+    says: A bug in code that is right in only some of the orders in which its steps can run.
+    see: [non-determinism]
   - id: read-repair
     term: read repair
     says: A reader that finds old copies sends them the newest value that it has seen. After the answer, this makes the copies agree sooner. Before the answer, it keeps later readers from getting an older value.
@@ -520,6 +560,10 @@ entries:
     says: Messages pass in one direction and are lost in the other.
     see: [partial-partition, partition]
     source: Alquraan et al. 2018
+  - id: simulation-testing
+    term: simulation testing
+    says: Running code against a simulated network and clock. All delays and faults come from a seed, so a failure can be replayed exactly.
+    see: [heisenbug]
   - id: sla
     term: service level agreement
     says: A contract about a service. It says what you get when the service falls short, usually a credit. It repairs nothing.
@@ -533,6 +577,10 @@ entries:
     term: split brain
     says: Two nodes each act as the only one in charge, and both are obeyed. Two that merely believe it do no harm.
     see: [election, majority]
+  - id: structured-logging
+    term: structured logging
+    says: Logging named fields, often as JSON, instead of prose, so that lines can be searched and grouped.
+    see: [correlation-id]
   - id: suspicion
     term: suspicion
     says: After a silence the others suspect a crash. In the end they suspect every dead machine, and some live ones.
