@@ -78,5 +78,5 @@ knobs:
       off: { label: nobody, without: [c1, c2] }
       on: { label: one writes and one reads }
 map:
-  - "alice n1    n3    n5    c2 "
-  - "c1    n2          n4    bob"
+  - "alice    n1          n3          n5"
+  - "c1    n2        n4       bob     c2"

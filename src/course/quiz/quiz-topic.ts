@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { allLessons, type CourseIndex, type QuestionSet, questionSets } from '../catalogue/course.ts'
 import { DRAWN_KINDS, type DrawnKind } from '../drawn/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
@@ -90,10 +91,18 @@ const ordered = (lesson: QuestionSet, progress: Progress): readonly ItemSource[]
     .sort((a, b) => a.settled - b.settled)
     .map(({ item }) => ({ kind: 'lesson', lesson: lesson.id, item }))
 
-/** The questions of a topic. Those of each lesson are spread evenly, so that somebody who stops early has met every lesson. */
-export const topicItems = (topic: QuizTopic, progress: Progress): readonly ItemSource[] =>
+/** The questions of a topic that are not `done`. Those of each lesson are spread evenly, so that somebody who stops early has met every lesson. */
+export const topicItems = (
+  topic: QuizTopic,
+  progress: Progress,
+  done: readonly ItemSource[] = [],
+): readonly ItemSource[] =>
   topic.lessons
-    .flatMap(lesson => ordered(lesson, progress).map((source, at, all) => ({ source, place: at / all.length })))
+    .flatMap(lesson => {
+      const all = ordered(lesson, progress)
+      const open = all.filter(source => !done.some(one => isDeepStrictEqual(one, source)))
+      return open.map((source, at) => ({ source, place: (all.length - open.length + at) / all.length }))
+    })
     .sort((a, b) => a.place - b.place)
     .map(({ source }) => source)
 

@@ -102,7 +102,7 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
   const place = `question ${at + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
   const common = {
     context,
-    title: lesson ? `${isReview ? 'Review' : 'Quiz'} on "${lesson.title}"` : topic.title,
+    title: lesson ? `${isReview ? 'Review of' : 'Quiz on'} "${lesson.title}"` : topic.title,
     place: source === null ? null : <Say style="old">{place}</Say>,
     fixedKeys: fixedKeysOf(state),
   }

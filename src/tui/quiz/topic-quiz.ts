@@ -62,16 +62,13 @@ export const startTopic = (topic: QuizTopic, progress: Progress, sources: readon
 
 /** Goes on with a quiz that was left unfinished, or else begins it. */
 export const resumeTopic = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
-  const all = topicItems(topic, progress)
   const pass = latestPass(topic.lessons, topic.id, progress).map(({ lesson, item, right, certainty }) => {
     const source: ItemSource = { kind: 'lesson', lesson, item }
     return { source, right, certainty, group: groupOf(topic, course, source), misconceptions: [] }
   })
   const done = pass.map(({ source }) => source)
-  const isOpen = (one: ItemSource): boolean =>
-    !done.some(({ lesson, item }) => 'item' in one && one.lesson === lesson && one.item === item)
-  const open = all.filter(isOpen)
-  if (open.length === 0) return startTopic(topic, progress, all)
+  const open = topicItems(topic, progress, done)
+  if (open.length === 0) return startTopic(topic, progress, topicItems(topic, progress))
   return { ...startTopic(topic, progress, open), sources: [...done, ...open], at: done.length, results: pass }
 }
 

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { optionTexts } from '../../../src/course/quiz/grade.ts'
+import { predictionItem } from '../../../src/course/review/answered.ts'
+import { openQuiz } from '../../../src/tui/app/open.ts'
+import { REVIEW } from '../../../src/tui/review/review.ts'
+import { questionOf } from '../../../src/tutor/question-of.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const squeezed = (text: string) => text.replace(/\s/g, '')
+
+test.each(course.index.tracks)('the questions of $id that are on no page fit at 80x24', track => {
+  const questions = [
+    ...(track.quizItems ?? []).map(item => ({ lesson: track.id, item })),
+    ...track.lessons.flatMap(({ id, predictions }) =>
+      predictions.map(one => ({ lesson: id, item: predictionItem(one) })),
+    ),
+  ]
+  const cutOff = questions.filter(question => {
+    const source = { kind: 'lesson', ...question } as const
+    const item = questionOf(course, source)
+    const trial = new Trial(course)
+    trial.model = openQuiz(trial.model, REVIEW, [source])[0]
+    const { rows } = trial.send({ type: 'question-posed', source, item })
+    const words = squeezed(rows.map(row => row.slice(0, 32)).join(''))
+    const code = 'code' in item && item.code ? item.code.split('\n') : []
+    return (
+      [item.stem, ...(item.kind === 'line' ? [] : optionTexts(item))].some(text => !words.includes(squeezed(text))) ||
+      code.some(text => !rows.some(row => row.includes(text)))
+    )
+  })
+  expect(cutOff).toEqual([])
+})
