@@ -22,7 +22,7 @@ const stamp = outfile => {
 }
 
 /** The files of dist/ and their entry points in src/. */
-const BUNDLES = { 'netsplit.cjs': 'main.ts', 'cache.cjs': 'files/cache.ts' }
+const BUNDLES = { 'netsplit.cjs': 'main.ts', 'judge.cjs': 'judge.ts', 'cache.cjs': 'files/cache.ts' }
 
 const sources = sourcesOfDist()
 if (!isMadeFrom('dist', sources)) {

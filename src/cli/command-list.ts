@@ -3,6 +3,7 @@ import { atlasCommand } from './commands/atlas.ts'
 import { checkCommand } from './commands/check.ts'
 import { classCommand } from './commands/class.ts'
 import { completionCommand } from './commands/completion.ts'
+import { exerciseCommand } from './commands/exercise.ts'
 import { exploreCommand } from './commands/explore.ts'
 import { galleryCommand } from './commands/gallery.ts'
 import { incidentCommand } from './commands/incident.ts'
@@ -23,6 +24,7 @@ import { todayCommand } from './commands/today.ts'
 export const commands: readonly Command[] = [
   learnCommand,
   listCommand,
+  exerciseCommand,
   labCommand,
   runCommand,
   galleryCommand,

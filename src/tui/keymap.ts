@@ -26,6 +26,10 @@ export type Action =
   | 'causes'
   | 'letters'
   | 'sweep'
+  | 'edit'
+  | 'task'
+  | 'another'
+  | 'solution'
   | 'nearest'
 
 /** A key as it was pressed, and the fixed meaning that it has, if any. */
@@ -34,8 +38,8 @@ export interface Pressed {
   readonly action: Action | undefined
 }
 
-/** Where a key has its meaning: on every screen, wherever a lab runs, in a lesson, in the sandbox, or in an incident. */
-export type Scope = 'everywhere' | 'lab' | 'lesson' | 'sandbox' | 'incident'
+/** Where a key has its meaning: on every screen, wherever a lab runs, in a lesson, in the sandbox, in an incident, or in an exercise. */
+export type Scope = 'everywhere' | 'lab' | 'lesson' | 'sandbox' | 'incident' | 'exercise'
 
 export interface Binding {
   readonly keys: readonly string[]
@@ -76,6 +80,20 @@ export const keymap: readonly Binding[] = [
   bind('lab', '.', 'chatter', 'show or hide background messages'),
   bind('incident', 't', 'tip', 'a tip; the third gives the answer'),
   bind('incident', 'y', 'copy', 'copy your result, once it is solved'),
+  bind('exercise', 'e', 'edit', 'open your file in $EDITOR'),
+  bind('exercise', 'r', 'task', 'read the task, or our solution'),
+  bind('exercise', 's', 'solution', 'read the task, or our solution'),
+  bind('exercise', 't', 'tip', 'the next of three tips'),
+  bind('exercise', 'n', 'another', 'another failing run'),
+  bind('exercise', 'space', 'run', 'run or stop'),
+  bind('exercise', 'left', 'left', 'step or scroll'),
+  bind('exercise', 'right', 'right', 'step or scroll'),
+  bind('exercise', 'up', 'up', 'step or scroll'),
+  bind('exercise', 'down', 'down', 'step or scroll'),
+  bind('exercise', '+ =', 'faster', 'faster or slower'),
+  bind('exercise', '-', 'slower', 'faster or slower'),
+  bind('exercise', 'u', 'undo', 'take back your last fault'),
+  bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
   bind('lesson', 'V', 'vote', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'sign', 'in a workshop: show a big sign'),
   bind('sandbox', 'v', 'without', 'this run without the latest fault'),

@@ -23,12 +23,14 @@ import { reschedule } from '../tui/review/review.ts'
 import type { LabEntry } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
+import type { ExerciseChoice } from './exercise-choice.ts'
 import { lookBack, questionOf } from './question-of.ts'
 import { quizAbout } from './quiz-about.ts'
 import type { TutorStart } from './tutor-start.ts'
 
 /** Where the app opens. A lab comes as it is: only the command line can read run codes and the files of labs. */
 export type AppStart =
+  | ({ readonly kind: 'exercise' } & ExerciseChoice)
   | Exclude<TutorStart, { readonly kind: 'lab' | 'run' }>
   | { readonly kind: 'lab'; readonly opened: Extract<Message, { type: 'lab-opened' }> }
 
@@ -75,13 +77,14 @@ export const startApp = async (
     if (process.env.TMUX) void import('./copy-in-tmux.ts').then(({ copyInTmux }) => copyInTmux(text))
   }
   const share: Ports['share'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
-  const { open, replace } = openerOf(course)
+  const { open, replace } = openerOf(course, terminal, start.kind === 'exercise' ? start : {})
   const app = runApp(terminal, shown, [...effects, ...reschedule(shown)], {
     ...(isFresh ? memoryPorts() : storePorts(openStore, directory)),
     copy,
     share,
     open,
     sweep,
+    judge,
     nearest,
   })
   // Where the files cannot be used, the app goes on with what it has.
@@ -96,6 +99,8 @@ const sweep: Ports['sweep'] = async function* (...wanted) {
   const { sweepRuns } = await import('./all-cores.ts')
   yield* sweepRuns(...wanted)
 }
+
+const judge: Ports['judge'] = async (...wanted) => (await import('../exercise/judge-on-save.ts')).judgeOnSave(...wanted)
 
 const nearest: Ports['nearest'] = async function* (...wanted) {
   const { nearestRun } = await import('./nearest-run.ts')
@@ -123,6 +128,10 @@ const startOf = (home: Model, start: AppStart): Updated => {
       return update(home, { type: 'chosen', value: 'review' })
     case 'quiz':
       return quizAbout(home, home.course, start.topic)
+    case 'exercise': {
+      const [list] = update(home, { type: 'chosen', value: 'exercises' })
+      return start.id === undefined ? [list, []] : update(list, { type: 'chosen', value: start.id })
+    }
     case 'gallery': {
       const [list] = update(home, { type: 'chosen', value: 'gallery' })
       return start.name === null ? [list, []] : update(list, { type: 'chosen', value: start.name })
@@ -130,7 +139,7 @@ const startOf = (home: Model, start: AppStart): Updated => {
     case 'home': {
       const next = nextLesson(home.course, home.progress)
       // Whoever comes for the first time finds a lesson, not a menu.
-      const isNew = home.progress.lessons.size === 0
+      const isNew = home.progress.lessons.size + home.progress.exercises.size === 0
       return [home, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shows: isNew }]]
     }
   }
@@ -181,7 +190,7 @@ const labEntries = ({ labs }: Course): readonly LabEntry[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /** Opens the parts of a course for the app, which may go on with another version of it. */
-const openerOf = (first: Course) => {
+const openerOf = (first: Course, terminal: Terminal, choice: ExerciseChoice) => {
   let course = first
   /** The lessons that the app has. */
   const opened = new Set<string>()
@@ -208,6 +217,10 @@ const openerOf = (first: Course) => {
         return { type: 'atlas-opened', atlas: course.atlas() }
       case 'open-glossary':
         return { type: 'glossary-opened', entries: course.glossary() }
+      default: {
+        const { performExerciseEffect } = await import('./exercise-effects.ts')
+        return performExerciseEffect(effect, course, terminal, choice)
+      }
     }
   }
   const replace = (next: Course): Message => {

@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { CoursePart } from '../../course/loading/check-course.ts'
@@ -10,6 +10,7 @@ import { sanitizeLine } from '../../tui/plain.ts'
 import { defineCommand } from '../command.ts'
 import type { Context } from '../context.ts'
 import { word } from '../options.ts'
+import { asWord } from '../shell-word.ts'
 import { statusLine } from '../status-line.ts'
 import { count } from '../table-text.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
@@ -50,20 +51,15 @@ const begin = async (lessons: string, name: string, context: Context): Promise<v
   )
 }
 
-/** A path as one word of a shell. */
-const asWord = (path: string): string => {
-  const safe = sanitizeLine(path)
-  return /^[\w./~+-]+$/.test(safe) ? safe : `'${safe.replaceAll("'", `'\\''`)}'`
-}
-
 const check = async (folder: string, context: Context): Promise<void> => {
-  if (!['lesson.md', 'course.yaml'].some(file => findFile(folder, file)))
+  const isExercise = findFile(folder, 'exercise.yaml') !== null
+  if (!isExercise && !['lesson.md', 'course.yaml'].some(file => findFile(folder, file)))
     throw new UsageError(
       `there is neither a course.yaml nor a lesson.md in ${quotedPath(folder)}; name a folder of lessons, or begin one with "netsplit lesson new first-steps"`,
     )
   const show = statusLine(context.stderr)
   const say = (text: string): void => context.stdout.write(`${sanitizeLine(text)}\n`)
-  const parts = await partsOf(folder)
+  const parts = isExercise ? [] : await partsOf(folder)
   if (parts instanceof ContentError) {
     say(parts.message)
     context.exitCode = 1
@@ -79,6 +75,16 @@ const check = async (folder: string, context: Context): Promise<void> => {
     wrong += troubles.length
     // What has been said should be read while the next lesson runs.
     await setImmediate()
+  }
+  const { exerciseFolders } = await import('../../course/exercises/read-exercise.ts')
+  const { checkExercise } = await import('../../exercise/check-exercise.ts')
+  for (const place of isExercise ? [folder] : exerciseFolders(folder)) {
+    const name = `exercises/${basename(resolve(place))}`
+    show(`Judging the solutions of ${name}. Ctrl+c stops.`)
+    const troubles = await checkExercise(place)
+    show('')
+    for (const sentence of troubles.length === 0 ? [`ok  ${name}`] : troubles) say(sentence)
+    wrong += troubles.length
   }
   if (wrong > 0) say(`${count(wrong, 'thing')} to correct.`)
   context.exitCode = wrong > 0 ? 1 : 0

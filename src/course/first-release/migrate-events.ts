@@ -24,7 +24,7 @@ const subjectOf = (event: ProgressEvent): string =>
 
 /** An event in terms of today's lessons. Migrating it again changes nothing. */
 export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
-  if (!isOld(event)) return event
+  if (!isOld(event) || !('lesson' in event)) return event
   // Its successor has other goals and questions, so only the status carries over.
   if (event.lesson === OLD_FIRST_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: 'start/one-click' }

@@ -39,6 +39,8 @@ export type Happening =
   /** `code` is the run code of the run that reached it. */
   | { readonly kind: 'goal-reached'; readonly lesson: string; readonly goal: string; readonly code: string }
   | { readonly kind: 'puzzle-solved'; readonly lesson: string; readonly moves: number; readonly code: string }
+  /** `rule` is the one that the learner's code broke, `slip` if it threw or did not compile, and null if it passed. */
+  | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
   /** `result` is the three lines to share. */
   | { readonly kind: 'incident-solved'; readonly lesson: string; readonly incident: string; readonly result: string }
   | { readonly kind: 'tip-used'; readonly lesson: string; readonly goal: string; readonly level: number }
@@ -116,6 +118,7 @@ const table: Table = {
   },
   'goal-reached': { lesson: isText, goal: isText, code: isText },
   'puzzle-solved': { lesson: isText, moves: isCount, code: isText },
+  'exercise-judged': { exercise: isText, rule: value => value === null || isText(value) },
   'incident-solved': { lesson: isText, incident: isText, result: isText },
   'tip-used': { lesson: isText, goal: isText, level: isCount },
   'page-read': { lesson: isText, page: isText },

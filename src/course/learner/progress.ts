@@ -1,6 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { migrateEvent, pageToReopen } from '../first-release/migrate-events.ts'
 import type { Answer, Certainty } from '../quiz/grade.ts'
+import { type ExerciseProgress, foldExercises } from './exercise-progress.ts'
 import { isUnderstood, type ProgressEvent, type StoredEvent } from './progress-event.ts'
 
 export type LessonStatus = 'new' | 'started' | 'finished'
@@ -67,6 +68,7 @@ export type Calibration = { readonly [C in Certainty]: CalibrationCount }
 export interface Progress {
   /** Lessons that were begun. Use `lessonProgress` for any lesson. */
   readonly lessons: ReadonlyMap<string, LessonProgress>
+  readonly exercises: ReadonlyMap<string, ExerciseProgress>
   /** Where to continue; null at the very start. */
   readonly position: { readonly lesson: string; readonly page: string; readonly at: string } | null
   readonly calibration: Calibration
@@ -117,6 +119,7 @@ export const foldProgress = (events: readonly StoredEvent[]): Progress => {
   const lessons = new Map<string, Draft>()
   let position: Progress['position'] = null
   for (const event of understood) {
+    if (event.kind === 'exercise-judged') continue
     const draft = lessons.get(event.lesson) ?? freshLesson(event.lesson)
     lessons.set(event.lesson, draft)
     if (event.kind === 'position') {
@@ -129,12 +132,13 @@ export const foldProgress = (events: readonly StoredEvent[]): Progress => {
   return {
     lessons,
     position,
+    exercises: foldExercises(understood),
     calibration: calibrate(understood),
     notUnderstood: events.length - understood.length,
   }
 }
 
-type LessonEvent = Exclude<ProgressEvent, { kind: 'position' }>
+type LessonEvent = Exclude<ProgressEvent, { kind: 'position' | 'exercise-judged' }>
 
 const applyToLesson = (draft: Draft, event: LessonEvent): void => {
   switch (event.kind) {

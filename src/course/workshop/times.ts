@@ -15,7 +15,7 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
   let open: { readonly page: string; readonly at: string } | null = null
   let isFinished = false
   for (const event of events) {
-    if (event.lesson !== lesson) {
+    if (!('lesson' in event) || event.lesson !== lesson) {
       open = null
       continue
     }

@@ -35,3 +35,6 @@ export interface Recording {
   readonly trips: readonly Trip[]
   readonly scenes: readonly Scene[]
 }
+
+export const stepText = ({ text, line }: Pick<Step, 'text' | 'line'>): string =>
+  line === null ? text : `${text} (line ${line})`

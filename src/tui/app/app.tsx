@@ -2,6 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { SystemScreen } from '../atlas/system-screen.tsx'
+import { ExerciseScreen } from '../exercise/exercise-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
 import { ReadScreen } from '../home/read-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
@@ -40,6 +41,8 @@ const Shown = ({ model, send }: AppProps): ReactNode => {
       if (model.workshop.sign !== null || missingCode(screen.state, model.workshop) !== null)
         return <SignScreen context={model} state={screen.state} />
       return <LessonScreen context={model} state={screen.state} />
+    case 'exercise':
+      return <ExerciseScreen context={model} state={screen.state} />
     case 'incident':
       return <IncidentScreen context={model} state={screen.state} />
     case 'sandbox':

@@ -1,12 +1,13 @@
 import { edit } from '../edit.ts'
+import { happeningsOf, startExercise, withAttempt, withOwnFault } from '../exercise/exercise-state.ts'
 import { lessonRecorded } from '../lesson/lesson-keys.ts'
 import { type LessonState, withChanges } from '../lesson/lesson-state.ts'
 import { quizRecorded } from '../quiz/quiz-keys.ts'
 import { withAnswers } from '../quiz/resume.ts'
 import { posed } from '../quiz/topic-quiz.ts'
 import { RUN, showFound } from '../sandbox/sandbox-state.ts'
-import type { Of } from './message.ts'
-import type { Model, Screen, States } from './model.ts'
+import type { Of, Updated } from './message.ts'
+import { type Model, opened, type Screen, type States } from './model.ts'
 
 // Messages that concern every screen, also those under the one that is shown.
 
@@ -57,4 +58,17 @@ export const onCourseChanged = (model: Model, { course, labs, lessons }: Of<'cou
     return found === undefined ? state : withAnswers(withChanges(state, found.lesson, found.lab, model.progress), model)
   }
   return { ...tell(model, 'lesson', changed), course, labs, notice: null, left: model.left && changed(model.left) }
+}
+
+export const onExercise = (
+  model: Model,
+  message: Of<'exercise-opened' | 'exercise-judged' | 'exercise-replayed'>,
+): Updated => {
+  if (message.type === 'exercise-opened')
+    return [opened(model, { kind: 'exercise', state: startExercise(message.assignment) }), []]
+  if (message.type === 'exercise-replayed')
+    return [tell(model, 'exercise', state => withOwnFault(state, message.text, message.replay)), []]
+  const happenings = happeningsOf(message.assignment, message.attempt, model.progress)
+  const next = tell(model, 'exercise', state => withAttempt(state, message.attempt))
+  return [next, happenings.length === 0 ? [] : [{ type: 'record', happenings }]]
 }

@@ -5,6 +5,8 @@ const placeOf = (model: Model): string => {
   const screen = shownScreen(model)
   const { kind } = screen
   if (kind === 'quiz') return `${kind} ${screen.state.at} ${screen.state.source === null} ${!screen.state.scene}`
+  if (kind === 'exercise')
+    return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tip} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { page, task } = screen.state
   // On a projector the picture that has reached the goal stays up.

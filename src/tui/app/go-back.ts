@@ -5,6 +5,8 @@ import { closed, type Model, type Screen, shownScreen, withShown } from './model
 
 /** Whether escape goes to the screen, which may have a selection or a step to take back first. */
 export const takesEscape = (screen: Screen): boolean => {
+  if (screen.kind === 'exercise')
+    return screen.state.view === 'solution' || (screen.state.view === 'task' && !screen.state.attempt.isStarter)
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'
   return screen.kind === 'sandbox' || screen.kind === 'quiz'
 }

@@ -2,6 +2,7 @@ import { allLessons } from '../../course/catalogue/course.ts'
 import { dateOf } from '../../course/incidents/incident.ts'
 import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { compare } from '../atlas/atlas-state.ts'
+import { nextExercise } from '../home/exercises.ts'
 import { nextLesson } from '../home/next-lesson.ts'
 import { puzzleEntries } from '../home/puzzles.ts'
 import { pressLetter } from '../lesson/lesson-keys.ts'
@@ -21,6 +22,8 @@ export const onChosen = (model: Model, value: string): Updated => {
   switch (screen.kind) {
     case 'home':
       return fromHome(model, screen, value)
+    case 'exercises':
+      return [model, [{ type: 'open-exercise', id: value }]]
     case 'labs':
       return [model, [{ type: 'open-lab', name: value }]]
     case 'puzzles': {
@@ -65,6 +68,7 @@ const fromHome = (model: Model, screen: Shown<'home'>, value: string): Updated =
   if (value === 'today') return [openIncident(model, dateOf(model.nowMs)), []]
   if (value === 'sandbox') return [opened(model, { kind: 'labs', at: model.labs[0]?.name ?? '' }), []]
   if (value === 'puzzles') return [opened(model, { kind: 'puzzles', at: puzzleEntries(model)[0]?.value ?? '' }), []]
+  if (value === 'exercises') return [opened(model, { kind: 'exercises', at: nextExercise(model) }), []]
   if (value === 'gallery') return [opened(model, { kind: 'gallery', at: model.course.gallery[0]?.id ?? '' }), []]
   if (value === 'systems') return [opened(model, { kind: 'systems', at: '' }), [{ type: 'open-atlas' }]]
   if (value === 'quiz') return [opened(model, { kind: 'topics', at: 'runs' }), []]

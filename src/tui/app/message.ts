@@ -6,6 +6,8 @@ import type { Happening } from '../../course/learner/progress-event.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { ItemSource } from '../../course/quiz/quiz-topic.ts'
 import type { Scheduled } from '../../course/review/due.ts'
+import type { Assignment, Attempt } from '../../exercise/assignment.ts'
+import type { Replay } from '../../exercise/judge/verdict.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunChoice } from '../../lab/run/run-state.ts'
 import type { LabRuns } from '../../lab/sweep/lab-runs.ts'
@@ -71,6 +73,11 @@ export type Message =
   /** The sentence says where the run was saved, or why it was not. */
   | { readonly type: 'shared'; readonly sentence: string }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunChoice }
+  | { readonly type: 'exercise-opened'; readonly assignment: Assignment }
+  /** The learner's file was saved, or the judge knows more about it. */
+  | { readonly type: 'exercise-judged'; readonly assignment: Assignment; readonly attempt: Attempt }
+  | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: Replay }
+  | { readonly type: 'noticed'; readonly sentence: string | null }
   | { readonly type: 'failed'; readonly sentence: string }
 
 export type Of<Type extends Message['type']> = Extract<Message, { readonly type: Type }>

@@ -1,7 +1,9 @@
+import type { Assignment } from '../../exercise/assignment.ts'
 import type { ManyRuns } from '../../lab/sweep/lab-runs.ts'
 import type { Preferences } from '../../progress/settings.ts'
 import type { Comparison, SystemState } from '../atlas/atlas-state.ts'
 import { edit } from '../edit.ts'
+import { type ExerciseState, isExercisePlaying } from '../exercise/exercise-state.ts'
 import type { Covered, MenuState } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
 import type { Scope } from '../keymap.ts'
@@ -20,6 +22,7 @@ export interface States {
   readonly lesson: LessonState
   readonly sandbox: SandboxState
   readonly incident: IncidentState
+  readonly exercise: ExerciseState
   readonly system: SystemState
   readonly comparison: Comparison
   readonly quiz: TopicQuiz
@@ -112,6 +115,7 @@ export const withRole = (model: Model, role: Role): Model =>
 
 /** The scopes that are in force on a screen. Beside a question no lab runs. */
 export const scopesOf = (screen: Screen): readonly Scope[] => {
+  if (screen.kind === 'exercise') return ['everywhere', 'exercise']
   if (screen.kind === 'incident') return ['everywhere', 'incident']
   if (screen.kind === 'sandbox') return ['everywhere', 'lab', 'sandbox']
   if (screen.kind !== 'lesson') return ['everywhere']
@@ -131,8 +135,10 @@ export const coveredBy = ({ screens }: Model): Covered => {
 export const runOn = (screen: Screen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
-/** The sweep or search that the sandbox is waiting for, even while another screen covers it. */
-export const backgroundTask = (model: Model): ManyRuns | NearestTask | null => {
+/** The file that an exercise watches, or the sweep or search that the sandbox is waiting for, even while another screen covers it. */
+export const backgroundTask = (model: Model): ManyRuns | NearestTask | Assignment | null => {
+  const exercise = model.screens.find(screen => screen.kind === 'exercise')
+  if (exercise !== undefined) return exercise.state.assignment
   const mode = model.screens.find(screen => screen.kind === 'sandbox')?.state.mode
   return mode !== undefined && 'task' in mode ? mode.task : null
 }
@@ -143,5 +149,6 @@ export const isPlaying = (model: Model): boolean => {
   if (isTooSmall(model.size) || model.code !== null || model.workshop.sign !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.outage.nowMs
   if (screen.kind === 'quiz') return screen.state.scene?.running.playing ?? false
+  if (screen.kind === 'exercise') return isExercisePlaying(screen.state)
   return runOn(screen)?.playing ?? false
 }

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
+import type { Assignment, Attempt } from '../../exercise/assignment.ts'
 import type { LabRuns, ManyRuns } from '../../lab/sweep/lab-runs.ts'
 import type { Preferences } from '../../progress/settings.ts'
 import { actionOf } from '../keymap.ts'
@@ -40,6 +41,8 @@ export interface Ports {
   sweep(task: ManyRuns, stop: AbortSignal): AsyncIterable<LabRuns>
   /** Looks for the nearest run with a finding, and tells again and again how far it is. */
   nearest(task: NearestTask, stop: AbortSignal): AsyncIterable<NearestSoFar>
+  /** Judges the learner's file after every save. */
+  judge(task: Assignment, stop: AbortSignal, tell: (attempt: Attempt) => void): Promise<void>
   /** Answers the effects that open something. */
   open(effect: Exclude<AppEffect, { type: 'record' | 'keep-settings' | 'copy' | 'share' | 'quit' }>): Promise<Message>
 }
@@ -59,6 +62,7 @@ export interface RunningApp {
 const FRAMES_PER_S = 15
 
 const opensScreen = (effect: AppEffect): boolean =>
+  effect.type === 'open-exercise' ||
   effect.type === 'open-lab' ||
   (effect.type === 'schedule-review' && effect.starts) ||
   (effect.type === 'open-lesson' && effect.shows !== false)
@@ -132,6 +136,8 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly AppEffe
     work = { task, stop: new AbortController() }
     if (task === null) return
     const { signal } = work.stop
+    if ('exercise' in task)
+      return ports.judge(task, signal, attempt => dispatch({ type: 'exercise-judged', assignment: task, attempt }))
     if ('finding' in task) {
       for await (const soFar of ports.nearest(task, signal)) if (!signal.aborted) dispatch({ type: 'nearer', soFar })
     } else for await (const runs of ports.sweep(task, signal)) if (!signal.aborted) dispatch({ type: 'swept', runs })

@@ -1,6 +1,9 @@
 import { comparisonKey, systemKey } from '../atlas/atlas-keys.ts'
+import { exerciseKey } from '../exercise/exercise-keys.ts'
+import { tickExercise } from '../exercise/exercise-state.ts'
 import { incidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { actionOf, type Pressed } from '../keymap.ts'
+import { exerciseOffer } from '../lesson/exercise-offer.ts'
 import { lessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { areEqual } from '../lesson/lesson-state.ts'
 import { takeawayKey } from '../lesson/takeaway.ts'
@@ -18,7 +21,7 @@ import { meantKey } from '../terminal/meant-key.ts'
 import { goToKey, isPlace } from '../workshop/go-to.ts'
 import { pasteCode, workshopKey } from '../workshop/workshop-keys.ts'
 import { applyTurn } from './apply-turn.ts'
-import { onCourseChanged, onNearer, onPosed, onRecorded, onSwept } from './every-screen.ts'
+import { onCourseChanged, onExercise, onNearer, onPosed, onRecorded, onSwept } from './every-screen.ts'
 import { facing } from './facing.ts'
 import { goBack, takesEscape } from './go-back.ts'
 import { isBound } from './is-bound.ts'
@@ -95,6 +98,11 @@ const updated = (model: Model, message: Message): Updated => {
       return [onSwept(model, message), []]
     case 'course-changed':
       return [onCourseChanged(model, message), []]
+    case 'exercise-opened':
+    case 'exercise-judged':
+    case 'exercise-replayed':
+      return onExercise(model, message)
+    case 'noticed':
     case 'shared':
     case 'failed':
       return [{ ...model, notice: message.sentence }, []]
@@ -139,6 +147,8 @@ const onAction = (model: Model, screen: Screen, key: Pressed): Updated => {
     return [{ ...model, front: model.front === 'words' ? 'stage' : 'words' }, []]
   if (action === 'faster' || action === 'slower') return onSpeed(model, action)
   if (action === 'back' && !takesEscape(screen)) return [goBack(model), []]
+  const offer = screen.kind === 'lesson' ? exerciseOffer(screen.state, model) : undefined
+  if (offer?.key === key.id) return [model, [{ type: 'open-exercise', id: offer.id }]]
   return onScreenKey(model, screen, key)
 }
 
@@ -149,6 +159,8 @@ const onScreenKey = (model: Model, screen: Screen, key: Pressed): Updated => {
         model,
         takeawayKey(screen.state, key, model) ?? lessonKey(screen.state, key, model.progress),
       )
+    case 'exercise':
+      return applyTurn(model, screen.kind, exerciseKey(screen.state, key, model))
     case 'incident':
       return applyTurn(model, screen.kind, incidentKey(screen.state, key, model))
     case 'sandbox':
@@ -198,6 +210,7 @@ const onTick = (model: Model, realMs: number): Updated => {
   const elapsedMs = realMs * model.settings.speed
   const screen = shownScreen(model)
   if (screen.kind === 'lesson') return applyLessonTurn(model, tickLesson(screen.state, elapsedMs, model.progress))
+  if (screen.kind === 'exercise') return applyTurn(model, screen.kind, { state: tickExercise(screen.state, elapsedMs) })
   if (screen.kind === 'incident') return applyTurn(model, screen.kind, tickIncident(screen.state, elapsedMs))
   if (screen.kind === 'quiz') return applyTurn(model, screen.kind, { state: tickScene(screen.state, elapsedMs) })
   if (screen.kind !== 'sandbox') return [model, []]

@@ -17,6 +17,7 @@ import type { Context } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { Entries } from '../screen/menu.tsx'
 import type { Theme } from '../theme.ts'
+import { exerciseEntries, exercisesOnHome } from './exercises.ts'
 import { nextLesson } from './next-lesson.ts'
 import { puzzleEntries, puzzlesOnHome } from './puzzles.ts'
 import { type Hit, search, searchable } from './search.ts'
@@ -25,7 +26,10 @@ import { type Hit, search, searchable } from './search.ts'
 export type MenuState =
   /** `track` is the one whose lessons are listed. */
   | { readonly kind: 'home'; readonly at: string; readonly track: string | null }
-  | { readonly kind: 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'; readonly at: string }
+  | {
+      readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'
+      readonly at: string
+    }
   | CompareWith
   | { readonly kind: 'search'; readonly query: string; readonly at: string }
   /** Everything that can be done on the screen below, behind `?`. `reads` is a text of the page that was opened from here. */
@@ -131,7 +135,9 @@ const homeEntries = (context: Context, unfolded: string | null): Entries => {
       ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...lookBackEntries(context, track)]
       : []),
   ]
-  const places = PLACES.filter(({ value }) => value !== 'gallery' || context.course.gallery.length > 0)
+  const places = [...exercisesOnHome(context), ...PLACES].filter(
+    ({ value }) => value !== 'gallery' || context.course.gallery.length > 0,
+  )
   const daily = dailyEntries(context)
   const all = grouped(daily, tracks.flatMap(entriesOf), places)
   const open = tracks.find(({ id }) => id === unfolded)
@@ -218,6 +224,8 @@ export const menuOf = (context: Context, screen: MenuState, covered: Covered): M
         title: 'Sandbox',
         entries: context.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
       }
+    case 'exercises':
+      return { title: 'Exercises', entries: exerciseEntries(context) }
     case 'puzzles':
       return { title: 'Puzzles', entries: puzzleEntries(context) }
     case 'gallery':

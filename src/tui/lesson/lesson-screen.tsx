@@ -25,6 +25,7 @@ import { Say, useTheme } from '../words/say.tsx'
 import { nextKey, reasonHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import type { Role } from '../workshop/workshop.ts'
+import { exerciseOffer } from './exercise-offer.ts'
 import { isLastPage, type LessonState, pageOf, stillToCome } from './lesson-state.ts'
 import { repeatsPage } from './prediction-scene.ts'
 import { takeawayView } from './takeaway.ts'
@@ -211,7 +212,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       vote?.says ??
       whyWrong(state, page),
     aside: task.kind === 'predict' ? task.switches : null,
-    keys: vote?.keys ?? keysOf(state, page),
+    keys: vote?.keys ?? keysOf(state, page).concat(exerciseOffer(state, context) ?? []),
     fixedKeys: fixedKeysOf(state, layout.beside, following),
   }
   if (takesWholeWidth(page)) return <Screen {...common} {...takeawayView(state, context)} />

@@ -2,6 +2,8 @@ import type { GalleryEntry, LessonSummary, Track } from '../../course/catalogue/
 import type { Progress } from '../../course/learner/progress.ts'
 import type { Happening } from '../../course/learner/progress-event.ts'
 import type { ItemSource } from '../../course/quiz/quiz-topic.ts'
+import type { Assignment } from '../../exercise/assignment.ts'
+import type { Plan } from '../../exercise/run/plan.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Preferences } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
@@ -30,4 +32,12 @@ export type AppEffect =
   /** Saves the run of this code in a file. */
   | { readonly type: 'share'; readonly lab: Lab; readonly code: string; readonly format: ShareFormat }
   | { readonly type: 'open-gallery-run'; readonly entry: GalleryEntry }
+  | ExerciseEffect
   | { readonly type: 'quit' }
+
+export type ExerciseEffect =
+  | { readonly type: 'open-exercise'; readonly id: string }
+  | { readonly type: 'edit-exercise'; readonly assignment: Assignment }
+  | { readonly type: 'reset-exercise'; readonly assignment: Assignment }
+  /** Records a run of this version of the learner's file. */
+  | { readonly type: 'replay-exercise'; readonly assignment: Assignment; readonly text: string; readonly plan: Plan }

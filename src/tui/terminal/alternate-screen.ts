@@ -105,6 +105,20 @@ export class AlternateScreen {
     waiting = setTimeout(resume, STOP_TIMEOUT_MS)
   }
 
+  /** Gives the terminal to a program that `use` runs synchronously, and takes it back. */
+  lend<Result>(use: () => Result): Result {
+    this.#giveBack()
+    // Ctrl+z in that program has to stop this one too, or the shell would never get the terminal.
+    process.off('SIGTSTP', this.#stop)
+    try {
+      return use()
+    } finally {
+      process.on('SIGTSTP', this.#stop)
+      this.#take()
+      this.#options.onResume()
+    }
+  }
+
   #take(): void {
     this.#state = 'inside'
     write(this.#options.alternate ? ENTER : '')

@@ -35,6 +35,8 @@ export interface Terminal {
   onClose(stop: () => void): void
   /** Gives the terminal back and reports an error of the renderer, as for any other that is thrown. */
   crash(error: unknown): void
+  /** Lets another program, such as an editor, have the terminal until `use` returns. */
+  lend<Result>(use: () => Result): Result
   /** Stops the job, which ctrl+z does by itself. */
   suspend(): void
   /** Gives the terminal back. Nothing is drawn or read afterwards. */
@@ -133,6 +135,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
       screen.leave()
       onCrash(error)
     },
+    lend: use => screen.lend(use),
     suspend: () => screen.suspend(),
     close: () => screen.leave(),
   }

@@ -35,6 +35,7 @@ export const progressText = ({ progress, tracks, path, events }: ProgressSummary
     const { asked, right } = progress.calibration[certainty]
     return [words, asked === 0 ? 'no answers' : `${right} of ${asked} right`]
   })
+  const exercises = [...progress.exercises].map(([id, { passed }]) => [sanitizeLine(id), passed ? 'passed' : 'begun'])
   const later =
     progress.notUnderstood === 0 ? '' : `, ${progress.notUnderstood} of them kept for a later version of netsplit`
   return [
@@ -43,6 +44,7 @@ export const progressText = ({ progress, tracks, path, events }: ProgressSummary
     'Tracks',
     ...tableText(tracksTable, ['left', 'right', 'right']),
     '',
+    ...(exercises.length === 0 ? [] : ['Exercises', ...tableText(exercises, ['left', 'left']), '']),
     'Certainty (first answers)',
     ...tableText(calibration, ['left', 'left']),
     '',

@@ -1,0 +1,83 @@
+import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
+import { foldProgress } from '../../course/learner/progress.ts'
+import type { Course } from '../../course/loading/load.ts'
+import { configDirectory } from '../../progress/config-directory.ts'
+import { readProgress } from '../../progress/read-progress.ts'
+import { sanitizeLine } from '../../tui/plain.ts'
+import { EXERCISE_FOLDER } from '../../tutor/exercise-choice.ts'
+import { defineCommand } from '../command.ts'
+import { type Context, requireScreen } from '../context.ts'
+import { requireKnown } from '../names.ts'
+import { flag, seedOf, value, wholeNumber, word } from '../options.ts'
+import { asWord } from '../shell-word.ts'
+import { tableText } from '../table-text.ts'
+import { UsageError } from '../usage-error.ts'
+
+const MOST_RUNS = 1_000_000
+
+const idsOf = ({ index }: Course): readonly string[] => index.exercises.map(({ id }) => id)
+
+const list = ({ index }: Course, json: boolean, context: Context): void => {
+  const { exercises } = foldProgress(readProgress(configDirectory(context.env)).events)
+  const rows = index.exercises.map(one => ({
+    ...one,
+    after: one.after ?? null,
+    status: exerciseStatus(exercises.get(one.id)),
+  }))
+  const cells = rows.map(({ id, title, minutes, status }) => [
+    id,
+    sanitizeLine(title),
+    `${minutes} min`,
+    status === 'new' ? '' : status,
+  ])
+  const table = tableText(cells, ['left', 'left', 'right', 'left'], '').join('\n') || 'This course has no exercises.'
+  context.stdout.write(`${json ? JSON.stringify(rows, null, 2) : table}\n`)
+}
+
+export const exerciseCommand = defineCommand({
+  command: 'exercise [id]',
+  describe: 'Repair real code, and watch the run that breaks it',
+  positionals: { id: word('The exercise; a list to choose from if not given') },
+  options: {
+    dir: value(`The folder for your files (default ${EXERCISE_FOLDER})`),
+    file: value('Open the exercise with this file instead'),
+    check: value('Judge this file without a screen. Exit code 0: passed, 1: failed, 2: cannot be read or compiled'),
+    runs: value('How many runs to make (usually 300)'),
+    seed: value('The seed from which the runs are drawn (default 1)'),
+    list: flag('List the exercises'),
+    json: flag('Print JSON, with --list or --check'),
+  },
+  examples: [
+    ['$0 exercise pay-once', 'edit a file; every save is judged'],
+    ['$0 exercise pay-once --check mine.ts', 'judge a file from a script'],
+  ],
+  complete: idsOf,
+  handler: async ({ id, dir: folder = EXERCISE_FOLDER, file, check, json = false, ...args }, context) => {
+    const course = await context.course()
+    const seed = seedOf(args.seed)
+    const runs = args.runs === undefined ? undefined : wholeNumber(args.runs, 'runs', MOST_RUNS, 0)
+    if (id !== undefined) requireKnown('exercise', id, idsOf(course), 'netsplit exercise --list')
+    if ([args.list || undefined, check, file].filter(one => one !== undefined).length > 1)
+      throw new UsageError('--list, --check and --file do not go together; choose one')
+    if (id === undefined && (check ?? file) !== undefined)
+      throw new UsageError('name the exercise that the file solves, as in: netsplit exercise pay-once --check mine.ts')
+    if (args.list || (id === undefined && (json || !context.interactive))) return list(course, json, context)
+    const exercise = course.exercises().find(one => one.id === id)
+    if (exercise !== undefined && check !== undefined) {
+      const { checkSolution } = await import('./exercise/check-solution.ts')
+      return checkSolution(exercise, check, { seed, runs, json }, context)
+    }
+    if (json) throw new UsageError('--json needs --list or --check FILE; add one of them')
+    if (exercise !== undefined && file === undefined) {
+      const { prepareWorkspace } = await import('../../exercise/workspace.ts')
+      const path = asWord(prepareWorkspace(exercise, folder))
+      const lessons = context.lessons === null ? '' : ` --lessons ${asWord(context.lessons)}`
+      if (!context.interactive)
+        return context.stdout.write(
+          `The task and the code are in ${path}. To judge it:\n  netsplit exercise ${id} --check ${path}${lessons}\n`,
+        )
+    }
+    requireScreen('exercise', context)
+    await context.showTutor({ kind: 'exercise', id, folder, file, seed, runs })
+  },
+})

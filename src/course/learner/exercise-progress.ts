@@ -1,0 +1,22 @@
+import type { ProgressEvent } from './progress-event.ts'
+
+export interface ExerciseProgress {
+  /** A pass stands, whatever is saved later. */
+  readonly passed: boolean
+  /** The rule that the latest failing attempt broke, or `slip`; null if none has failed. */
+  readonly stoppedBy: string | null
+}
+
+/** The exercises that were attempted, from events in order of time. */
+export const foldExercises = (events: readonly ProgressEvent[]): ReadonlyMap<string, ExerciseProgress> => {
+  const exercises = new Map<string, ExerciseProgress>()
+  for (const event of events) {
+    if (event.kind !== 'exercise-judged') continue
+    const { passed = false, stoppedBy = null } = exercises.get(event.exercise) ?? {}
+    exercises.set(event.exercise, { passed: passed || event.rule === null, stoppedBy: event.rule ?? stoppedBy })
+  }
+  return exercises
+}
+
+export const exerciseStatus = (progress: ExerciseProgress | undefined): 'new' | 'started' | 'passed' =>
+  progress === undefined ? 'new' : progress.passed ? 'passed' : 'started'

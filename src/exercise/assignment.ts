@@ -1,0 +1,19 @@
+import type { Exercise } from '../course/exercises/exercise.ts'
+import type { Verdict } from './judge/verdict.ts'
+
+/** An exercise, the file in which it is being solved, and the runs that judge it. */
+export interface Assignment {
+  readonly exercise: Exercise
+  readonly file: string
+  readonly seed: number
+  readonly runs: number
+}
+
+/** A saved version of the file, and what the judge knows of it so far. */
+export interface Attempt {
+  /** Counts the versions since the exercise was opened, from 1. */
+  readonly version: number
+  readonly text: string
+  readonly isStarter: boolean
+  readonly verdict: Verdict
+}

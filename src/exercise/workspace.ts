@@ -1,0 +1,106 @@
+import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, parse } from 'node:path'
+import type { Exercise } from '../course/exercises/exercise.ts'
+import type { TextFile } from '../course/lesson/parse-lesson.ts'
+import { ContentError } from '../course/loading/content-error.ts'
+import { errorCode, readFile, textOf, UnreadableFile } from '../files/read-file.ts'
+import { UnusableCode } from './code/slip.ts'
+
+const LARGEST_BYTES = 2 ** 20
+
+const GENERATED = '// Written by netsplit for you to read. Changes have no effect, and will be replaced.\n'
+
+const TSCONFIG = {
+  compilerOptions: {
+    target: 'es2022',
+    // The second one declares setTimeout, console and crypto without a package.
+    lib: ['esnext', 'webworker'],
+    types: [],
+    module: 'esnext',
+    moduleResolution: 'bundler',
+    strict: true,
+    noImplicitAny: false,
+    useUnknownInCatchVariables: false,
+    noEmit: true,
+  },
+}
+
+/** All exercises share the learner's folder, so their typings get the id into their name. */
+const relinked = (id: string, { text }: TextFile): string => text.replace(/(?<=['"]\.\/)messages\b/g, `${id}.messages`)
+
+const commentOf = (paragraph: string): string =>
+  (paragraph.match(/\S.{0,74}(?=\s|$)|\S+/g) ?? [''])
+    .map((line, index) => `// ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${line}`.trimEnd())
+    .join('\n')
+
+/** The file that a learner starts from: the task as a comment, and the code. */
+export const starterText = ({ id, title, task, rules, files }: Exercise): string => {
+  const demands = Object.values(rules).map(rule => `- ${rule}`)
+  const paragraphs = [title, '', task, '', 'The rules:', ...demands, '', `The other machines are in ${id}.machines.ts.`]
+  return `${paragraphs.join('\n').split('\n').map(commentOf).join('\n')}\n\n${relinked(id, files.starter)}`
+}
+
+/** Reads a solution. Throws UnusableCode. */
+export const readSolution = (file: string): TextFile => {
+  try {
+    const bytes = readFile(file, LARGEST_BYTES)
+    if (bytes === null) throw new UnreadableFile('does not exist; check its name')
+    return { file, text: textOf(bytes) }
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+    throw new UnusableCode({ file, line: null, text: `The file ${error.message}.` })
+  }
+}
+
+const create = (file: string, text: string): void => {
+  if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
+}
+
+/** Keeps one of our own files up to date. A file of that name that somebody else wrote is left alone. */
+const renew = (file: string, text: string): void => {
+  const old = readFile(file, LARGEST_BYTES)?.toString() ?? GENERATED
+  if (old.startsWith(GENERATED) && old !== GENERATED + text) writeFileSync(file, GENERATED + text)
+}
+
+const writingTo = <Result>(file: string, write: () => Result): Result => {
+  try {
+    return write()
+  } catch (error) {
+    const reason = errorCode(error) || (error as Error).message
+    throw new ContentError(
+      { file },
+      `cannot write here (${reason}); choose a folder with "netsplit exercise --dir FOLDER"`,
+    )
+  }
+}
+
+/** Writes what is missing of the starter and its typings, and returns the path of the learner's file. Throws ContentError. */
+export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
+  const { id, files } = exercise
+  const api = readFileSync(new URL('../lessons/exercises/netsplit.d.ts', import.meta.url), 'utf8')
+  const usual = join(folder, `${id}.ts`)
+  const file = [usual, join(folder, `${id}.js`)].find(existsSync) ?? usual
+  return writingTo(folder, () => {
+    mkdirSync(folder, { recursive: true })
+    create(file, starterText(exercise))
+    create(join(folder, 'tsconfig.json'), `${JSON.stringify(TSCONFIG, null, 2)}\n`)
+    renew(join(folder, 'netsplit.d.ts'), api)
+    renew(join(folder, `${id}.messages.d.ts`), files.messages.text)
+    renew(join(folder, `${id}.machines.ts`), relinked(id, files.machines))
+    return file
+  })
+}
+
+/** Puts the starter back, and returns where the learner's version is kept; null if the file was gone. Throws ContentError. */
+export const startAgain = (exercise: Exercise, file: string): string | null =>
+  writingTo(file, () => {
+    const { dir, name, ext } = parse(file)
+    const free = (number: number): string => {
+      const path = join(dir, `${name}.old-${number}${ext}`)
+      return existsSync(path) ? free(number + 1) : path
+    }
+    const copy = existsSync(file) ? free(1) : null
+    if (copy !== null) copyFileSync(file, copy, constants.COPYFILE_EXCL)
+    writeFileSync(file, starterText(exercise))
+    return copy
+  })

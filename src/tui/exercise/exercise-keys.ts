@@ -1,0 +1,74 @@
+import { withKeyFault } from '../../exercise/run/plan.ts'
+import type { Pressed } from '../keymap.ts'
+import type { Context } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import type { Turn } from '../screen/turn.ts'
+import { type ExerciseState, hasPassed, isReading, withReplay } from './exercise-state.ts'
+import { isAtEnd, type Playback, stepBy, timeUs, toggle } from './playback.ts'
+import { readingLines } from './reading.ts'
+
+type ExerciseTurn = Turn<ExerciseState>
+
+const show = (state: ExerciseState, view: ExerciseState['view']): ExerciseTurn => ({
+  state: { ...state, view, scroll: 0 },
+  front: 'words',
+})
+
+const readingKey = (state: ExerciseState, { action }: Pressed, context: Context): ExerciseTurn => {
+  const { rows } = layoutOf(context.size)
+  const last = Math.max(0, readingLines(state, context).length - rows)
+  const scrollBy = (by: number): ExerciseTurn => ({
+    state: { ...state, scroll: Math.max(0, Math.min(last, state.scroll + by)) },
+  })
+  if (action === 'up' || action === 'down') return scrollBy(action === 'up' ? -1 : 1)
+  if (action === 'back' || action === 'previous') return show(state, 'run')
+  if (action !== 'next' && action !== 'run') return { state }
+  if (state.scroll < last) return scrollBy(rows - 2)
+  return state.view === 'task' ? show(state, 'run') : { state, leaves: 'back' }
+}
+
+const runKey = (state: ExerciseState, playback: Playback, { id, action }: Pressed): ExerciseTurn => {
+  const { assignment, attempt, earlier } = state
+  const watch = (next: Playback): ExerciseTurn => ({ state: { ...state, playback: next }, front: 'stage' })
+  if (action === 'run') return watch(toggle(playback))
+  if (action === 'left' || action === 'up') return watch(stepBy(playback, -1))
+  if (action === 'right' || action === 'down') return watch(stepBy(playback, 1))
+  if (action === 'next') return watch(stepBy(playback, Infinity))
+  if (action === 'view') return show(state, state.view === 'run' ? 'timeline' : 'run')
+  if (action === 'another') return { state: withReplay(state, (state.chosen + 1) % attempt.verdict.replays.length) }
+  if (action === 'undo')
+    return { state: { ...state, playback: earlier.at(-1) ?? playback, earlier: earlier.slice(0, -1) } }
+  const key = assignment.exercise.keys.find(one => one.key === id)
+  if (key === undefined) return { state }
+  // At the end there is nothing left to disturb, so the fault goes to the beginning.
+  const plan = withKeyFault(playback.replay.plan, key, isAtEnd(playback) ? 0 : timeUs(playback) / 1000)
+  return {
+    ...watch({ ...playback, isPlaying: false }),
+    effects: [{ type: 'replay-exercise', assignment, text: attempt.text, plan }],
+  }
+}
+
+export const exerciseKey = (before: ExerciseState, key: Pressed, context: Context): ExerciseTurn => {
+  const state = { ...before, isResetting: false }
+  const { assignment, attempt, playback, view, tip } = state
+  switch (key.action) {
+    case 'edit':
+      return { state, effects: [{ type: 'edit-exercise', assignment }] }
+    case 'task':
+      return show(state, view === 'task' ? 'run' : 'task')
+    case 'tip':
+      return show({ ...state, tip: (tip + 1) % (assignment.exercise.tips.length + 1) }, 'run')
+    case 'solution':
+      if (hasPassed(state, context.progress)) return show(state, view === 'solution' ? 'run' : 'solution')
+      return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
+    case 'restart':
+      if (before.isResetting) return { state, effects: [{ type: 'reset-exercise', assignment }] }
+      return {
+        state: { ...state, isResetting: true },
+        notice: 'Press ! again to go back to the starter. A copy of your file is kept.',
+      }
+  }
+  if (isReading(state)) return readingKey(state, key, context)
+  if (key.action === 'next' && attempt.verdict.status === 'passed') return show(state, 'solution')
+  return playback === null ? { state } : runKey(state, playback, key)
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react'
+import { sanitizeLine } from '../plain.ts'
+import type { ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
+import { Say } from '../words/say.tsx'
+import { exerciseStage } from './exercise-stage.ts'
+import { type ExerciseState, hasPassed, isReading } from './exercise-state.ts'
+import { readingLines } from './reading.ts'
+import { VerdictWords } from './verdict-words.tsx'
+
+const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
+
+const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
+
+export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): ReactNode => {
+  const { assignment, attempt, playback, view, scroll, earlier } = state
+  const { id, title, keys } = assignment.exercise
+  const { exercises } = context.course
+  const { rows, beside, wide } = layoutOf(context.size)
+  const common = {
+    context,
+    title: sanitizeLine(view === 'solution' ? `${title}: our solution` : title),
+    place: <Say style="old">{`exercise ${exercises.findIndex(one => one.id === id) + 1} of ${exercises.length}`}</Say>,
+  }
+  if (isReading(state)) {
+    const lines = readingLines(state, context)
+    const next = scroll + rows < lines.length ? 'read on' : view === 'task' ? 'watch it run' : 'done'
+    return (
+      <Screen
+        {...common}
+        whole={lines.slice(scroll, scroll + rows)}
+        keys={[...hint('enter', next), ...hint('e', 'edit')]}
+        fixedKeys={[...hint('↑ ↓', 'scroll', lines.length > rows), ...LAST_KEYS]}
+      />
+    )
+  }
+  const stage = exerciseStage(state, context)
+  const hasRun = playback !== null
+  return (
+    <Screen
+      {...common}
+      {...(view === 'timeline' && hasRun ? { whole: stage } : { stage })}
+      words={<VerdictWords state={state} isRoomy={wide} />}
+      keys={[
+        ...hint('e', 'edit'),
+        ...hint('r', 'task'),
+        ...(hasPassed(state, context.progress) ? hint('s', 'our solution') : hint('t', 'tip')),
+        ...hint('n', 'another failing run', attempt.verdict.replays.length > 1),
+        ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
+      ]}
+      fixedKeys={[
+        ...hint('space', playback?.isPlaying ? 'stop' : 'run', hasRun),
+        ...hint('← →', 'step', hasRun),
+        ...hint('u', 'undo', earlier.length > 0),
+        ...hint('tab', view === 'run' ? 'timeline' : 'map', hasRun && beside),
+        ...LAST_KEYS,
+      ]}
+    />
+  )
+}

@@ -1,0 +1,85 @@
+import { blankLine, type Line, line, plainText, truncate } from '../line.ts'
+import { sanitizeLine } from '../plain.ts'
+import type { Context } from '../screen/context.ts'
+import { layoutOf } from '../screen/layout.ts'
+import { drawMap } from '../stage/map.ts'
+import type { MapView } from '../stage/map-view.ts'
+import { placeCards, roomIn } from '../stage/place-cards.ts'
+import { drawTimeline } from '../stage/stage.ts'
+import { drawStory, readStory, type StoryView } from '../stage/story-rows.ts'
+import type { Theme } from '../theme.ts'
+import type { ExerciseState } from './exercise-state.ts'
+import { type Playback, timeUs } from './playback.ts'
+import { lanesOfReplay, mapOfReplay, storyOfReplay } from './replay-views.ts'
+
+/** The learner's code around a line, without the indentation that all of it shares. */
+const drawCode = (text: string, at: number, width: number, height: number, theme: Theme): Line[] => {
+  const first = Math.max(1, at - Math.floor(height / 2))
+  const rows = text
+    .split('\n')
+    .slice(first - 1, first - 1 + height)
+    .map(row => sanitizeLine(row.slice(0, 300).replaceAll('\t', '  ')))
+  const indent = Math.min(...rows.map(row => row.search(/\S/)).filter(column => column >= 0))
+  return rows.map((row, index) => {
+    const isCurrent = first + index === at
+    const margin = `${isCurrent ? theme.glyph.now : ' '}${`${first + index}`.padStart(3)} `
+    return truncate(line(margin + row.slice(indent), isCurrent ? 'accent' : 'old'), width, theme)
+  })
+}
+
+const titleOf = ({ earlier, chosen }: ExerciseState, { replay }: Playback): string => {
+  if (earlier.length > 0) return 'the run with your faults'
+  if (replay.rule === null) return 'a bad day that it survives'
+  return chosen === 0 ? 'the smallest run that breaks it' : 'another run that breaks it'
+}
+
+const storyOf = (state: ExerciseState, playback: Playback, longest: number): StoryView => ({
+  title: titleOf(state, playback),
+  lines: storyOfReplay(playback.replay, longest),
+  current: Math.floor(playback.position),
+  nowUs: timeUs(playback),
+  playing: playback.isPlaying,
+})
+
+/** The map leaves out a line that is too long for its card, but a learner should see the start of what they show. */
+const drawFittedMap = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
+  const boxes = placeCards(view, { width, height }).cards
+  const cards = view.cards.map(card => ({
+    ...card,
+    lines: card.lines.map(text => plainText(truncate(line(text), roomIn(boxes.get(card.id)!), theme))),
+  }))
+  return drawMap({ ...view, cards }, width, height, theme)
+}
+
+/** The map, the story, and the learner's code at the latest step that has a line. */
+export const exerciseStage = (state: ExerciseState, { size, theme }: Context): Line[] => {
+  const { assignment, attempt, playback, view } = state
+  const { rows, stageColumns: width, wide } = layoutOf(size)
+  if (playback === null) {
+    const { slip } = attempt.verdict
+    return slip?.line && slip.file === assignment.file ? drawCode(attempt.text, slip.line, width, 9, theme) : []
+  }
+  const { replay, position } = playback
+  if (theme.isRead) return readStory(storyOf(state, playback, Infinity), theme)
+  if (view === 'timeline')
+    return drawTimeline(
+      storyOf(state, playback, 300),
+      lanesOfReplay(assignment.exercise, replay),
+      size.columns - 2,
+      rows,
+      theme,
+    )
+  const map = mapOfReplay(assignment.exercise, playback)
+  const levels = (items: MapView['cards' | 'people']): number => new Set(items.map(({ spot }) => spot.y)).size
+  const needed = Math.max(4, 3 * levels(map.cards) + 1, levels(map.people) > 1 ? 7 : 0)
+  const mapRows = Math.min(wide ? needed + 4 : needed, Math.ceil(rows / 2))
+  const codeRows = wide ? 7 : rows - mapRows > 10 ? 3 : 1
+  const storyRows = rows - mapRows - codeRows - 1
+  const at = replay.steps.findLast((step, index) => index <= position && step.line !== null)?.line
+  return [
+    ...drawFittedMap(map, width, mapRows, theme),
+    ...drawStory(storyOf(state, playback, (width - 16) * Math.min(3, storyRows - 3)), width, storyRows, theme),
+    blankLine,
+    ...(at ? drawCode(attempt.text, at, width, codeRows, theme) : []),
+  ]
+}

@@ -1,0 +1,86 @@
+import { SLIP } from '../../course/exercises/exercise.ts'
+import type { Progress } from '../../course/learner/progress.ts'
+import type { Happening } from '../../course/learner/progress-event.ts'
+import type { Assignment, Attempt } from '../../exercise/assignment.ts'
+import { NO_VERDICT, type Replay } from '../../exercise/judge/verdict.ts'
+import { advance, type Playback, playFrom } from './playback.ts'
+
+export interface ExerciseState {
+  readonly assignment: Assignment
+  readonly attempt: Attempt
+  readonly view: 'task' | 'run' | 'timeline' | 'solution'
+  /** The first row that is shown of the task or the solution. */
+  readonly scroll: number
+  readonly playback: Playback | null
+  /** Which of the verdict's runs is on the stage. */
+  readonly chosen: number
+  /** The run as it was before each fault that the learner has added. */
+  readonly earlier: readonly Playback[]
+  /** The tip that is shown, from 1; 0 for none. */
+  readonly tip: number
+  /** The key that starts again has been pressed once. */
+  readonly isResetting: boolean
+}
+
+export const startExercise = (assignment: Assignment): ExerciseState => ({
+  assignment,
+  attempt: { version: 0, text: '', isStarter: true, verdict: NO_VERDICT },
+  view: 'task',
+  scroll: 0,
+  playback: null,
+  chosen: 0,
+  earlier: [],
+  tip: 0,
+  isResetting: false,
+})
+
+export const isReading = ({ view }: ExerciseState): boolean => view === 'task' || view === 'solution'
+
+export const isExercisePlaying = (state: ExerciseState): boolean =>
+  !isReading(state) && state.playback?.isPlaying === true
+
+export const hasPassed = ({ assignment, attempt }: ExerciseState, { exercises }: Progress): boolean =>
+  attempt.verdict.status === 'passed' || exercises.get(assignment.exercise.id)?.passed === true
+
+export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
+  ...state,
+  playback: state.playback && advance(state.playback, elapsedMs),
+})
+
+/** Puts one of the verdict's runs on the stage. A slip is shown where it happens. */
+export const withReplay = (state: ExerciseState, chosen: number): ExerciseState => {
+  const replay = state.attempt.verdict.replays[chosen]
+  return { ...state, chosen, earlier: [], playback: replay ? playFrom(replay, replay.slip ? Infinity : 0) : null }
+}
+
+/** A save brings the verdict to the front. Only the untouched starter waits behind its task. */
+export const withAttempt = (state: ExerciseState, attempt: Attempt): ExerciseState => {
+  const isNew = attempt.version !== state.attempt.version
+  const view = isNew && !attempt.isStarter ? 'run' : state.view
+  const next = { ...state, attempt, view, tip: isNew ? 0 : state.tip }
+  return isNew || state.playback === null ? withReplay(next, 0) : next
+}
+
+/** Plays the run with the learner's latest fault, from just before it. */
+export const withOwnFault = (state: ExerciseState, text: string, replay: Replay): ExerciseState => {
+  if (text !== state.attempt.text || state.playback === null) return state
+  const faultUs = (replay.plan.faults.at(-1)?.atMs ?? 0) * 1000
+  const playback = playFrom(
+    replay,
+    replay.steps.findLastIndex(({ atUs }) => atUs < faultUs),
+  )
+  return { ...state, playback, earlier: [...state.earlier, state.playback] }
+}
+
+/** What a verdict adds to the learner's progress. The starter's failure is not theirs, and a pass over fewer runs does not count. */
+export const happeningsOf = (
+  { exercise, runs }: Assignment,
+  { verdict, isStarter }: Attempt,
+  progress: Progress,
+): readonly Happening[] => {
+  const known = progress.exercises.get(exercise.id)
+  if (verdict.status === 'judging' || isStarter || known?.passed) return []
+  const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? SLIP)
+  const counts = rule === null ? runs >= exercise.runs : rule !== known?.stoppedBy
+  return counts ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
+}

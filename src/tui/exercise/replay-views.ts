@@ -1,0 +1,113 @@
+import { named } from '../../check/wording.ts'
+import { type Exercise, SOLUTION } from '../../course/exercises/exercise.ts'
+import type { Replay } from '../../exercise/judge/verdict.ts'
+import { stepText, type Trip } from '../../exercise/run/recording.ts'
+import { messageId, nodeId } from '../../kernel/ids.ts'
+import { type Arrow, arrow } from '../../lab/story/arrows.ts'
+import { noCuts, type StoryLine } from '../../lab/story/story.ts'
+import { takeColumns } from '../line.ts'
+import { rememberLast } from '../remember-last.ts'
+import type { LanesView } from '../stage/lanes.ts'
+import type { MapMessage, MapView } from '../stage/map-view.ts'
+import { type Playback, timeUs } from './playback.ts'
+
+const UNMARKED = { selected: false, letter: null }
+
+/** The machines of a run, without the clients that take no part in it. */
+const castOf = rememberLast((exercise: Exercise, { trips, steps }: Replay) => {
+  const active = new Set([...trips, ...steps.flatMap(({ trip }) => trip ?? [])].flatMap(({ from, to }) => [from, to]))
+  return Object.entries(exercise.machines)
+    .filter(([id, { client }]) => !client || active.has(id))
+    .map(([id, machine]) => ({ ...machine, id, name: machine.client ? named(id) : id, spot: exercise.spots[id]! }))
+})
+
+const arrowOf = ({ word, sentUs, arrivesUs, ...ends }: Trip, index: number): Arrow => {
+  const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
+  const info = { label: word, word, purpose: 'request', bytes: 0, costUs: 0 } as const
+  return arrow({ id: messageId(from, to, index), from, to, info, sentUs, sentAt: index }, arrivesUs === null)
+}
+
+/** Sentences are cut to `longest`, because the story leaves out one that it has no room for. */
+export const storyOfReplay = rememberLast(({ steps, rule }: Replay, longest: number): readonly StoryLine[] =>
+  steps.map((step, index) => ({
+    atUs: step.atUs,
+    index,
+    kind: step.kind === 'fault' ? 'lost' : step.kind,
+    good: rule === null,
+    text: stepText({ ...step, text: step.text.length > longest ? `${takeColumns(step.text, longest)}…` : step.text }),
+    arrows: step.trip === null ? [] : [arrowOf(step.trip, index)],
+    cuts: noCuts,
+  })),
+)
+
+export const lanesOfReplay = rememberLast(
+  (exercise: Exercise, replay: Replay): LanesView => ({
+    lanes: castOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x),
+    wallAt: () => null,
+  }),
+)
+
+/** What is under way, and the message that the current step has lost. */
+const messagesOf = (playback: Playback, shownAs: (id: string) => string): readonly MapMessage[] => {
+  const { trips, steps } = playback.replay
+  const nowUs = timeUs(playback)
+  const current = steps[Math.floor(playback.position)]?.trip
+  const travelling = trips.filter(({ sentUs, arrivesUs }) => sentUs <= nowUs && nowUs < (arrivesUs ?? 0))
+  return [...(current?.arrivesUs === null ? [current] : []), ...travelling].map(
+    ({ from, to, word, sentUs, arrivesUs }, index) => ({
+      id: `${index}`,
+      from: shownAs(from),
+      to: shownAs(to),
+      word,
+      part: arrivesUs === null ? 0.5 : (nowUs - sentUs) / (arrivesUs - sentUs),
+      state: arrivesUs === null ? 'lost' : 'travels',
+      ...UNMARKED,
+    }),
+  )
+}
+
+export const mapOfReplay = (exercise: Exercise, playback: Playback): MapView => {
+  const { replay, position } = playback
+  const nowUs = timeUs(playback)
+  const { cards, statuses, cuts } = replay.scenes.findLast(({ atUs, steps }) => atUs <= nowUs && steps <= position + 1)!
+  const cast = castOf(exercise, replay)
+  const crowdOf = (id: string) =>
+    cast.filter(({ spot }) => spot.x === exercise.spots[id]?.x && spot.y === exercise.spots[id]?.y)
+  const shownAs = (id: string): string => crowdOf(id)[0]?.id ?? id
+  const isCard = (id: string): boolean => exercise.machines[id]?.client === false
+  return {
+    cards: cast
+      .filter(({ client }) => !client)
+      .map(({ id, name, spot, runs }) => {
+        const status = statuses[id] ?? 'up'
+        const usual = status === 'down' ? 'down' : runs === SOLUTION ? 'your code' : ''
+        const lines = cards[id]?.length ? cards[id] : [usual]
+        return {
+          id,
+          name,
+          spot,
+          lines,
+          leads: false,
+          trouble: status === 'up' ? null : status,
+          fresh: false,
+          ...UNMARKED,
+        }
+      }),
+    people: cast
+      .filter(({ id, client }) => client && shownAs(id) === id)
+      .map(({ id, name, spot, at = null }) => ({
+        id,
+        name: crowdOf(id).length > 1 ? `${crowdOf(id).length} users` : name,
+        spot,
+        beside: at,
+        says: statuses[id] === 'paused' ? 'frozen' : takeColumns(cards[id]?.[0] ?? '', 10),
+        style: 'plain',
+        ...UNMARKED,
+      })),
+    messages: messagesOf(playback, shownAs),
+    cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
+    calls: [],
+    links: [],
+    titles: [],
+  }
+}
