@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { bundle } from './bundle.mjs'
 
 /** Bundles a TypeScript file as the program is bundled, and calls the `main(arguments)` that it exports. */
@@ -9,6 +10,8 @@ export const runTypeScript = async (file, args) => {
   mkdirSync(directory, { recursive: true })
   const outfile = resolve(directory, `${basename(file, '.ts')}.cjs`)
   await bundle(file, outfile, {
+    // The program finds its other files from the place of its bundle.
+    banner: { js: `const bundleUrl=${JSON.stringify(pathToFileURL('dist/netsplit.cjs'))};` },
     // They load binaries that lie beside them.
     external: ['@lydell/node-pty', '@xterm/headless', '@xterm/addon-serialize', '@resvg/resvg-js'],
   })

@@ -51,7 +51,7 @@ describe.each(names)('the sandbox lab %s', name => {
 
   test('leaves the fixed keys alone', () => {
     const letters = [...lab.keys.map(key => key.letter), ...lab.knobs.flatMap(knob => knob.key ?? [])]
-    const fixed = keymap.flatMap(({ keys }) => keys)
+    const fixed = keymap.filter(({ scope }) => scope !== 'exercise').flatMap(({ keys }) => keys)
     expect(letters.filter(letter => fixed.includes(letter))).toEqual([])
     expect(new Set(letters).size).toBe(letters.length)
   })

@@ -20,6 +20,10 @@ it('the folder for a USB stick runs in another place, with Node alone', async ()
   expect(node(stick, 'netsplit', 'run', 'start/one-click', '--do', 'd@0 w@1', '--format', 'story').stdout).toContain(
     'paid twice',
   )
+  node(stick, 'netsplit', 'exercise', 'pay-once')
+  expect(node(stick, 'netsplit', 'exercise', 'pay-once', '--check', 'netsplit-exercises/pay-once.ts').stdout).toContain(
+    'order-17 is charged twice',
+  )
   await launch({ command: process.execPath, cwd: stick, args: ['netsplit'], env: { PATH: '' } }).until('Alice pays')
 })
 

@@ -37,6 +37,10 @@ it('the tarball runs where nothing else is installed', async () => {
   expect(netsplit('--version')).toMatch(/^\d+\.\d+\.\d+\n$/)
   expect(JSON.parse(netsplit('list', '--json')).length).toBeGreaterThan(0)
   expect(netsplit('lab', '--list')).toContain('raft')
+  netsplit('exercise', 'pay-once')
+  expect(netsplit('exercise', 'pay-once', '--check', 'netsplit-exercises/pay-once.ts', '--runs', '5')).toContain(
+    'Passed',
+  )
   netsplit('lesson', 'new', 'first-steps')
   expect(netsplit('lesson', 'check')).toMatch(/^ok {2}my-lessons\/first-steps: /)
 

@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import type { IBufferCell, Terminal } from '@xterm/headless'
 import type { Frame } from '../../src/tui/share/film.ts'
 import { drawRows, toSvg } from '../../src/tui/share/svg.ts'
-import { startTerminal } from './terminal.ts'
+import { type RunningTerminal, startTerminal } from './terminal.ts'
 
 /** Between two keys, so that a reader sees what each of them did. */
 const PAUSE_MS = 1000
@@ -20,6 +20,24 @@ const paintedRows = ({ rows, cols, buffer }: Terminal): readonly string[] =>
     return cells.map((cell, x) => `${styles[x] === styles[x - 1] ? '' : styles[x]}${cell.getChars() || ' '}`).join('')
   })
 
+/** What the terminal shows during `play` and until `end`, as an animated SVG. */
+export const film = async (
+  terminal: RunningTerminal,
+  title: string,
+  end: RegExp,
+  play: (pause: (ms: number) => Promise<void>) => Promise<void>,
+): Promise<string> => {
+  const frames: Frame[] = []
+  const startMs = performance.now()
+  const finished = terminal.until(() => {
+    frames.push({ atMs: performance.now() - startMs, rows: drawRows(paintedRows(terminal.term)) })
+    return end.test(terminal.screen())
+  })
+  await play(ms => new Promise(resolve => setTimeout(resolve, ms)))
+  await finished
+  return toSvg(frames, terminal.term.cols, title)
+}
+
 /** Plays page 2 of the first lesson, where an answer is lost and Alice pays twice, and writes what the terminal showed. */
 export const main = async ([out]: readonly string[]): Promise<void> => {
   if (out === undefined) throw new Error('name the file to write: OUT.svg')
@@ -27,18 +45,14 @@ export const main = async ([out]: readonly string[]): Promise<void> => {
   await terminal.until('Alice pays')
   terminal.send('\r')
   await terminal.until('Lose one answer')
-  const frames: Frame[] = []
-  const startMs = performance.now()
-  const finished = terminal.until(() => {
-    frames.push({ atMs: performance.now() - startMs, rows: drawRows(paintedRows(terminal.term)) })
-    return /Alice paid twice[\s\S]*space run/.test(terminal.screen())
+  const title = 'netsplit: the answer of a bank is lost, and Alice pays twice'
+  const svg = await film(terminal, title, /Alice paid twice[\s\S]*space run/, async pause => {
+    for (const key of ['d', 'w', ' ']) {
+      await pause(PAUSE_MS)
+      terminal.send(key)
+    }
   })
-  for (const key of ['d', 'w', ' ']) {
-    await new Promise(resolve => setTimeout(resolve, PAUSE_MS))
-    terminal.send(key)
-  }
-  await finished
   await terminal.dispose()
   rmSync(terminal.home, { recursive: true, force: true })
-  writeFileSync(out, toSvg(frames, terminal.term.cols, 'netsplit: the answer of a bank is lost, and Alice pays twice'))
+  writeFileSync(out, svg)
 }

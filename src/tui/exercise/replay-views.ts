@@ -8,7 +8,7 @@ import { noCuts, type StoryLine } from '../../lab/story/story.ts'
 import { takeColumns } from '../line.ts'
 import { rememberLast } from '../remember-last.ts'
 import type { LanesView } from '../stage/lanes.ts'
-import type { MapMessage, MapView } from '../stage/map-view.ts'
+import type { MapCut, MapMessage, MapView } from '../stage/map-view.ts'
 import { type Playback, timeUs } from './playback.ts'
 
 const UNMARKED = { selected: false, letter: null }
@@ -19,6 +19,21 @@ const castOf = rememberLast((exercise: Exercise, { trips, steps }: Replay) => {
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
     .map(([id, machine]) => ({ ...machine, id, name: machine.client ? named(id) : id, spot: exercise.spots[id]! }))
+})
+
+const joins = ({ from, to }: MapCut, a: string, b: string): boolean =>
+  (from === a && to === b) || (from === b && to === a)
+
+/** The links between machines that the run uses. */
+const wiresOf = rememberLast(({ machines, links, latencyMs }: Exercise, { trips }: Replay): MapView['wires'] => {
+  const ids = Object.keys(machines).filter(id => !machines[id]?.client)
+  return ids.flatMap((from, index) =>
+    ids.slice(index + 1).flatMap(to => {
+      const [least, most] =
+        links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
+      return trips.some(trip => joins(trip, from, to)) ? { from, to, latencyMs: (least + most) / 2 } : []
+    }),
+  )
 })
 
 const arrowOf = ({ word, sentUs, arrivesUs, ...ends }: Trip, index: number): Arrow => {
@@ -43,7 +58,7 @@ export const storyOfReplay = rememberLast(({ steps, rule }: Replay, longest: num
 export const lanesOfReplay = rememberLast(
   (exercise: Exercise, replay: Replay): LanesView => ({
     lanes: castOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x),
-    wallAt: () => null,
+    breaksOf: () => ({ walls: [], links: [] }),
   }),
 )
 
@@ -106,7 +121,7 @@ export const mapOfReplay = (exercise: Exercise, playback: Playback): MapView => 
       })),
     messages: messagesOf(playback, shownAs),
     cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
-    calls: [],
+    wires: wiresOf(exercise, replay).filter(wire => !cuts.some(cut => joins(cut, wire.from, wire.to))),
     links: [],
     titles: [],
   }

@@ -126,9 +126,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     capabilities,
     frames,
     size: () => frames.size,
-    copy: text => {
-      stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`)
-    },
+    copy: text => void stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`),
     mouse,
     onClose: stop => stops.push(stop),
     crash: error => {

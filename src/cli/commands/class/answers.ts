@@ -31,6 +31,7 @@ export interface Judged {
 export const answersOf = (events: readonly ProgressEvent[], questions: Questions): readonly Judged[] => {
   const seen = new Set<FiledItem>()
   return events.flatMap((event): Judged | [] => {
+    if (!('lesson' in event)) return []
     const { lesson } = event
     if (event.kind === 'answered') {
       const item = questions.get(`${lesson} ${event.item}`)

@@ -1,0 +1,114 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Exercise } from '../src/course/exercises/exercise.ts'
+import { readExercises } from '../src/course/exercises/read-exercise.ts'
+import { checkExercise } from '../src/exercise/check-exercise.ts'
+import { processTree } from '../test/e2e/processes.ts'
+import { type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
+
+const FAILED = 'the smallest run that breaks it'
+const PASSED = 'Passed in'
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
+
+const report = (name: string, value: number, most: number): void => {
+  console.log(`${name}: ${value.toFixed(0)} (at most ${most})`)
+  if (value > most) process.exitCode = 1
+}
+
+const timeOf = async (action: () => unknown): Promise<number> => {
+  const startMs = performance.now()
+  await action()
+  return performance.now() - startMs
+}
+
+const megabytesOf = (pids: readonly number[]): number =>
+  `${spawnSync('ps', ['-o', 'rss=', '-p', pids.join()]).stdout}`
+    .split('\n')
+    .reduce((sum, kb) => sum + Number(kb) / 1024, 0)
+
+/** Saves the file, and returns the time until the screen shows these words. */
+type Save = (text: string, words: string) => Promise<number>
+
+const inTutor = async (
+  { id }: Exercise,
+  use: (save: Save, terminal: RunningTerminal) => Promise<void>,
+): Promise<void> => {
+  const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
+  const file = join(home, 'mine.ts')
+  const terminal = startTerminal({ args: ['exercise', id, '--file', file], home })
+  const save: Save = (text, words) => {
+    writeFileSync(file, text)
+    return timeOf(() => terminal.until(words))
+  }
+  try {
+    await save('const = 1', 'Syntax error')
+    await use(save, terminal)
+  } finally {
+    await terminal.dispose()
+    rmSync(home, { recursive: true, force: true })
+  }
+}
+
+const times = async (exercises: readonly Exercise[]): Promise<void> => {
+  const [failures, passes]: number[][] = [[], []]
+  console.log('from saving to the screen, in multiples of node -e 0')
+  for (const exercise of exercises) {
+    const floors = []
+    for (let round = 0; round < 7; round++) floors.push(await timeOf(() => spawnSync(process.execPath, ['-e', '0'])))
+    await inTutor(exercise, async save => {
+      failures.push((await save(exercise.files.starter.text, FAILED)) / median(floors))
+      passes.push((await save(exercise.files.solution.text, PASSED)) / median(floors))
+    })
+    console.log(`  ${exercise.id.padEnd(16)} failure ${failures.at(-1)?.toFixed(0)}, pass ${passes.at(-1)?.toFixed(0)}`)
+  }
+  report('shrunk failure, median', median(failures), 30)
+  report('pass, median', median(passes), 70)
+  report('pass, slowest', Math.max(...passes), 200)
+}
+
+const memory = ([exercise]: readonly Exercise[]): Promise<void> =>
+  inTutor(exercise, async (save, { pid }) => {
+    let peak = 0
+    const sampling = setInterval(() => {
+      peak = Math.max(peak, megabytesOf(processTree(pid).map(one => one.pid)))
+    }, 250).unref()
+    const sizes = []
+    for (let pair = 0; pair < 50; pair++) {
+      await save(exercise.files.starter.text, FAILED)
+      await save(exercise.files.solution.text, PASSED)
+      sizes.push(megabytesOf([pid]))
+    }
+    clearInterval(sampling)
+    report(`MB of tutor and judge together, at the peak of 100 saves of ${exercise.id}`, peak, 400)
+    report(
+      'MB that the tutor grew from saves 21-40 to saves 81-100',
+      median(sizes.slice(40)) - median(sizes.slice(10, 20)),
+      10,
+    )
+  })
+
+const verdicts = async (exercises: readonly Exercise[]): Promise<void> => {
+  for (const { id } of exercises) {
+    const wrong = []
+    for (let seed = 2; seed < 12; seed += 2)
+      wrong.push(
+        ...(
+          await Promise.all([seed, seed + 1].map(one => checkExercise(join('lessons', 'exercises', id), one)))
+        ).flat(),
+      )
+    report(`${id}, wrong verdicts on seeds 2 to 11`, wrong.length, 0)
+    for (const sentence of wrong) console.log(`  ${sentence}`)
+  }
+}
+
+/** `npm run bench exercise [times|memory|verdicts] [ID ...]`: by default times and memory, which need a quiet machine. */
+export const main = async (args: readonly string[]): Promise<void> => {
+  const all = readExercises('lessons')
+  const named = all.filter(({ id }) => args.includes(id))
+  const modes = Object.entries({ times, memory, verdicts }).flatMap(([name, mode]) => (args.includes(name) ? mode : []))
+  if (named.length + modes.length < args.length) throw new Error('name times, memory, verdicts or ids of exercises')
+  for (const mode of modes.length > 0 ? modes : [times, memory]) await mode(named.length > 0 ? named : all)
+}

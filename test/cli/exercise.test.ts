@@ -1,0 +1,62 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { temporary } from '../e2e/tutor.ts'
+import { netsplit } from './session.ts'
+
+const PAY_ONCE = 'lessons/exercises/pay-once'
+const check = (file, ...options) => netsplit(['exercise', 'pay-once', '--check', `${PAY_ONCE}/${file}`, ...options])
+
+it('lists the exercises for scripts', async () => {
+  const { out } = await netsplit(['exercise', '--list', '--json'], { env: { NETSPLIT_CONFIG_DIR: temporary() } })
+  expect(JSON.parse(out)[0]).toMatchObject({ id: 'pay-once', status: 'new' })
+})
+
+it('tells the smallest failing run', async () => {
+  const { exit, out } = await check('starter.ts')
+  expect(exit).toBe(1)
+  await expect(out).toMatchFileSnapshot('golden/exercise-check.txt')
+})
+
+it('gives the same result for the same seed, and a command that opens it', async () => {
+  const judged = async seed => JSON.parse((await check('starter.ts', '--json', '--runs', '40', '--seed', seed)).out)
+  const result = await judged('7')
+  expect(result).toMatchObject({ passed: false, runs: 40, error: null, failure: { rule: 'once' } })
+  expect(await judged('7')).toEqual(result)
+  expect((await judged('8')).failure.steps).not.toEqual(result.failure.steps)
+  const { opened } = await netsplit(result.failure.command.split(' ').slice(1), { terminal: true })
+  expect(opened).toMatchObject([{ id: 'pay-once', file: result.file, seed: 7, runs: 40 }])
+})
+
+it('exits with 0 for a pass, and with 2 for a file that cannot be read', async () => {
+  expect((await check('solution.ts', '--runs', '20')).exit).toBe(0)
+  expect(await check('none.ts')).toMatchObject({ exit: 2, err: expect.stringContaining('does not exist') })
+  expect(await check('wrong')).toMatchObject({ exit: 2, err: expect.stringContaining('is a folder') })
+})
+
+it('never overwrites what somebody has put into the folder', async () => {
+  const folder = temporary()
+  const own = ['pay-once.ts', 'tsconfig.json', 'netsplit.d.ts'].map(name => join(folder, name))
+  for (const file of own) writeFileSync(file, 'mine')
+  expect((await netsplit(['exercise', 'pay-once', '--dir', folder])).exit).toBe(0)
+  expect(own.map(file => readFileSync(file, 'utf8'))).toEqual(['mine', 'mine', 'mine'])
+  expect(await netsplit(['exercise', 'pay-once', '--dir', own[0]])).toMatchObject({
+    exit: 2,
+    err: expect.stringContaining('--dir'),
+  })
+})
+
+it.each([
+  ['solution.ts', ', key: order', '', /solution.ts: it must pass, but run \d+ of seed 1 breaks "once"/],
+  ['wrong/do-nothing.ts', 'answered', 'paid', /it must break "paid", but .* only breaks answered/],
+  ['judge.ts', "machine: 'shop'", "machine: 'ship'", /judge.ts: There is no machine "ship"/],
+  ['exercise.yaml', 'breaks: once', 'breaks: one', /exercise.yaml:\d+:\d+: there is no rule "one"/],
+])("lesson check finds a mistake in a teacher's %s", async (name, right, wrong, sentence) => {
+  const folder = join(temporary(), 'mine')
+  const change = (file, from, to) =>
+    writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(from, to))
+  cpSync(PAY_ONCE, folder, { recursive: true })
+  change('exercise.yaml', 'order: 1', 'runs: 20')
+  change(name, right, wrong)
+  expect(await netsplit(['lesson', 'check', folder])).toMatchObject({ exit: 1, out: expect.stringMatching(sentence) })
+})

@@ -1,0 +1,64 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { openCompiled } from '../../src/course/loading/load.ts'
+import { launch, temporary } from './tutor.ts'
+
+const open = (args, env = {}) => {
+  const cwd = temporary()
+  const terminal = launch({ args, cwd, env })
+  const press = (keys, wanted) => {
+    terminal.send(keys)
+    return terminal.until(wanted)
+  }
+  return { cwd, terminal, press, file: join(cwd, 'netsplit-exercises', 'pay-once.ts') }
+}
+
+it('a learner watches the starter fail, slips, repairs it in an editor, and starts again', async () => {
+  const config = temporary()
+  const VISUAL = `sh -c 'echo which file; read name; cp "$name" "$0"'`
+  const { cwd, terminal, press, file } = open(['exercise', 'pay-once'], { VISUAL, NETSPLIT_CONFIG_DIR: config })
+  await terminal.until('You run the shop')
+  const starter = readFileSync(file, 'utf8')
+  await press('\r', /broken in \d+ of 300 runs/)
+  await press('\r', /▸.*◆ order-17 is charged twice/)
+  expect(terminal.screen()).toMatch(/took \$60[\s\S]*▸ *\d+ await machine.call/)
+  await press('\x1b[D\x1b[D', 'took $30')
+  await press('c', /the run with your faults[\s\S]*shop crashes/)
+  await press('u', 'the smallest run')
+  await press('n', 'another run that breaks it')
+  await press('t', 'Tip 1 of 3')
+  await press('s', 'opens once yours passes')
+
+  writeFileSync(file, "/(a+)+b/.test('a'.repeat(60))")
+  await terminal.until('Judging')
+  await press('t', 'Tip 1 of 3')
+  writeFileSync(`${file}~`, 'const = 1')
+  renameSync(`${file}~`, file)
+  await terminal.until('pay-once.ts:1: Syntax error')
+
+  const repaired = starter.replace('{ customer, amount }', '{ customer, amount, key: order }')
+  writeFileSync(join(cwd, 'repaired'), repaired)
+  await press('e', 'which file')
+  expect(terminal.alternate).toBe(false)
+  await press('repaired\r', 'Passed in 300 runs')
+  await press('\r', 'idempotency key')
+  await press('!!', 'Your version is kept')
+  expect(readFileSync(file, 'utf8')).toBe(starter)
+  expect(readFileSync(file.replace(/ts$/, 'old-1.ts'), 'utf8')).toBe(repaired)
+  terminal.send('q')
+  expect((await terminal.exited).exitCode).toBe(0)
+  expect(readFileSync(join(config, 'progress.jsonl'), 'utf8').match(/"rule":[^,}]+/g)).toEqual([
+    '"rule":"slip"',
+    '"rule":null',
+  ])
+  await open([], { NETSPLIT_CONFIG_DIR: config }).terminal.until(/Exercises: 1 of \d+ passed/)
+})
+
+it('the last page of a lesson leads to its exercise, and back', async () => {
+  const { pages } = openCompiled('dist/content').lesson('start/one-click')
+  const { terminal, press } = open(['learn', 'start/one-click', '--page', `${pages.length}`])
+  await terminal.until(' e coding exercise')
+  await press('e', 'You run the shop')
+  await press('\x1b', 'coding exercise')
+})
