@@ -12,7 +12,7 @@ export const main = async ([out]: readonly string[]): Promise<void> => {
   const terminal = startTerminal({ args: ['exercise', 'pay-once'], cols: 90, home, cwd: home })
   await terminal.until('You run the shop')
   terminal.send('\r')
-  await terminal.until('another failing run')
+  await terminal.until('n another run')
   terminal.send('\r ')
   await terminal.until(/▸.*Alice sends/)
   const title = 'netsplit: a retry charges twice, until the code is given an idempotency key'

@@ -14,7 +14,6 @@ task: |
   What can go wrong:
   - Between machines, messages are lost, late and duplicated.
   - One machine can be cut off from the other two, for a while or for good. Clients still reach it.
-  - The machines' clocks do not agree.
 
   No machine loses its memory.
 
@@ -47,10 +46,10 @@ rules:
 starter: { breaks: answered, empty: true }
 
 keys:
-  - { key: d, label: drop a message, fault: { kind: lose, between: [n1, n2, n3] } }
-  - { key: l, label: delay a message, fault: { kind: delay, between: [n1, n2, n3], byMs: 300 } }
-  - { key: w, label: duplicate a message, fault: { kind: duplicate, between: [n1, n2, n3], byMs: 100 } }
-  - { key: p, label: cut n1 off, fault: { kind: cut, machines: [n1], forMs: 1000 } }
+  - { key: d, label: drop, fault: { kind: lose, between: [n1, n2, n3] } }
+  - { key: l, label: delay, fault: { kind: delay, between: [n1, n2, n3], byMs: 300 } }
+  - { key: w, label: twice, fault: { kind: duplicate, between: [n1, n2, n3], byMs: 100 } }
+  - { key: p, label: cut n1, fault: { kind: cut, machines: [n1], forMs: 1000 } }
 
 tips:
   - Any two of the three machines are a majority, and any two majorities share a machine. Never answer alone, and never wait for all three.

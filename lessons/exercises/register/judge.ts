@@ -11,7 +11,6 @@ function weather(random: Random): Fault[] {
   if (random.chance(0.7))
     faults.push({ kind: 'delay', between, chance: random.pick([0.1, 0.3, 0.5]), byMs: [0, random.pick([80, 300])] })
   if (random.chance(0.3)) faults.push({ kind: 'duplicate', between, chance: 0.3, byMs: [0, random.pick([20, 400])] })
-  if (random.chance(0.3)) faults.push({ kind: 'clock', machine: random.pick(SERVERS), byMs: random.pick([-900, 900]) })
   return faults
 }
 
@@ -27,7 +26,7 @@ function busyDay(random: Random): Day {
     const to = random.pick(SERVERS)
     // Nobody waits long for a machine that will never be able to answer.
     const timeoutMs = cut === 'stays' && to === victim ? random.pick([300, 300, 3000]) : PATIENCE_MS
-    const value = random.chance(0.4) ? ((index * 7) % 23) + 1 : undefined
+    const value = random.chance(0.4) ? (index * 7 + 2) % 23 : undefined
     return request(random.pick(CLIENTS), to, random.int(0, spreadMs), value, timeoutMs)
   })
   return { requests: requests.sort((a, b) => a.atMs! - b.atMs!), faults }

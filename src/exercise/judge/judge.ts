@@ -22,7 +22,7 @@ const LOOK_ON = { runs: 30, work: 20_000 }
 /** The work after which no further failure is shrunk in search of a smaller one. */
 const CHOOSING_WORK = 15_000
 /** The work that may go into counting failures once the verdict is certain. */
-const COUNTING_WORK = 600_000
+const COUNTING_WORK = 250_000
 
 const replayOf = async (runner: Runner, { plan, drawn }: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrink(runner, plan, rule), rule)

@@ -78,7 +78,7 @@ export class Recorder {
   }
 
   timedOut(call: Packet): void {
-    this.#tell('machine', `${this.#subject(call)} times out`, call.line)
+    this.#tell('machine', `${this.#name(call.from)} times out on ${this.#name(call.to)}`, call.line)
   }
 
   show(machine: string, text: string): void {

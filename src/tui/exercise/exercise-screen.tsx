@@ -47,7 +47,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
         ...hint('e', 'edit'),
         ...hint('r', 'task'),
         ...(hasPassed(state, context.progress) ? hint('s', 'our solution') : hint('t', 'tip')),
-        ...hint('n', 'another failing run', attempt.verdict.replays.length > 1),
+        ...hint('n', 'another run', attempt.verdict.replays.length > 1),
         ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
       ]}
       fixedKeys={[

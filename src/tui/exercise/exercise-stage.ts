@@ -71,7 +71,7 @@ export const exerciseStage = (state: ExerciseState, { size, theme }: Context): L
     )
   const map = mapOfReplay(assignment.exercise, playback)
   const levels = (items: MapView['cards' | 'people']): number => new Set(items.map(({ spot }) => spot.y)).size
-  const needed = Math.max(4, 3 * levels(map.cards) + 1, levels(map.people) > 1 ? 7 : 0)
+  const needed = Math.max(5, 3 * levels(map.cards) + 1, levels(map.people) > 1 ? 7 : 0)
   const mapRows = Math.min(wide ? needed + 4 : needed, Math.ceil(rows / 2))
   const codeRows = wide ? 7 : rows - mapRows > 10 ? 3 : 1
   const storyRows = rows - mapRows - codeRows - 1

@@ -95,7 +95,7 @@ export const mapOfReplay = (exercise: Exercise, playback: Playback): MapView => 
       .filter(({ client }) => !client)
       .map(({ id, name, spot, runs }) => {
         const status = statuses[id] ?? 'up'
-        const usual = status === 'down' ? 'down' : runs === SOLUTION ? 'your code' : ''
+        const usual = status === 'down' ? 'down' : runs === SOLUTION ? 'yours' : ''
         const lines = cards[id]?.length ? cards[id] : [usual]
         return {
           id,
