@@ -23,6 +23,10 @@ entries:
     says: Machines compare their copies, two at a time, and exchange what differs. It mends whatever lost messages and cuts have left behind.
     see: [eventual-consistency, read-repair]
     source: Demers et al. 1987
+  - id: ap
+    term: AP
+    says: Available in a partition. Every running node keeps answering, so reads may be stale and writes may conflict.
+    see: [cap, cp]
   - id: authentication
     term: authentication
     says: Checking who is asking or answering, for example by a password, a certificate or a signature.
@@ -83,6 +87,10 @@ entries:
     term: cascading failure
     says: A failure that spreads, for example because the callers of a slow service run out of workers.
     see: [bulkhead, circuit-breaker]
+  - id: causal-consistency
+    term: causal consistency
+    says: Nobody sees a write without the writes that its author had made or seen. Unrelated writes may appear in different orders. Replicas can keep this promise and still answer in a partition, if each client stays with one replica.
+    see: [happened-before, sequential-consistency]
   - id: cdn
     term: content delivery network (CDN)
     says: Caches near the users, at the edge of the network. What they have arrives quickly. The first user who asks still waits, and changes show up late.
@@ -164,6 +172,10 @@ entries:
   - id: correlation-id
     term: correlation id
     says: An id that travels with a request from machine to machine. Each one logs it, so that you can find all lines about that request.
+  - id: cp
+    term: CP
+    says: Consistent in a partition. Answers stay linearizable, so nodes that cannot reach enough of the others refuse requests or leave them waiting.
+    see: [ap, cap]
   - id: crash-recovery
     term: crash-recovery
     says: The model in which a crashed machine may come back with its disk, without the last writes, or with nothing. Real machines behave like this.
@@ -182,6 +194,10 @@ entries:
     says: The difference between an old version and the current one. It is small if little has changed, and useless to anybody with another version.
     see: [entity-tag]
     source: RFC 3229
+  - id: distributed-system
+    term: distributed system
+    says: Independent computers that work together by sending messages, and aim to look like one system to their users.
+    see: [node, partial-failure]
   - id: distributed-tracing
     term: distributed tracing
     says: Recording the steps of one request across services. Each step, or span, names the one that called it, so their order needs no clock.
@@ -393,6 +409,14 @@ entries:
     says: TLS in which the caller shows a certificate as well, so that both sides know whose key is at the other end. What the caller may do is a separate question.
     see: [certificate, least-privilege]
     source: RFC 8446, section 4.3.2
+  - id: nines
+    term: nines
+    says: Uptime, counted by the nines in its percentage. Three nines (99.9 %) allow 8.8 hours of downtime a year, and each further nine a tenth as much.
+    see: [availability, sla]
+  - id: node
+    term: node
+    says: One of the computers or processes in a distributed system. It has its own memory and can fail on its own.
+    see: [replica]
   - id: non-determinism
     term: non-determinism
     says: The same input can lead to different runs, for example because messages or threads take their turns in another order.
@@ -447,6 +471,10 @@ entries:
     term: network partition
     says: Some nodes cannot reach some others. Nobody is told; each side sees only silence. It may be one way, and it may leave a third node that reaches both.
     see: [cap]
+  - id: partition-tolerance
+    term: partition tolerance
+    says: A system tolerates partitions if its promises hold however many messages the network loses. It may refuse requests, unless it promised to answer them all.
+    see: [cap, partition]
   - id: path-mtu
     term: path MTU discovery
     says: A sender starts with the size of its own link and shrinks its packets when a router says that one was too big. If a firewall drops that message, large packets vanish (a black hole).
@@ -500,6 +528,10 @@ entries:
     says: A reader that finds old copies sends them the newest value that it has seen. After the answer, this makes the copies agree sooner. Before the answer, it keeps later readers from getting an older value.
     see: [quorum, replica]
     source: Attiya, Bar-Noy, Dolev 1995
+  - id: redundancy
+    term: redundancy
+    says: Having more parts than the work needs, so that one can stand in for another. It helps only if requests find the spare, and the parts do not fail together.
+    see: [failover, single-point-of-failure]
   - id: reordering
     term: reordering
     says: A message overtakes an earlier one. One connection hides that. A new one, a retry or a second path brings it back.
@@ -534,10 +566,18 @@ entries:
     says: A long transaction split into steps that each commit at once. If one is refused, the earlier ones are compensated. Others can see it half done.
     see: [compensation, two-phase-commit]
     source: Garcia-Molina, Salem 1987
+  - id: scalability
+    term: scalability
+    says: The ability to handle more load by adding resources. Scaling up (vertically) means a bigger node. Scaling out (horizontally) means more nodes.
+    see: [load-balancer]
   - id: sequence-number
     term: sequence number
     says: A number that grows with each message of a sender. A gap means that a message is lost or late, and a number that comes twice means a duplicate. The number alone prevents nothing. The receiver has to remember which ones it has had.
     see: [deduplication, reordering]
+  - id: sequential-consistency
+    term: sequential consistency
+    says: One order of all operations explains every answer and keeps each client's own order. It need not follow real time, so a read may be stale.
+    see: [causal-consistency, linearizability]
   - id: serialisation
     term: serialisation
     says: Turning data in memory into bytes that can be sent or stored, for example as JSON. The receiver has to parse them again.
@@ -564,6 +604,10 @@ entries:
     term: simulation testing
     says: Running code against a simulated network and clock. All delays and faults come from a seed, so a failure can be replayed exactly.
     see: [heisenbug]
+  - id: single-point-of-failure
+    term: single point of failure
+    says: A part that the service needs and that has no spare. The service is down whenever this part is.
+    see: [redundancy]
   - id: sla
     term: service level agreement
     says: A contract about a service. It says what you get when the service falls short, usually a credit. It repairs nothing.
