@@ -5,6 +5,10 @@ entries:
     says: A signed statement that its holder may ask a service for the data of a user, for some time. The service checks who issued it, that it is meant for this service, and that it has not expired.
     see: [id-token, least-privilege]
     source: RFC 9068, section 4
+  - id: acid
+    term: ACID
+    says: What a transaction promises. It is atomic (all or nothing), consistent (it keeps the invariants of the data), isolated from concurrent transactions, and durable once committed. None of these promises fresh replicas.
+    see: [base, isolation-level]
   - id: ack
     term: acknowledgement
     says: A message that says that another one has arrived, or that its work is done. If it is lost, the sender sees the same as if the first message had been lost.
@@ -48,6 +52,10 @@ entries:
     term: bandwidth
     says: How many bytes a line takes in a second. It says how soon the last byte follows the first, not how long the first one takes.
     see: [round-trip]
+  - id: base
+    term: BASE
+    says: Basically available, soft state, eventually consistent. A design style in which a service keeps answering through failures and reconciles its replicas later. It is not a guarantee.
+    see: [acid, soft-state, eventual-consistency]
   - id: batching
     term: batching
     says: One call that asks for many things, so that they share one round trip. The first answer is then as late as the last, and a part that fails needs an answer of its own.
@@ -290,6 +298,10 @@ entries:
     term: happened before
     says: The order that messages make. Within a node, earlier comes before later; a message is sent before it is received; and so on along every chain. Two events with no chain between them are concurrent.
     source: Lamport 1978
+  - id: hard-state
+    term: hard state
+    says: State that nobody will send again, such as an order. It stays until it is deleted, and has to be stored durably.
+    see: [soft-state]
   - id: head-of-line-blocking
     term: head-of-line blocking
     says: Messages that have arrived wait for an earlier one that is late or lost, because they must be handled in order.
@@ -328,6 +340,10 @@ entries:
     term: idempotent
     says: Doing it twice leaves the same result as doing it once. "Set x to 5" is; "add 5 to x" is not.
     see: [idempotency-key]
+  - id: isolation-level
+    term: isolation level
+    says: How far a database shields concurrent transactions from each other. Read committed only hides uncommitted writes, so updates can be lost. Serializable makes transactions appear to run one at a time.
+    see: [acid]
   - id: jitter
     term: jitter
     says: A random part of each wait, so that many clients do not act at the same instant.
@@ -395,6 +411,10 @@ entries:
     term: monotonic clock
     says: A clock that nobody can set, so it never goes back. Use it to measure how long something takes. You cannot compare its readings between machines.
     source: POSIX
+  - id: monotonic-reads
+    term: monotonic reads
+    says: The guarantee that a client who has read a value never reads an older one afterwards. Eventual consistency alone does not give it.
+    see: [eventual-consistency]
   - id: mss
     term: MSS
     says: The largest payload of a TCP packet that a side accepts, as it says in the handshake. A router on the way can lower it to what its own link carries (clamping).
@@ -586,6 +606,10 @@ entries:
     term: service discovery
     says: How a caller finds out which addresses serve a name just now, from a registry that instances keep up to date or from DNS. Its answer is always about the past.
     see: [heartbeat, ttl]
+  - id: shard
+    term: shard
+    says: One part of a data set that is split over several nodes by key. Shards hold different data, whereas replicas hold the same.
+    see: [replica]
   - id: siblings
     term: siblings
     says: Concurrent values that a store keeps side by side until a reader merges them.
@@ -612,6 +636,10 @@ entries:
     term: service level agreement
     says: A contract about a service. It says what you get when the service falls short, usually a credit. It repairs nothing.
     source: Beyer et al., Site Reliability Engineering, chapter 4
+  - id: sloppy-quorum
+    term: sloppy quorum
+    says: A quorum in which other nodes stand in for unreachable replicas. More writes succeed, but a read can miss them even if R + W > N.
+    see: [quorum, hinted-handoff]
   - id: soft-state
     term: soft state
     says: What a machine can lose without harm, because others keep repeating it. Without repetition it expires. A list of who is online is soft state, and a paid order is not.
@@ -630,6 +658,10 @@ entries:
     says: After a silence the others suspect a crash. In the end they suspect every dead machine, and some live ones.
     see: [heartbeat, timeout]
     source: Chandra, Toueg 1996
+  - id: synchronous-replication
+    term: synchronous replication
+    says: A write is confirmed only after other replicas have it, which costs a round trip. Asynchronous replication confirms first, so replicas lag and a crash can lose the write.
+    see: [replica, pacelc]
   - id: term
     term: term
     says: Raft's counter of elections. Each term has at most one leader; a node that sees a higher term knows that its own is over.
