@@ -19,7 +19,7 @@ workloads:
   writer: { clients: [c1], thinkMs: { exponential: { mean: 250 } }, mix: { write: 1 }, keys: [x], startMs: 600 }
   reader: { clients: [c2], thinkMs: { exponential: { mean: 150 } }, mix: { read: 1 }, keys: [x], startMs: 600 }
 cards:
-  store: ["term {currentTerm}", "{entries|wrap}"]
+  store: ["{entries|wrap}", "term {currentTerm}"]
 keys:
   w: { do: write(alice x), label: Alice writes }
   b: { do: write(bob x), label: Bob writes }
@@ -78,5 +78,6 @@ knobs:
       off: { label: nobody, without: [c1, c2] }
       on: { label: one writes and one reads }
 map:
-  - "alice    n1          n3          n5"
-  - "c1    n2        n4       bob     c2"
+  - "n2              n3              n5"
+  - "c1                              c2"
+  - "alice   n1              n4     bob"

@@ -31,11 +31,11 @@ test('the timeline makes way for a menu', () => {
 })
 
 test('the cards of Raft show the entries of their logs', () => {
-  const trial = open('raft').press('w space').play()
+  const trial = open('raft').press('w b w space').play()
   const { session } = trial.sandbox.running
   const entries = session.view(session.servers[0]!).facts.find(({ label }) => label === 'entries')!.value
   expect(entries).not.toBe('empty')
-  expect(textOf(trial)).toContain(entries)
+  for (const entry of entries.split(' ')) expect(textOf(trial)).toContain(entry)
 })
 
 test('a sweep warns of a command that was not carried out', () => {
