@@ -15,7 +15,7 @@ describe('the tutor', () => {
   it('opens one lesson by name', async () => {
     const terminal = launch({ args: [...TRIAL, 'learn', 'trial/again'] })
     await terminal.until('Letters again')
-    await terminal.until('1/2')
+    await terminal.until('1/3')
   })
 
   it('opens the sandbox with a seed', async () => {
@@ -42,7 +42,7 @@ describe('the tutor', () => {
   it('takes a lesson from its first page to a stored prediction, its run and its answer', async () => {
     const terminal = await openLesson({ cols: 120, rows: 40 })
     terminal.send('\r')
-    await terminal.until('2/12')
+    await terminal.until('2/11')
     terminal.send('w ')
     await terminal.until('✓ Alice writes and gets an OK')
     terminal.send('\r')
@@ -83,7 +83,7 @@ describe('the terminal is given back', () => {
     const shell = launch({ command: 'bash', args: ['--norc', '-i'], env: { PS1: '$ ' } })
     await shell.until('$ ')
     shell.send(`"${process.execPath}" bin/netsplit.js ${TRIAL.join(' ')} learn trial/letters\r`)
-    await shell.until('1/12')
+    await shell.until('1/11')
     shell.send('w')
     await shell.until('Alice asks n1 to write 1')
     shell.send('\x1a')
@@ -124,10 +124,10 @@ describe('keys', () => {
     const terminal = launch({ args: TRIAL })
     await terminal.until(() => terminal.raw !== '')
     terminal.send('\r')
-    await terminal.until('1/12')
+    await terminal.until('1/11')
     terminal.send('w')
     await terminal.until('Alice asks n1 to write 1')
-    expect(terminal.line(0)).toContain('1/12')
+    expect(terminal.line(0)).toContain('1/11')
     const other = launch({ args: TRIAL })
     await other.until(() => other.raw !== '')
     other.send('q')
@@ -173,7 +173,7 @@ describe('what the terminal can do', () => {
     terminal.resize(50, 12)
     await terminal.until('netsplit needs 60 columns and 18 rows.')
     terminal.resize(100, 30)
-    await terminal.until('1/12')
+    await terminal.until('1/11')
   })
 
   it('too small from the start', async () => {
@@ -189,11 +189,11 @@ it('home shows what was done when one comes back', async () => {
   const home = temporary()
   const terminal = await openLesson({ home })
   terminal.send('\r')
-  await terminal.until('2/12')
+  await terminal.until('2/11')
   terminal.send('q')
   await terminal.exited
   const again = launch({ home, args: TRIAL })
   await again.until('Continue Letters on trial')
   again.send('\r')
-  await again.until('2/12')
+  await again.until('2/11')
 })
