@@ -10,7 +10,7 @@ const progressFile = (home: string): string => join(home, 'config', 'netsplit', 
 /** From the first page to a stored prediction: its run begins once the answer is on disk. */
 const predict = async (terminal: RunningTerminal): Promise<void> => {
   terminal.send('\r')
-  await terminal.until('2/12')
+  await terminal.until('2/11')
   terminal.send('\r')
   await terminal.until('The goal is still open')
   terminal.send('\r')
