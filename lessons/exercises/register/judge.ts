@@ -1,4 +1,4 @@
-import type { Day, Fault, Random, Request, Rules } from './netsplit-judge'
+import type { Day, Fault, MessageFault, Random, Request, Rules } from './netsplit-judge'
 
 const SERVERS = ['n1', 'n2', 'n3']
 const CLIENTS = ['alice', 'bob', 'carol', 'dave']
@@ -54,13 +54,29 @@ function stuckWrite(random: Random): Day {
   }
 }
 
-/** A machine misses some writes, and is used as soon as it is back. It finds machines that trust their own copy. */
+/** The same, with reads on the writer and elsewhere in turn. It finds reads that do not wait for their write-back. */
+function isolatedWriter(random: Random): Day {
+  const writer = random.pick(SERVERS)
+  const others = SERVERS.filter(id => id !== writer)
+  const slow: MessageFault = { kind: 'delay', from: [writer], to: others, byMs: 800 }
+  const turns = [writer, others[0], writer, others[1]].map(to => request('bob', to, 35))
+  return {
+    requests: [request('alice', writer, 0, 1), ...turns],
+    faults: [
+      { ...slow, atMs: 5, untilMs: 35 },
+      // The first thing that the read sends gets through.
+      { ...slow, atMs: 40, untilMs: 500, chance: random.pick([0.7, 1]) },
+    ],
+  }
+}
+
+/** A machine misses some writes, and is used before or just after it is back. It finds machines that trust their own copy. */
 function comeback(random: Random): Day {
   const victim = random.pick(SERVERS)
   const others = SERVERS.filter(id => id !== victim)
-  const forMs = random.int(200, 700)
+  const forMs = random.pick([250, 450, 8000])
   const writes = [2, 3].map(value => request('alice', random.pick(others), 0, value))
-  const first = request('alice', victim, forMs + random.int(-20, 5), random.pick([1, 1, undefined]))
+  const first = request('alice', victim, Math.min(forMs, 500) + random.int(-20, 5), random.pick([1, 1, undefined]))
   return {
     requests: [...writes, first, ...reads(random, 'alice', forMs + 10)],
     faults: [{ kind: 'cut', machines: [victim], forMs }, ...weather(random)],
@@ -75,7 +91,8 @@ function reads(random: Random, by: string, atMs: number): Request[] {
   return Array.from({ length: 4 }, () => request(by, random.pick(SERVERS), atMs))
 }
 
-export const day = (random: Random): Day => random.pick([busyDay, racingWrites, stuckWrite, comeback])(random)
+export const day = (random: Random): Day =>
+  random.pick([busyDay, busyDay, racingWrites, racingWrites, stuckWrite, isolatedWriter, comeback, comeback])(random)
 
 export const rules: Rules = {
   linearizable: run =>

@@ -24,10 +24,10 @@ const CHOOSING_WORK = 15_000
 /** The work that may go into counting failures once the verdict is certain. */
 const COUNTING_WORK = 250_000
 
-const replayOf = async (runner: Runner, { plan, drawn }: Failure, rule: string): Promise<Replay> => {
-  const replay = await runner.record(await shrink(runner, plan, rule), rule)
+const replayOf = async (runner: Runner, failure: Failure, rule: string): Promise<Replay> => {
+  const replay = await runner.record(await shrink(runner, failure, rule), rule)
   // Pinning a plan can reorder what happens in the same microsecond.
-  return replay.rule === rule ? replay : runner.record(drawn, rule)
+  return replay.rule === rule ? replay : runner.record(failure.drawn, rule)
 }
 
 /** Shrinks some failures of a rule. The simplest comes first. */

@@ -25,6 +25,7 @@ export interface Outcome {
   /** By the id of the rule, in the exercise's order; or only `SLIP`. */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly slip: Slip | null
+  readonly work: number
 }
 
 /** The first runs of every verdict have no faults, so that plain mistakes show in plain runs. */
@@ -88,15 +89,16 @@ export class Runner {
   async #outcomeOf(cluster: Cluster): Promise<Outcome> {
     const { realm, solution } = this.#program
     const rejections = await rejectionsOf(() => cluster.run())
-    this.work +=
+    const work =
       20 + cluster.world.nextIndex + cluster.packets.length + realm.meter.steps / 50 + cluster.used.characters / 500
+    this.work += work
     const begunMs = new Map(cluster.requests.begun.map(({ id, atMs }) => [id, atMs]))
     const requests = cluster.plan.requests.map(one => ({ ...one, atMs: begunMs.get(one.id) ?? one.atMs ?? 0 }))
     const plan = { ...cluster.plan, requests, faults: cluster.faults.pinned }
     const slip = realm.meter.slip ?? (rejections.length > 0 ? uncaught(rejections[0], realm, solution.file) : null)
-    if (slip === null) return { plan, slip, breaches: this.#breachesOf(cluster) }
+    if (slip === null) return { plan, slip, work, breaches: this.#breachesOf(cluster) }
     const atMs = realm.meter.slip === null ? (sourceOf(rejections[0])?.atMs ?? null) : null
-    return { plan, slip, breaches: new Map([[SLIP, { text: slip.text, atMs }]]) }
+    return { plan, slip, work, breaches: new Map([[SLIP, { text: slip.text, atMs }]]) }
   }
 
   #breachesOf(cluster: Cluster): Outcome['breaches'] {

@@ -1,5 +1,5 @@
 import type { Plan } from '../run/plan.ts'
-import type { Runner } from './runner.ts'
+import type { Outcome, Runner } from './runner.ts'
 
 /** The work that shrinking one run may take. */
 const BUDGET = 40_000
@@ -10,9 +10,9 @@ export const sizeOf = ({ requests, faults }: Plan): number => requests.length + 
  * Removes requests and faults for as long as the rule stays broken: first in large chunks, then one by one, as in delta debugging.
  * It only ever removes, so the result is still a day that the task allows.
  */
-export const shrink = async (runner: Runner, failing: Plan, rule: string): Promise<Plan> => {
-  const limit = runner.work + BUDGET
-  let best = failing
+export const shrink = async (runner: Runner, failing: Outcome, rule: string): Promise<Plan> => {
+  const limit = runner.work + BUDGET - failing.work
+  let best = failing.plan
   const tryWithout = async (part: 'requests' | 'faults', start: number, end: number): Promise<void> => {
     const rest = best[part].filter((item, index) => index < start || index >= end || ('keep' in item && item.keep))
     if (rest.length === best[part].length || runner.work > limit) return

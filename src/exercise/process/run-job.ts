@@ -30,7 +30,11 @@ export const runJob = (job: Job, { signal, onChange }: Listening = {}): Promise<
     // Dates and sort orders must not depend on where the learner lives.
     const env = { ...process.env, NODE_OPTIONS: '', TZ: 'UTC', LC_ALL: 'en_US.UTF-8' }
     const options = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
-    const child = spawn(process.execPath, [`--max-old-space-size=${2 * MEMORY_MB}`, program], options)
+    const child = spawn(
+      process.execPath,
+      [`--max-old-space-size=${2 * MEMORY_MB}`, '--min-semi-space-size=16', program],
+      options,
+    )
     let report: Report = NO_VERDICT
     let errors = ''
     const apply = (change: Partial<Report>): void => {

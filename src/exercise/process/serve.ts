@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { json } from 'node:stream/consumers'
+import { setFlagsFromString } from 'node:v8'
 import { Realm } from '../code/realm.ts'
 import { UnusableCode } from '../code/slip.ts'
 import { judge } from '../judge/judge.ts'
@@ -26,6 +27,8 @@ const perform = async (job: Job, realm: Realm): Promise<void> => {
 /** The whole life of the judge's process: one job. */
 export const serve = async (): Promise<void> => {
   const job = (await json(process.stdin)) as Job
+  // Every run makes new closures, and a job is too short for inlining them to pay off.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
     await perform(job, new Realm(startWatchdog(fileOf(job))))
   } catch (error) {

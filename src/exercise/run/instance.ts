@@ -100,7 +100,7 @@ export class Instance implements Ambient {
 
   /** The line of the solution that is running. Taking a stack trace is slow, so only a recorded run knows. */
   line(): number | null {
-    return this.isSolution && this.cluster.recorder !== null ? this.#place().line : null
+    return this.isSolution && this.cluster.recorder?.hasRoom ? this.#place().line : null
   }
 
   spend(what: keyof Cluster['used'], amount = 1, line: number | null = null): void {

@@ -9,7 +9,7 @@ import type { Fate } from './faults.ts'
 import type { Packet } from './packet.ts'
 import type { Recording, Scene, Step, Trip } from './recording.ts'
 
-/** No list of a recording grows beyond this. */
+/** The most steps and scenes in a recording. */
 const LONGEST = 2000
 
 const brief = (value: unknown): string =>
@@ -27,6 +27,10 @@ export class Recorder {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
+  }
+
+  get hasRoom(): boolean {
+    return this.#steps.length < LONGEST
   }
 
   /** The recording up to a finding, which becomes its last step. */
@@ -54,7 +58,7 @@ export class Recorder {
   }
 
   sent(packet: Packet, { latencyMs, lateMs, isLost, copies }: Fate, isCut: boolean): void {
-    if (this.#trips.length >= LONGEST && this.#steps.length >= LONGEST) return
+    if (!this.hasRoom) return
     const { kind, from, to, type, body, line } = packet
     const trip = this.#trip(packet, latencyMs + lateMs)
     const lost = this.#trip(packet, null)
@@ -124,7 +128,7 @@ export class Recorder {
   }
 
   #tell(kind: Step['kind'], text: string, line: number | null = null, trip: Trip | null = null): void {
-    if (text !== '' && this.#steps.length < LONGEST)
+    if (text !== '' && this.hasRoom)
       this.#steps.push({ atUs: this.#cluster.world.nowUs, kind, text: excerpt(text, 120), line, trip })
   }
 
