@@ -64,6 +64,10 @@ entries:
     term: outside probe
     says: A program that regularly makes a small request from where the customers are, through everything in between. It notices failures that no part of the path reports.
     source: Beyer et al., Site Reliability Engineering, chapter 6
+  - id: blockchain
+    term: blockchain
+    says: A log made of blocks, each of which contains the hash of the one before. Changing a block means replacing all that follow it.
+    see: [proof-of-work, finality]
   - id: bounded-staleness
     term: bounded staleness
     says: An answer may be old, but not older than a limit. A machine that cannot tell has to refuse, so a limit costs availability.
@@ -214,6 +218,10 @@ entries:
     term: DNS
     says: The Domain Name System, which turns a name into addresses. Clients cache an answer for its time to live, and are not told when it changes.
     see: [ttl, service-discovery]
+  - id: double-spend
+    term: double spend
+    says: Paying twice with one coin, on two branches of a blockchain. Only one branch survives, so one recipient ends up unpaid.
+    see: [blockchain, finality]
   - id: duplicate
     term: duplicate delivery
     says: One message arrives twice, because the network copied it or, far more often, because the sender sent it again.
@@ -281,6 +289,10 @@ entries:
     term: firewall
     says: A filter between networks that passes or drops traffic by rules, mostly about addresses and ports. It does not see traffic that stays on one side.
     see: [zero-trust]
+  - id: flapping
+    term: flapping
+    says: A machine is declared dead and taken back, over and over. Often it is only slow under load, and recovers whenever it is removed.
+    see: [health-check, timeout]
   - id: game-day
     term: game day
     says: An exercise in which somebody breaks a system on purpose, so that the team can practise finding and repairing the fault.
@@ -379,6 +391,10 @@ entries:
     term: load balancer
     says: One address with several servers behind it. It passes each request to one of them, in turn or to the least busy. If it fails, nobody reaches any of them, so it needs a spare.
     see: [health-check]
+  - id: load-shedding
+    term: load shedding
+    says: An overloaded server rejects some requests at once, so that it can answer the others in time.
+    see: [timeout, graceful-degradation]
   - id: lww
     term: last write wins
     says: Of two conflicting values the store keeps the one with the later time stamp, and drops the other without telling anybody. Time stamps come from clocks, and clocks can be wrong.
@@ -398,6 +414,10 @@ entries:
     term: message loss
     says: A message that never arrives. The sender cannot tell it from a slow one, from a dead receiver, or from a lost answer.
     see: [timeout, unknown-outcome]
+  - id: message-queue
+    term: message queue
+    says: A service that stores messages and delivers each until the receiver acknowledges it. A message can arrive more than once, so the receiver has to deduplicate.
+    see: [ack, deduplication]
   - id: metastable
     term: metastable failure
     says: An overload that stays after its cause has gone, because the overload feeds itself, for instance through retries.
