@@ -40,10 +40,11 @@ const formOf = (item: FiledItem): Question['form'] => {
   return item.kind === 'multiple' ? 'multiple' : 'single'
 }
 
-/** The order of the options: the same for everybody, and different each time that the item is repeated. Lines of code keep theirs. */
+/** The order of the options: the same for everybody, and different each time that the item is repeated. Lines keep the order of the code. */
 export const orderOf = (item: FiledItem, repeats = 0): readonly number[] => {
   const count = optionTexts(item).length
-  if (item.kind === 'line') return Array.from({ length: count }, (_, index) => index)
+  if (item.kind === 'line')
+    return item.options.toSorted((a, b) => a.line - b.line).map(option => item.options.indexOf(option))
   const onPage =
     item.predicts && item.id === predictionItem(item.predicts.id) ? shuffledOrder(count, item.predicts.id) : []
   const before = repeats === 0 ? onPage : orderOf(item, repeats - 1)

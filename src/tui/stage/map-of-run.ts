@@ -3,6 +3,7 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import { chosenIn } from '../../course/lesson/view-choice.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isOpen, type Operation } from '../../kernel/operation.ts'
 import type { Copy, Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -36,7 +37,7 @@ const TIMES = ['never', 'once', 'twice']
 /** Fills the lines of a card: `{room}` is the value of a key, `{role}` the role, `{queue}` a fact; `{asked|times}` a number as `twice`. */
 const filled = (template: string, view: NodeView, word: (of: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
-    const copy = view.values[name]
+    const copy = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
     const unsure = view.facts.find(({ label }) => label === `${name}?`)
     if (unsure !== undefined) return `${word(unsure.value)}?`
@@ -51,7 +52,9 @@ const filled = (template: string, view: NodeView, word: (of: string) => string):
 const isVoid = (template: string, view: NodeView, word: (of: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
     ([, name = '']) =>
-      word(`no ${name}`) === '' && view.values[name] === undefined && !view.facts.some(({ label }) => label === name),
+      word(`no ${name}`) === '' &&
+      lookup(view.values, name) === undefined &&
+      !view.facts.some(({ label }) => label === name),
   )
 
 /** What a card says where the lab has nothing of its own: what the machine holds, and the first of its facts. */
