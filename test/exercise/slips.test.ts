@@ -54,7 +54,7 @@ it.each([
 })
 
 it('what the code prints or throws cannot act on the terminal', async () => {
-  const { out } = await check(shopWith("console.log('\\x1b[2Jhello'); throw new Error('\\x1b]0;title\\x07')"))
+  const { out } = await check(shopWith("console.log('\\x1b[2J hello'); throw new Error('\\x1b]0;title\\x07')"))
   expect(out).toMatch(/shop prints: .*hello \(line 3\)/)
   expect(out.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u)
 })

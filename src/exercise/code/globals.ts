@@ -36,6 +36,7 @@ const installTime = (ambient: () => Ambient): void => {
   })
 }
 
+// cspell:ignore yxxx
 const installRandomness = (ambient: () => Ambient): void => {
   Math.random = () => ambient().random()
   const digit = (place: string): string =>

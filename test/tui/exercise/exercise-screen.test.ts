@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import { openCompiled } from '../../../src/course/loading/load.ts'
+import { runJob } from '../../../src/exercise/process/run-job.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { Trial } from '../app/trial.ts'
+
+const course = openCompiled('dist/content')
+const [exercise] = course.exercises()
+const source = exercise.files.starter
+const failed = await runJob({ kind: 'judge', exercise, source, seed: 1, runs: 40 })
+
+const judged = (trial, { verdict = failed, runs = exercise.runs, isStarter = false } = {}) => {
+  const assignment = { exercise, file: source.file, seed: 1, runs }
+  return trial
+    .send({ type: 'exercise-opened', assignment })
+    .send({ type: 'exercise-judged', assignment, attempt: { version: 1, text: source.text, isStarter, verdict } })
+}
+
+const textOf = trial => trial.rows.join('\n')
+
+it('a small screen shows the verdict and the run in turn', () => {
+  const trial = judged(new Trial(course, { columns: 60, rows: 18 }))
+  expect(textOf(trial)).toContain('✗ No order is charged twice')
+  expect(textOf(trial.press('tab').play())).toMatch(/took \$60[\s\S]*▸.*charged twice[\s\S]*machine.call/)
+  expect(textOf(trial.press('t'))).toContain('Tip 1 of 3')
+})
+
+it('draws in ASCII', () => {
+  const trial = judged(new Trial(course, { columns: 120, rows: 40 }, createTheme({ colour: false, unicode: false })))
+  expect(textOf(trial.play())).toContain('took $60')
+  expect(textOf(trial)).toMatch(/^[ -~\n]+$/)
+})
+
+it('progress keeps the rule that stopped somebody, and only a pass over all runs', () => {
+  const trial = new Trial(course)
+  const progressAfter = options => judged(trial, options).model.progress.exercises.get(exercise.id)
+  const verdict = { ...failed, status: 'passed', replays: [] }
+  expect(progressAfter({ isStarter: true })).toBeUndefined()
+  expect(progressAfter()).toEqual({ passed: false, stoppedBy: 'once' })
+  expect(progressAfter({ verdict, runs: 5 }).passed).toBe(false)
+  expect(progressAfter({ verdict }).passed).toBe(true)
+  expect(progressAfter().passed).toBe(true)
+})
