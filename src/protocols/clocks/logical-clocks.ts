@@ -123,6 +123,17 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
       { label: 'stamp', value: stampText(memory.clock, memory.stamps) },
       // How many events of each node happened before its latest write, with that write itself.
       ...memory.nodes.map((node, at) => ({ label: `knew-${node}`, value: String(memory.knew[at] ?? 0) })),
+      ...(memory.clock === 'vector' && memory.versions.length > 0
+        ? [
+            {
+              label: 'versions',
+              value: memory.versions
+                .map(one => one.value + stampText('vector', one.stamps))
+                .sort()
+                .join(' '),
+            },
+          ]
+        : []),
     ],
   }),
   describe: ({ op, stamps, versions }) => ({

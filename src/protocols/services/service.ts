@@ -348,6 +348,10 @@ const view = ({ memory }: ServiceState): NodeView => ({
     ...queueFacts(memory.queue, memory.config),
     ...retryFacts(memory),
     ...circuitFacts(memory),
+    ...memory.config.extras.map(extra => ({
+      label: `waits for ${extra}`,
+      value: String(Object.values(memory.queue.working).filter(task => task.missing.includes(extra)).length),
+    })),
   ],
 })
 

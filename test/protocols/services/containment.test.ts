@@ -65,3 +65,10 @@ test('a probe whose read is refused for another reason does not leave the breake
   expect(reads(run.run(20), 1)).toEqual(['fail'])
   expect(run.notes('circuit open')).toHaveLength(2)
 })
+
+test('a service shows how many workers wait for an extra', () => {
+  const run = shop({ bulkhead: 2 }).crash('reviews')
+  reads(run, 3)
+  expect(run.view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '2' })
+  expect(run.run(1000).view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '0' })
+})
