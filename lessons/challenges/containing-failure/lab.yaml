@@ -43,25 +43,30 @@ charts:
     rates:
       - { say: got an answer, measure: ok of buyers }
       - { say: gave up, measure: unserved of buyers }
+  - id: reviews
+    title: reviews
+    intervalMs: 500
+    rates:
+      - { say: pages served, measure: ok of readers }
+      - { say: reviews asked, measure: calls of reviews }
 map:
   - "readers alice                             n1    shop                                   locks reviews"
   - "gate                                                                                                "
   - "buyers   bob                              n2    shop2                                 ledger   stock"
 cards:
   gate: ["{out} out"]
-  web: ["{circuit reviews}", "queue {queue}", "busy {busy}"]
+  web: ["{circuit reviews}", "queue {queue}", "{waits for reviews} wait"]
   reviews: ["{takes}", "per call"]
   stock: ["running"]
   till: ["token {token}"]
   locks: ["{holder}"]
-  ledger: ["sold {sold}"]
+  ledger: ["sold {sold}", "token {fence}"]
 words:
   {
     waits: waiting,
     nothing: "",
     closed: "",
-    open: tripped,
-    half-open: testing,
+    no fence: "",
     no sold: "0",
     no out: none,
     no circuit reviews: "",
@@ -79,9 +84,12 @@ story:
   answered add: "The order from {client} is done"
   unanswered read: "A reader gives up // {times} readers give up"
   unanswered add: "A buyer gives up // {times} buyers give up"
+  split-brain: "Split brain: both acted as holder"
   ledger applied: "{by} writes what it read, plus 1"
   reads: "{node} takes the lock and reads {value}"
-  lease ran out: The lock expires
+  lease ran out: The lease expires
+  circuit open: The breaker opens
+  circuit closed: The breaker closes
   fenced off: "The ledger refuses token {token} < {fence}"
   acked-write-lost: "{by}'s order is missing"
   refused-at-live-node: ""
@@ -115,7 +123,7 @@ knobs:
       "on": { label: "on", set: { web.breakerFailures: 2, web.breakerOpenMs: 3000 } }
   bulkhead:
     key: m
-    label: workers for reviews
+    label: bulkhead
     restarts: true
     values:
       all: { label: all 4 }
@@ -124,23 +132,36 @@ knobs:
       three: { label: "3", set: { web.bulkhead: 3 } }
   fence:
     key: e
-    label: check tokens
+    label: fencing
     restarts: true
     values:
       "off": { label: "no" }
       "on": { label: "yes", set: { ledger.fence: all } }
+  reviews:
+    values:
+      untouched: {}
+      repaired: { set: { reviews.processingMs: 100 } }
+  lease:
+    key: l
+    restarts: true
+    values:
+      usual: { label: 1 s }
+      long: { label: 5 s, set: { locks.termMs: 5000 } }
+      short: { label: 0.5 s, set: { locks.termMs: 500 } }
 keys:
-  w: { do: add(alice sold 1) add(bob sold 1)@200, label: Alice and Bob order }
+  h: { do: set(reviews=repaired), label: repair reviews, tells: The reviews are repaired }
+  w: { do: add(alice sold 1) add(bob sold 1)@200, label: both order }
   z:
     do: pause(n1 1800)@when(delivered acknowledge like "value" to n1)+100
-    label: freeze n1 at work
+    label: freeze n1
     tells: n1 will freeze before it writes
 predictions:
   - id: cascade
     ask: A shop has 4 workers. Six readers a second need reviews, which now take 10 s. A worker waits 2.5 s for them. Buyers need no reviews, and leave after 3 s. How many of 20 get their order confirmed?
     run: { knobs: { speed: stuck } }
     options:
-      - say: All. They need no reviews.
+      - id: all-they-need-no-reviews
+        say: All of them
         why: They do need a worker, and all four are waiting for reviews.
         truth: measure ok of buyers >= 20
         misconceptions: [optional-parts-do-no-harm]
@@ -164,6 +185,20 @@ predictions:
       - say: Neither
         why: A ping takes no worker, so both answer at once.
         truth: not see false-suspicion and measure unserved of buyers >= 8
+  - id: recovery
+    ask: A shop's reviews hang, so its breaker opens. After 3 s it lets one test call through. The reviews are repaired by then, but nobody has told the shop. How many pages get reviews in the end?
+    run: { knobs: { speed: stuck, breaker: "on" }, do: h@4000, untilMs: 10000 }
+    options:
+      - say: None of them
+        why: The shop needs no notice, because the test call finds out.
+        truth: measure calls of reviews <= 5
+      - say: One every 3 s
+        why: The breaker only goes on testing while its tests fail.
+        truth: measure calls of reviews >= 6 and measure calls of reviews <= 9
+      - say: All of them
+        why: The test call was answered, so the breaker closed.
+        truth: measure calls of reviews >= 25
+
 goals:
   - id: slip-past
     say: Bring the shop down despite the breaker
@@ -175,16 +210,18 @@ goals:
       - Press s until reviews take 2 s, then space.
     solution: { knobs: { breaker: "on", speed: two } }
     wrong:
-      - { knobs: { breaker: "on", speed: four }, because: "The calls time out, so the breaker trips." }
+      - { knobs: { breaker: "on", speed: four }, because: "The calls time out, so the breaker opens." }
   - id: bulkhead
     say: Save the orders, and keep some reviews
     steps:
       - { say: all 20 buyers order, when: measure ok of buyers >= 20, now: "so far: {ok of buyers}" }
       - { say: 12 pages ask for reviews, when: measure calls of reviews >= 12, now: "so far: {calls of reviews}" }
+    lost:
+      - { when: measure unserved of buyers >= 1, because: "A buyer gave up, because every worker was waiting for reviews." }
     tips:
       - Orders are quick. How many free workers do they need?
       - One free worker is enough. The others can wait for reviews.
-      - Press m until 3 workers may wait for reviews, then space.
+      - Press m until the bulkhead is 3, then space.
     solution: { knobs: { breaker: "on", speed: two, bulkhead: three } }
     wrong:
       - {
@@ -192,7 +229,29 @@ goals:
           because: "The orders are safe. Can you spare one more worker?",
         }
       - { knobs: { breaker: "on", speed: two, bulkhead: one }, because: One worker cannot fetch 12 reviews. }
+  - id: fail-over
+    say: Fail over safely
+    steps:
+      - { say: n1 freezes at work, when: did pause }
+      - { say: both sales count, when: alice ok and bob ok and ledger has sold=2 and measure operations = 2 }
+      - { say: Bob waits under 1 s, when: measure latency of bob max <= 1000, now: "{latency of bob max} ms" }
+    lost:
+      - { when: alice ok and bob ok and ledger has sold=1, because: "n1 woke up and overwrote n2's sale." }
+    tips:
+      - Bob waits until n1's lease is over. What makes it safe to end a lease early?
+      - With fencing, an expired holder can do no harm. So the lease can be short.
+      - Press l twice and e. Then z, w and space.
+    solution: { knobs: { scene: failover, fence: "on", lease: short }, do: z@0 w@0 }
+    wrong:
+      - { knobs: { scene: failover, lease: long }, do: z@0 w@0, because: "Bob sat out the whole freeze, and a longer one would still lose a sale." }
+      - { knobs: { scene: failover, fence: "on" }, do: z@0 w@0, because: "It is safe now, but Bob waited for a lease of 1 s to expire." }
+      - { knobs: { scene: failover, lease: short }, do: z@0 w@0, because: "Bob was quick, but n1 woke up and overwrote his sale." }
+
 claims:
+  - id: closes
+    say: Once the reviews are repaired, the breaker closes by itself.
+    run: { knobs: { speed: stuck, breaker: "on" }, do: h@4000, untilMs: 10000 }
+    expect: measure calls of reviews >= 25
   - id: breaker
     say: With a breaker every buyer is served although the reviews are stuck.
     run: { knobs: { speed: stuck, breaker: "on" } }

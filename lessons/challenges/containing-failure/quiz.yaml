@@ -31,9 +31,9 @@ items:
     kind: single
     stem: A service answers every call just before your timeout, and your workers run out. What protects your other requests?
     options:
-      - { say: A breaker that counts timeouts, why: "Nothing times out, so it never trips." }
+      - { say: A breaker that counts timeouts, why: "Nothing times out, so it never opens." }
       - { say: A bulkhead, right: true, why: "It limits the workers that wait, whether or not the calls fail." }
-      - { say: A ping every second, why: A slow service still answers pings., misconception: healthy-means-working }
+      - { say: A frequent health check, why: A slow service still answers pings., misconception: healthy-means-working }
   - id: takeover
     kind: single
     stem: What makes it safe to let a lock expire and give it to another machine?
@@ -47,6 +47,6 @@ items:
       - say: Telling the old holder that it lost the lock
         why: It may write before the message reaches it.
         misconception: replaced-leaders-know-it
-      - say: A growing number that the storage checks
+      - say: A token that the storage checks
         right: true
         why: Once the storage has seen the new number in a read or a write, it refuses the old holder, whatever that one believes.

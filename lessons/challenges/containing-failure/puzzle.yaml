@@ -1,0 +1,85 @@
+# An airline's app. Searches need the fares service, and check-ins share their workers. Too much protection is an outage, too.
+nodes:
+  searches: { role: people }
+  kiosks: { role: people }
+  app: { role: web }
+  fares: { role: fares }
+  db: { role: database }
+roles:
+  people: { protocol: client, kind: client, config: { servers: [app], timeoutMs: 3000 } }
+  web:
+    protocol: service
+    config: { downstream: [db], extras: [fares], workers: 6, timeoutMs: 2000, breakerOpenMs: 5000 }
+  fares: { protocol: server, config: { processingMs: 600 } }
+  database: { protocol: server }
+network: { latencyMs: 10 }
+model: counter
+initial: 0
+untilMs: 6000
+deadlineMs: 3000
+paceMsPerS: 1200
+workloads:
+  searching: { clients: [searches], ratePerS: 4, every: even, mix: { read: 1 }, keys: [flights] }
+  boarding: { clients: [kiosks], ratePerS: 1, every: even, mix: { add: 1 }, keys: [seats] }
+map:
+  - "searches                    app                  fares"
+  - "kiosks                                             db "
+cards:
+  web: ["{waits for fares} wait", "{circuit fares}", "queue {queue}"]
+  fares: ["{takes}"]
+  database: ["{seats} seats"]
+words: { waits: waiting, no seats: "0", no circuit fares: "" }
+story:
+  asks read: ""
+  answered read: ""
+  asks add: ""
+  answered add: ""
+  refused: "A search fails // {times} searches fail"
+  unanswered read: "A search times out // {times} searches time out"
+  unanswered add: "A check-in times out // {times} check-ins time out"
+  circuit open: The breaker opens
+  lost answer: A reply from fares is lost
+  refused-at-live-node: ""
+keys:
+  d: { do: drop(newest reply from fares)@when(sent reply from fares), label: lose a reply, tells: "" }
+knobs:
+  speed:
+    values:
+      usual: {}
+      slow: { set: { fares.processingMs: 1900 } }
+      stuck: { set: { fares.processingMs: 60000 } }
+  bulkhead:
+    key: m
+    values:
+      none: {}
+      six: { label: "6", set: { web.bulkhead: 6 } }
+      four: { label: "4", set: { web.bulkhead: 4 } }
+      three: { label: "3", set: { web.bulkhead: 3 } }
+      two: { label: "2", set: { web.bulkhead: 2 } }
+  breaker:
+    key: b
+    label: timeouts to open breaker
+    values:
+      ten: { label: "10", set: { web.breakerFailures: 10 } }
+      three: { label: "3", set: { web.breakerFailures: 3 } }
+      one: { label: "1", set: { web.breakerFailures: 1 } }
+
+puzzle:
+  say: Protect, but not too much
+  days:
+    blip: { say: one reply is lost, do: d@1 }
+    slow: { say: fares takes 1.9 s, knobs: { speed: slow } }
+    stuck: { say: fares hangs, knobs: { speed: stuck } }
+  steps:
+    - { say: only one of the searches fails, when: measure unserved of searches <= 1, now: "{unserved of searches}", on: [blip] }
+    - { say: every check-in is done within 100 ms, when: measure latency of kiosks max <= 100, now: "{latency of kiosks max} ms" }
+    - { say: fares gets at most 8 calls, when: measure calls of fares <= 8, now: "{calls of fares}", on: [stuck] }
+  tips:
+    - How many workers do searches need on a good day? And while one waits for a lost reply?
+    - 4 a second for 0.6 s need 3 workers, plus 1 spare. The breaker must forgive a single timeout.
+    - Press m twice, then b and space.
+  solution: { knobs: { bulkhead: four, breaker: three } }
+  wrong:
+    - { knobs: { bulkhead: four, breaker: one }, because: "One lost reply opened the breaker on a healthy service." }
+    - { knobs: { bulkhead: three, breaker: three }, because: "One of the 3 workers waited for the lost reply, and 2 are too few." }
+    - { knobs: { breaker: three }, because: "At 1.9 s nothing times out, so searches held every worker." }
