@@ -49,6 +49,10 @@ knobs:
       long: { label: 4 s, set: { monitor.timeoutMs: 4000 } }
       shortest: { label: 1.1 s, set: { monitor.timeoutMs: 1100 } }
       short: { label: 1.3 s, set: { monitor.timeoutMs: 1300 } }
+  distance:
+    values:
+      near: {}
+      far: { links: { f1|m1: { latencyMs: 1800 } } }
   detector:
     values:
       fixed: { label: a fixed timeout }
@@ -76,11 +80,13 @@ predictions:
     ask: Three monitors each wait 2 s for a heartbeat. Fridge f1 loses power, f2's heartbeats suddenly take 5 s, and f3's network cable is pulled. Which monitors raise the alarm?
     run: { knobs: { ward: three }, do: k@1500 z@1500 p@1500, untilMs: 3600 }
     options:
-      - say: Only m1. The other fridges still run.
+      - id: only-m1-the-other-fridges-still-run
+        say: Only m1
         why: They do run, but their monitors hear nothing of it.
         truth: m1 shows seems=dead and m3 shows seems=alive
         misconceptions: [crashes-are-noticed]
-      - say: m1 and m3. f2 is only late.
+      - id: m1-and-m3-f2-is-only-late
+        say: Only m1 and m3
         why: m2 cannot see a heartbeat that is still on its way.
         truth: m3 shows seems=dead and m2 shows seems=alive
         misconceptions: [the-right-timeout-is-never-wrong]
@@ -97,9 +103,24 @@ predictions:
       - say: m2, on Wi-Fi
         why: It has seen long gaps that meant nothing.
         truth: measure fact silence of m1 <= 1.2 and measure fact silence of m2 >= 1.5
-      - say: Neither. Both get a heartbeat a second.
+      - id: neither-both-get-a-heartbeat-a-second
+        say: Neither
         why: The average is the same, but the gaps on Wi-Fi vary more.
         truth: measure fact silence max <= 1.2
+  - id: steady-delay
+    ask: A fridge sends a heartbeat every second. From the start, each takes exactly 1.8 s to arrive. The monitor's timeout is 2 s. How many false alarms are there?
+    run: { knobs: { distance: far }, untilMs: 7000 }
+    options:
+      - say: None
+        why: All heartbeats are equally late, so they still arrive 1 s apart. Only a change in delay widens a gap.
+        truth: measure fact heard of m1 >= 5 and not see false-suspicion
+      - say: Just one
+        why: The first heartbeat arrives after 1.8 s, which is in time.
+        truth: measure fact mistakes of m1 = 1
+      - say: One per heartbeat
+        why: The gap is not 1 s plus 1.8 s, because the previous heartbeat was just as late.
+        truth: measure fact mistakes of m1 >= 2
+
 goals:
   - id: tune
     say: Wake Alice only for a dead fridge
@@ -109,6 +130,8 @@ goals:
         now: "{fact heard of m1} heard, false alarms: {fact mistakes of m1}"
       - say: then f1 dies, and m1 waits at most 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
+    lost:
+      - { when: measure fact silence of m1 >= 3.1, because: "f1 has been silent for over 3 s, and Alice is still asleep." }
     tips:
       - The longest gap comes when a slow heartbeat follows a quick one.
       - A gap can be 1.9 s long. The timeout has to be a little longer.
@@ -123,6 +146,9 @@ goals:
     steps:
       - { say: exactly one is lost, when: measure lost = 1, now: "lost: {lost}" }
       - { say: m1 raises a false alarm, when: see false-suspicion }
+    lost:
+      - when: measure lost = 1 and measure fact heard of m1 >= 13 and knob line=wifi and not see false-suspicion
+        because: On Wi-Fi m1 is used to long gaps.
     tips:
       - A lost heartbeat makes a gap of 2 s. How long does m1 wait on this network?
       - On a steady network m1 learns to be impatient. It remembers the last ten gaps.
@@ -132,7 +158,7 @@ goals:
       - { knobs: { detector: phi, line: wifi, timeout: long }, do: d@600, because: On Wi-Fi m1 is used to long gaps. }
 claims:
   - id: same
-    say: A crash, a delay and a cut raise the same alarm after the same silence. Two of the alarms are false.
+    say: A crash, a delay and a partition raise the same alarm after the same silence. Two of the alarms are false.
     run: { knobs: { ward: three }, do: k@1500 z@1500 p@1500, untilMs: 3600 }
     expect: measure fact silence min = 2 and measure fact silence max = 2 and see false-suspicion min 2
   - id: enough

@@ -24,13 +24,13 @@ items:
     kind: single
     stem: False alarms wake you every night, so you raise the timeout from 2 s to 20 s. What do you get?
     options:
-      - say: Fewer false alarms, but real ones come later
+      - say: Fewer false alarms, later real ones
         right: true
         why: Fewer gaps reach 20 s, but a dead machine now looks fine for that long.
       - say: Alarms that prove a crash
         why: A pulled cable can cause 20 s of silence, too.
         misconception: the-right-timeout-is-never-wrong
-      - say: Dead machines that are never suspected
+      - say: Some crashes that go unnoticed for good
         why: A dead machine stays silent, so every timeout runs out in the end.
   - id: assumes
     kind: line

@@ -1,0 +1,65 @@
+# Two monitors watch one database. A false alarm costs the proxy little, but makes the standby take over.
+nodes:
+  db: { role: database, config: { to: [proxy, standby] } }
+  proxy: { role: monitor }
+  standby: { role: monitor }
+roles:
+  database: { protocol: failure-detector }
+  monitor: { protocol: failure-detector, config: { watches: db } }
+network: { latencyMs: 100 }
+untilMs: 21000
+map:
+  - "         db         "
+  - "proxy        standby"
+cards:
+  database: ["sent {sent}"]
+  monitor: ["{seems}", "{silence}", "max {limit}"]
+words: { alive: "", dead: ALARM }
+story:
+  after resume: The database carries on
+  false-suspicion: "False alarm: db is running"
+keys:
+  k: { do: crash(db), label: crash, tells: The database crashes }
+  z: { do: pause(db 3000), label: pause, tells: The database pauses just before a heartbeat }
+knobs:
+  network:
+    values:
+      steady: {}
+      uneven: { network: { latencyMs: { uniform: { min: 50, max: 950 } } } }
+  proxy:
+    key: p
+    values:
+      two: { label: 2 s }
+      short: { label: 1.2 s, set: { proxy.timeoutMs: 1200 } }
+      adaptive: { set: { proxy.detector: adaptive } }
+  standby:
+    key: s
+    values:
+      two: { label: 2 s }
+      three: { label: 3.5 s, set: { standby.timeoutMs: 3500 } }
+      five: { label: 5 s, set: { standby.timeoutMs: 5000 } }
+      eight: { label: 8 s, set: { standby.timeoutMs: 8000 } }
+      adaptive: { set: { standby.detector: adaptive } }
+
+puzzle:
+  say: Choose both timeouts
+  days:
+    crash: { say: "steady network, db dies", do: k@8500, untilMs: 16500 }
+    uneven: { say: delays vary by 0.9 s, knobs: { network: uneven }, untilMs: 12000 }
+    pause: { say: db pauses for 3 s, do: z@6900, untilMs: 11000 }
+  steps:
+    - say: proxy notices in 1.5 s, standby in 6 s
+      when: proxy,standby shows seems=dead and measure fact silence of proxy <= 1.5 and measure fact silence of standby <= 6
+      now: "{fact silence of proxy} s, {fact silence of standby} s"
+      on: [crash]
+    - { say: no alarm, when: not see false-suspicion, now: "{fact mistakes sum}", on: [uneven] }
+    - { say: no failover, when: measure fact mistakes of standby = 0, now: "{fact mistakes of standby}", on: [pause] }
+  tips:
+    - Which trouble can a monitor learn from past gaps, and which comes without warning?
+    - The proxy needs a timeout for each network. The standby must sit out the pause plus one usual gap.
+    - Press p twice, s twice, and space.
+  solution: { knobs: { proxy: adaptive, standby: five } }
+  wrong:
+    - { knobs: { proxy: adaptive, standby: adaptive }, because: "Steady heartbeats gave no warning of the pause." }
+    - { knobs: { proxy: adaptive, standby: three }, because: "The pause began 0.9 s after a heartbeat: 3.9 s of silence." }
+    - { knobs: { proxy: short, standby: five }, because: "When delays vary, a gap can be 1.9 s long." }
