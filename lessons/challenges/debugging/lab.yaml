@@ -72,11 +72,11 @@ knobs:
 
 predictions:
   - id: logs
-    ask: DB has one copy and no cache. The merged logs say that East sold one of 10 tickets, and that West received 10 afterwards. What happened?
+    ask: DB has no replica or cache. The merged logs say that East sold one of 10 tickets, and that West received 10 afterwards. What happened?
     run: { do: a@200 b@270, untilMs: 700 }
     options:
       - say: DB answered with an old number.
-        why: DB has one copy, and it still said 10 when West asked.
+        why: DB is one machine, and it still said 10 when West asked.
         truth: see stale-read
         misconceptions: [sorted-logs-tell-the-order]
       - say: East's write got lost on its way.
@@ -89,11 +89,13 @@ predictions:
     ask: Messages take 0.1 s. West sells 0.07 s after East, and a sale is lost. Now debug logging delays each message from West by 0.3 s. What does the same test show?
     run: { knobs: { logging: debug }, do: a@200 b@270, untilMs: 1400 }
     options:
-      - say: 9 left, the same bug
+      - id: 9-left-the-same-bug
+        say: 9 tickets are left
         why: Logging takes time, so it changes the order of the messages.
         truth: db has tickets=9
         misconceptions: [same-input-same-result]
-      - say: 8 left, no bug
+      - id: 8-left-no-bug
+        say: 8 tickets are left
         why: West's read now arrives after East's write.
         truth: db has tickets=8
       - say: West's sale fails
@@ -124,6 +126,8 @@ goals:
           (knob duplicates=off and knob east-lag=on and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=off and knob west-lag=on)
       - { say: the test still fails, when: see lost-update and measure operations = 2 }
+    lost:
+      - { when: measure ok = 2 and db has tickets=8, because: "The test passes, so the bug needs a fault that is off." }
     tips:
       - Switch one fault off. If the test still fails, leave it off.
       - East starts first. What keeps it busy until West has read?
@@ -138,6 +142,8 @@ goals:
     steps:
       - { say: both servers sell a ticket, when: east ok and west ok and measure operations = 2 }
       - { say: DB says 8 left, when: db has tickets=8 }
+    lost:
+      - { when: see lost-update, because: "The sales still overlap, so the test fails." }
     tips:
       - West must not read between East's read and East's write.
       - A faster network changes the timing, but the sales can still overlap.

@@ -16,26 +16,26 @@ items:
     kind: single
     stem: Now and then an order is charged twice. What do you do first?
     options:
-      - say: Sort all logs by time and read from the top.
+      - say: Read the merged logs in timestamp order.
         why: The clocks differ, so an effect can be listed before its cause.
         misconception: sorted-logs-tell-the-order
-      - say: Follow the id of one such order everywhere.
+      - say: Follow the trace of one such order.
         right: true
         why: The id shows which step ran twice. Then you can reproduce that in a test.
-      - say: Add more logging and wait.
+      - say: Turn on debug logging and wait.
         why: Logging changes the timing and may hide the bug. You already have a case to study.
         misconception: timing-bugs-are-luck
   - id: green
     kind: single
     stem: Every step in the trace of a sale says OK. What do you know?
     options:
-      - say: The count of tickets is right.
-        why: East and West both reported OK, and the count was wrong.
+      - say: The count is right.
+        why: Two sales can both report OK and still lose an update.
         misconception: green-trace-means-correct
       - say: No other request got in its way.
         why: A trace shows one request, and leaves the others out.
         misconception: green-trace-means-correct
-      - say: No step noticed an error.
+      - say: None of its steps noticed an error.
         right: true
         why: A step only reports what it checks. You have to check the result separately.
   - id: line
@@ -59,3 +59,11 @@ items:
           why: "It reads the real clock, which the seed does not control. Time has to be simulated, too.",
         }
       - { line: 6, why: The same times always give the same order. }
+  - id: which-tool
+    kind: single
+    stem: Traces show that one service computes for 900 ms of each request, without calling anybody. What tells you why?
+    options:
+      - { say: A profile of it, right: true, why: Profiling shows which code the time goes to. }
+      - { say: A metric of its latency, why: "A metric shows how slow it is and since when, but not which code is slow." }
+      - { say: Its structured log, why: Even a structured log only has the events that somebody thought of logging. }
+      - { say: An integration test with its callers, why: "The time is spent inside one service, not between the parts." }

@@ -1,0 +1,53 @@
+# The sales take the lock, but the refund job does not. The wrong count tells which sale it overwrote.
+nodes:
+  east: { role: web }
+  db: { role: database }
+  west: { role: web }
+  refund: { role: job }
+roles:
+  web: { protocol: database-client, kind: client, config: { locks: true, timeoutMs: 600000 } }
+  job: { protocol: database-client, kind: client, config: { timeoutMs: 600000 } }
+  database: { protocol: database, config: { start: [tickets=10] } }
+network: { latencyMs: 10 }
+initial: 10
+untilMs: 4000
+deadlineMs: 600000
+map:
+  - "east        db        west"
+  - "          refund          "
+cards:
+  database: ["{tickets} left"]
+called: { db: DB }
+story:
+  asks txn: ""
+  reads: ""
+  writes: ""
+  is read: "{client} reads {found}"
+  is written: "{client} writes {left}"
+  answered txn: "{client} reports OK"
+  lost-update: An update is lost
+  acked-write-lost: ""
+keys:
+  a: { do: 'txn(east [{"f":"add","key":"tickets","value":-1}])', label: East sells 1 }
+  b: { do: 'txn(west [{"f":"add","key":"tickets","value":-2}])', label: West sells 2 }
+  r:
+    do: txn(refund [{"f":"add","key":"tickets","value":4}]) pause(refund)
+    label: start refund of 4
+    tells: The refund starts
+  o: { do: resume(refund), label: finish refund, tells: The bank confirms the refund }
+
+puzzle:
+  say: Reproduce the incident
+  steps:
+    - { say: all three run once, when: east ok and west ok and refund ok and measure operations = 3 }
+    - { say: DB says 12 left, when: db has tickets=12 }
+  lost:
+    - { when: measure ok >= 3, because: "All three are done, and the count is not 12. Which update has to be lost?" }
+  tips:
+    - What should the count be? Whose update explains the difference?
+    - Only East's sale is missing, so only that sale came between the refund's read and its write.
+    - Press b and space. After West's OK press r and a, and after East's OK press o.
+  solution: b@0 r@1000 a@1000 o@2000
+  wrong:
+    - { do: r@0 a@0 b@0 o@1000, because: "The refund overwrote both sales. That gives 14, so last night went differently." }
+    - { do: a@0 r@1000 b@1000 o@2000, because: "The refund overwrote West's sale of 2, which gives 13." }
