@@ -47,7 +47,8 @@ predictions:
         why: Carol has sent nothing, so Alice cannot have known of tacos.
         misconceptions: [newest-is-last]
         truth: measure fact knew-carol of alice >= 1
-      - say: Neither.
+      - id: neither
+        say: Neither of the two.
         why: No chain of messages leads from one pick to the other, so they are concurrent.
         truth: carol shows knew-alice=0 and alice shows knew-carol=0
   - id: busy
@@ -57,16 +58,33 @@ predictions:
       do: write(alice dinner soup)@1000 write(alice dinner curry)@2000 a@3000 b@5000 A@10200
       untilMs: 11500
     options:
-      - say: Sushi. It was picked last.
+      - id: sushi-it-was-picked-last
+        say: Only sushi
         why: A Lamport clock counts events and knows nothing of time. Sushi has stamp 1 and pizza has 3.
         misconceptions: [newest-is-last]
         truth: bob shows keeps=sushi
-      - say: Pizza, with no warning.
+      - id: pizza-with-no-warning
+        say: Only pizza
         why: Stamp 3 beats stamp 1, and the numbers do not show that the picks were concurrent.
         truth: bob shows keeps=pizza
-      - say: Both. The stamps show a conflict.
+      - id: both-the-stamps-show-a-conflict
+        say: Both dishes
         why: The stamps could also be 1 and 3 if Alice had known of sushi, so they show no conflict.
         misconceptions: [lamport-shows-concurrency]
+        truth: bob shows keeps="pizza sushi"
+  - id: old-news
+    ask: Phones use vector clocks. Alice picks pizza and tells Bob, who then picks sushi. Without picking again, Alice tells him "pizza" once more. What does Bob keep?
+    run: { knobs: { clock: vector }, do: a@1000 A@2000 b@4000 A@10200, untilMs: 11500 }
+    options:
+      - say: Only sushi
+        why: Bob knew of this very pizza when he picked sushi.
+        truth: bob shows keeps=sushi
+      - say: Only pizza
+        why: The order of arrival does not matter.
+        misconceptions: [newest-is-last]
+        truth: bob shows keeps=pizza
+      - say: Both dishes
+        why: That would take a new pick. Alice only sent her old one again.
         truth: bob shows keeps="pizza sushi"
 
 goals:

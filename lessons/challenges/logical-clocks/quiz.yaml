@@ -12,7 +12,7 @@ items:
       - say: They are concurrent.
         why: A message may have led from soup to curry. The stamps could be the same either way.
         misconception: lamport-shows-concurrency
-      - say: Nothing at all.
+      - say: Nothing about their order.
         why: One order is ruled out. If curry had happened before soup, it would have the lower stamp.
         misconception: wrong-clocks-tell-nothing
   - id: receive
@@ -38,14 +38,14 @@ items:
       - { line: 10, right: true, why: "The receiver has to catch up first: max(self.clock, stamp) + 1." }
   - id: vectors
     kind: multiple
-    stem: Pizza has the vector [2,1,0]. Which of these are concurrent with it?
+    stem: The event "pizza" has the vector clock [2,1,0]. Which of these are concurrent with it?
     misconceptions: [earlier-means-known]
     options:
-      - { say: "[0,0,1]", right: true, why: "[0,0,1] is ahead in Carol's place and behind in the other two." }
+      - { say: "[0,0,1]", right: true, why: "[0,0,1] is ahead in the third place and behind in the other two." }
       - {
           say: "[0,5,0]",
           right: true,
-          why: "[0,5,0] is ahead in Bob's place and behind in Alice's. The sum does not matter.",
+          why: "[0,5,0] is ahead in the second place and behind in the first. The sum does not matter.",
         }
       - { say: "[3,1,2]", why: "[3,1,2] is behind in no place, so pizza happened before it." }
       - { say: "[0,1,0]", why: "[0,1,0] is ahead in no place, so it happened before pizza." }
