@@ -66,8 +66,8 @@ keys:
   s:
     do: txn(alice [{"f":"add","key":"points","value":-70}]) txn(bob [{"f":"add","key":"points","value":-70}])@800
     label: both spend 70
-  p: { do: cut(n1), label: cut n1 off, tells: n1 is cut off }
-  h: { do: heal, label: heal, tells: The network is back }
+  p: { do: cut(n1), label: partition, tells: A partition isolates n1 }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   setup:
     values:
@@ -75,7 +75,7 @@ knobs:
       threads: { label: two threads, without: [n2, n3, c1..c20], links: { "alice,bob|n1": { latencyMs: 0.1 } } }
       office: { label: an office, without: [n2, n3, alice, bob], network: { latencyMs: 1 } }
       # Databases that exchange their differences, each exactly once, are an operation-based counter.
-      crdt: { label: two copies, without: [n3, c1..c20], set: { bob.servers: [n2] } }
+      crdt: { label: two replicas, without: [n3, c1..c20], set: { bob.servers: [n2] } }
       log:
         label: one log
         without: [c1..c20]
@@ -104,18 +104,21 @@ charts:
 
 predictions:
   - id: orders
-    ask: Two apps each read and then write. These four steps can reach the server in six sequences. How many of them lose a point?
+    ask: Two apps each read a card's points and write one more. These four steps can reach the server in six sequences. How many of them lose a point?
     # This run is one of the six. The claim "orders" counts them all.
     run: { do: a@100 b@130, untilMs: 600 }
     options:
-      - say: None. n1 takes one step at a time.
-        why: It does, but Bob's read can come between Alice's read and her write.
+      - id: none-n1-takes-one-step-at-a-time
+        say: None of them
+        why: n1 takes one step at a time, but Bob's read can come between Alice's read and her write.
         truth: n1 has points=102
         misconceptions: [races-need-a-network]
-      - say: One, if both start at the same instant.
+      - id: one-if-both-start-at-the-same-instant
+        say: One of them
         why: They need not start together. It is enough that both read before either writes.
         misconceptions: [same-input-same-result]
-      - say: Four. Any overlap is enough.
+      - id: four-any-overlap-is-enough
+        say: Four of them
         why: Only two sequences let one app finish before the other one reads.
         truth: see lost-update
   - id: hot
@@ -132,6 +135,13 @@ predictions:
       - say: Much longer
         why: Most attempts fail, and each one takes up the server's time.
         truth: measure latency max >= 500
+  - id: both-sides
+    ask: A CRDT counter stands at 100. During a partition, Alice adds a point at one replica and Bob at the other, so each says 101. What do they say after it heals?
+    run: { knobs: { setup: crdt }, do: p@0 w@100 h@800, untilMs: 1500 }
+    options:
+      - { say: Both say 101, why: "They exchange changes, not totals, so nothing is overwritten.", truth: "n1,n2 has points=101" }
+      - { say: Both say 102, why: Each adds the other's "+1" exactly once., truth: "n1,n2 has points=102" }
+      - { say: One says 101 and one 102, why: "Both get both changes, and the order does not matter." }
 
 goals:
   - id: again
@@ -165,6 +175,8 @@ goals:
           when: bob ok and measure latency of bob max <= 1000,
           now: "{latency of bob max} ms",
         }
+    lost:
+      - { when: measure ok = 2 and n1 has points=101, because: "Alice woke up and overwrote Bob's point." }
     tips:
       - Try each guard. What can Bob do while Alice is frozen?
       - A frozen app keeps its lock.
@@ -174,11 +186,13 @@ goals:
       - { do: e@100, because: "Alice woke up and overwrote Bob's point." }
       - { knobs: { guard: lock }, do: e@100, because: "No point was lost, but Bob had to wait for Alice's lock." }
   - id: overdraw
-    say: Get both copies below zero
+    say: Get both replicas below zero
     knobs: { setup: crdt }
     when: n1,n2 has points=-40
+    lost:
+      - { when: bob fail, because: "n2 heard of Alice's cake in time, so Bob had too few points." }
     tips:
-      - Each app checks for 70 points, but only on its own copy.
+      - Each app checks for 70 points, but only on its own replica.
       - Keep the news of Alice's cake from n2 until Bob has his.
       - Press p, s and space. When Bob has written, press h.
     solution: p@100 s@200 h@2000

@@ -3,14 +3,14 @@ items:
     kind: single
     stem: A test with two clients has passed 100 times. What do you know?
     options:
-      - say: The code is right for this input.
+      - say: It works for this input.
         why: The same input can run in an order that the test has not met yet.
         misconception: same-input-same-result
-      - say: The orders that came up are fine.
+      - say: It works in the orders it has met.
         right: true
         why: A test only sees the orders that happen. It may have seen the same one 100 times.
-      - say: Only a network fault can break it.
-        why: Two threads lost points without any network.
+      - say: It works on a healthy network.
+        why: Two threads can race without any network.
         misconception: races-need-a-network
   - id: line
     kind: line
@@ -37,12 +37,12 @@ items:
     kind: single
     stem: Two apps each check a CRDT counter, and each spend 70 of its 100 points. It ends at -40. Why did no check stop that?
     options:
-      - say: The copies merged in different orders.
-        why: The sum is the same in every order. Both copies show -40.
+      - say: The replicas merged in different orders.
+        why: The sum is the same in every order. Both replicas show -40.
         misconception: same-input-same-result
-      - say: Each check saw only its own copy.
+      - say: Each check saw only its own replica.
         right: true
-        why: Each copy had enough for one cake. Merging adds the changes up and checks nothing.
+        why: Each replica had enough for one cake. Merging adds the changes up and checks nothing.
       - say: The network delivered a change twice.
         why: 100 - 70 - 70 is -40, so each change was counted once.
         misconception: races-need-a-network
@@ -60,12 +60,22 @@ items:
     kind: single
     stem: Where is compare-and-set likely to be faster than a lock?
     options:
-      - say: Users edit their own profiles.
+      - say: Thousands of users edit their own profiles.
         right: true
         why: Conflicts are rare, so nearly every first attempt succeeds.
       - say: Thousands of fans buy tickets for one concert.
         why: Every success makes the others start again.
         misconception: optimistic-is-faster
-      - say: Everywhere, because nobody waits.
+      - say: Under any kind of load.
         why: Starting again takes time, too, and it keeps the server busy.
         misconception: optimistic-is-faster
+  - { id: both-sides, kind: run, prediction: both-sides }
+  - id: deterministic
+    kind: multiple
+    stem: Three replicas each run the same commands in the same order. Which commands can make them differ?
+    misconceptions: [same-input-same-result]
+    options:
+      - { say: Give the card a new UUID, right: true, why: Each replica draws its own random id. }
+      - { say: Expire points older than now(), right: true, why: Each replica reads its own clock. }
+      - { say: Add 1 if the sensor says rain, right: true, why: The sensor can change between one replica's run and the next. }
+      - { say: Double the points if above 100, why: "It depends only on the card, which is the same everywhere." }
