@@ -1,4 +1,4 @@
-# Two machines of a brewery keep the state of a tap, and the higher time stamp wins. Spoil their clocks, set them, and wait for them.
+# Two machines of a brewery keep the state of a tap, and the higher timestamp wins. Spoil their clocks, set them, and wait for them.
 nodes:
   n1..n2: { role: store }
   gps: { role: time }
@@ -42,7 +42,7 @@ knobs:
       bad: { set: { n1.maxDriftPpm: 10000 } }
   asks:
     key: e
-    label: n1 asks
+    label: n1 syncs
     restarts: true
     values:
       once: {}
@@ -67,15 +67,16 @@ knobs:
 
 predictions:
   - id: leap
-    ask: The higher time stamp wins. Alice opens a tap, and shuts it 0.4 s later at the same machine. In between, all clocks repeat a second. What happens?
+    ask: The higher timestamp wins. Alice opens a tap, and shuts it 0.4 s later at the same machine. In between, all clocks repeat a second. What happens?
     run: { do: "write(alice tap open)@1800 l@2000 write(alice tap shut)@2200", untilMs: 5000 }
     options:
-      - say: It shuts. One clock made both stamps.
+      - id: it-shuts-one-clock-made-both-stamps
+        say: It shuts, and she gets an OK.
         why: One clock can disagree with itself. It went back between the two stamps.
         misconceptions: [clocks-only-go-forward]
         truth: n1,n2 has tap="shut"
       - say: It stays open, and she gets an error.
-        why: n1 sees a write with a lower stamp. That is normal in this store, so it says OK.
+        why: n1 sees a write with a lower stamp. That is normal in this database, so it says OK.
         truth: alice.write fail
       - say: It stays open, and she gets an OK.
         why: The second stamp is 0.6 s lower than the first one, so both machines drop it.
@@ -94,6 +95,15 @@ predictions:
       - say: 20 ms behind
         why: The answer is 20 ms old, but n1 adds half the round trip to it.
         truth: n1 shows correction="-20"
+  - id: equally-wrong
+    ask: Last write wins. The clocks of both replicas are 300 ms ahead. Alice opens a tap at n1, and 200 ms later Bob shuts it at n2. What do the replicas keep?
+    run: { do: a@0 a@0 b@0 b@0 w@100, untilMs: 1000 }
+    options:
+      - { say: Both keep "open", why: Bob's timestamp is 300 ms ahead as well., truth: 'n1,n2 has tap="open"' }
+      - { say: Both keep "shut", why: Only the difference between the clocks matters., truth: 'n1,n2 has tap="shut"' }
+      - say: They disagree
+        why: Both compare the same two timestamps, so they pick the same winner.
+        truth: n1 has tap="open" and n2 has tap="shut"
 
 goals:
   - id: flood
@@ -110,10 +120,13 @@ goals:
       - { do: a@0 w@0, because: "Bob came 200 ms later, so 150 ms are not enough." }
       - { do: b@0 b@0 w@0, because: "n2 makes Bob's stamp, so now it is even higher." }
   - id: drift
-    say: Stay dry at 29 s
+    say: Prevent the flood
     steps:
       - { say: Bob shuts the tap, when: 'n1,n2 has tap="shut"' }
-      - { say: n1 asks twice at most, when: measure fact asked of n1 <= 2 }
+      - { say: n1 syncs twice at most, when: measure fact asked of n1 <= 2, now: "{fact asked of n1} so far" }
+    lost:
+      - { when: measure fact asked of n1 >= 3, because: That was the third sync. }
+      - { when: n1 shows dropped=shut, because: "n1 gained more than 200 ms since its sync, so Bob's write lost." }
     tips:
       - Bob comes 200 ms after Alice.
       - The clock gains 200 ms in 20 s.
@@ -121,9 +134,9 @@ goals:
     solution: { knobs: { ntp: on, asks: enough }, do: f@0 w@29000 }
     wrong:
       - { knobs: { ntp: on, asks: seldom }, do: f@0 w@29000, because: "In 29 s the clock gained 290 ms." }
-      - { knobs: { ntp: on, asks: often }, do: f@0 w@29000, because: "The tap is shut, but n1 asked six times." }
+      - { knobs: { ntp: on, asks: often }, do: f@0 w@29000, because: "That is the third sync, and the clock had gained only 50 ms." }
   - id: quick
-    say: Dry, and quick
+    say: Make commit wait quick
     steps:
       - { say: Bob shuts the tap, when: 'n1,n2 has tap="shut"' }
       - say: Alice waits under 100 ms
@@ -148,7 +161,7 @@ claims:
     run: { over: { first: [w@100, a@0 a@0 b@0 b@0 w@100] }, do: $first }
     expect: n1,n2 has tap="shut"
   - id: uneven-floods
-    say: Over the uneven line, asking for the time spoils a good clock, however often n1 asks.
+    say: Over the uneven link, asking for the time spoils a good clock, however often n1 asks.
     run: { knobs: { ntp: on, line: uneven }, over: { asks: [once, often] }, do: w@20000 }
     expect: n1 shows correction=300 and bob.write ok and n1,n2 has tap="open"
   - id: even-is-right

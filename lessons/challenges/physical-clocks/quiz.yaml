@@ -3,12 +3,12 @@ items:
     kind: single
     stem: Two clocks are each off by 50 ms at most. One stamps A with 1.00 s, the other B with 1.07 s. Which came first?
     options:
-      - say: A, because its stamp is lower
+      - say: "A: it has the lower timestamp"
         why: A may have been as late as 1.05, and B as early as 1.02.
         misconception: newest-is-last
-      - say: A, because 70 ms is more than 50
+      - say: "A: 70 ms is more than 50"
         why: Both clocks can be wrong, in opposite directions. Together that is 100 ms.
-      - say: The stamps cannot tell
+      - say: "Either: 70 ms is too close"
         right: true
         why: A was between 0.95 and 1.05, and B between 1.02 and 1.12. These intervals overlap.
   - id: far-stamps
@@ -36,7 +36,7 @@ items:
     high: The machine guesses the middle, so it cannot be wrong by the whole round trip.
   - id: line
     kind: line
-    stem: One night the tap stayed open for 3 s and not for 2. Nothing was slow. Which line is to blame?
+    stem: One night this tap stayed open for 3 s and not for 2. Nothing was slow. Which line is to blame?
     language: python
     misconceptions: [clocks-only-go-forward]
     code: |
@@ -57,7 +57,7 @@ items:
         why: This pause makes it a hundredth of a second late, not a whole second.
   - id: server-down
     kind: single
-    stem: A store uses commit wait. Its time server is down for an hour. What happens to writes?
+    stem: A database uses commit wait. Its time server is down for an hour. What happens to writes?
     options:
       - say: They get slower and slower
         right: true
@@ -65,6 +65,16 @@ items:
       - say: Older ones begin to win
         why: The interval grows to cover the drift, so the order stays right.
         misconception: wrong-clocks-tell-nothing
-      - say: Nothing, the clocks were set before
+      - say: They carry on exactly as before
         why: A clock begins to drift as soon as it is set, and the machine has to allow for that.
         misconception: synchronised-means-equal
+  - { id: equally-wrong, kind: run, prediction: equally-wrong }
+  - id: skew-spoils
+    kind: multiple
+    stem: One server's clock is 5 s behind. What can go wrong?
+    options:
+      - { say: Its cache expires late, right: true, why: It reaches another machine's expiry time 5 s late. }
+      - { say: It misses fresh writes, right: true, why: A read "up to now" takes them for future ones. }
+      - { say: Older writes beat its own, right: true, why: Their timestamps are 5 s too low. }
+      - { say: Its logs sort too early, right: true, why: A reply can be listed before its request. }
+      - { say: Its 2 s timeouts take 7 s, why: "Start and end are read from the same clock, so the skew cancels out." }

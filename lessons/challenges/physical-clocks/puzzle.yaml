@@ -1,0 +1,52 @@
+# Commit wait is only as good as the uncertainty that a machine assumes, and that takes the time server to be right.
+nodes:
+  n1..n2: { role: replica }
+  gps: { role: time }
+  alice: { role: client, at: n1 }
+  bob: { role: client, at: n2 }
+roles:
+  replica: { protocol: stamped-store, config: { timeServer: gps, askEveryMs: 2000, commitWait: true } }
+  time: { protocol: time-server }
+  client: { protocol: client, config: { stick: true, timeoutMs: 5000 } }
+network: { latencyMs: 5 }
+openAtMs: 1000
+untilMs: 8000
+map:
+  - "n1                        n2"
+  - "alice        gps         bob"
+cards:
+  replica: ["{door} {stamp}", "{clock}", "+/-{uncertainty} ms"]
+  time: [time, server]
+words: { no stamp: "", no uncertainty: "" }
+story:
+  asks write: "{client} says: {value} the door"
+  is unsure: "{node} thinks: it is {earliest} to {latest}"
+  acked-write-lost: ""
+  diverged: ""
+  converged: ""
+keys:
+  w:
+    do: write(alice door open)@3000 write(bob door lock)@when(delivered reply to alice)+200
+    label: open, lock
+    tells: Alice will come in 3 s
+  s: { do: link(n1>gps latencyMs=620), label: clog n1, tells: n1's requests to gps take 620 ms }
+  a: { do: cut(n1|gps), label: n1 loses gps }
+  b: { do: cut(n2|gps), label: n2 loses gps }
+  g: { do: clock(gps stepMs=500), label: gps +500 ms, tells: A fault puts gps 500 ms ahead }
+
+puzzle:
+  say: Beat commit wait
+  steps:
+    - { say: each writes once, when: measure operations = 2 and bob.write ok }
+    - { say: the door stays open, when: n1 shows dropped=lock }
+  lost:
+    - { when: 'n1,n2 has door="lock"', because: "Bob's timestamp was higher, so the door is locked." }
+  tips:
+    - Which error does a replica's uncertainty not allow for?
+    - Both trust gps. Let only one of them hear the wrong time. Whose clock has to be ahead?
+    - Press b, g, w and space.
+  solution: b@1000 g@1000 w@1000
+  wrong:
+    - { do: g@1000 w@1000, because: "Both clocks followed gps. Clocks that are equally wrong keep the order." }
+    - { do: s@1000 w@1000, because: "n1's clock was ahead, but within its uncertainty. It just waited longer." }
+    - { do: a@1000 g@1000 w@1000, because: "Only n2 followed gps, which made Bob's timestamp even higher." }
