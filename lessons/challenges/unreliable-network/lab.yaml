@@ -1,5 +1,5 @@
 # Alice's phone queues songs at a speaker. The network loses messages, copies them, delays them and lets them overtake one another.
-about: A phone queues songs at a speaker, over a network that loses, copies and delays messages.
+about: A phone queues songs at a speaker, over a network that loses, duplicates and delays messages.
 nodes:
   alice: { role: phone, at: speaker }
   speaker: { role: speaker }
@@ -21,19 +21,19 @@ words: { nothing: empty, OK: "", no early: "", "later: B C": "later: BC", A B: A
 called: { alice: the phone }
 story:
   asks append: "The phone sends song {value}"
-  answered append: "The phone hears that {value} is queued"
+  answered append: "The phone gets the ack for {value}"
   unanswered: "The phone gives up on song {value}"
   applied: "The speaker queues {value}"
-  lost answer: "The speaker's answer is lost"
+  lost answer: "The speaker's ack is lost"
   lost request: "A song is lost on the way"
   cannot reach: "Nothing gets through any more"
   connection broken: "The phone opens a new connection"
   duplicate recognised: "The speaker has {value} already"
-  held back: "The speaker keeps {value} for later"
+  held back: "The speaker holds {value} back"
   duplicate-applied: A song is queued again
   out-of-order: The songs are in the wrong order
   late answer: ""
-  asks again: "No answer: the phone sends it again"
+  asks again: "Timeout: the phone retries"
 keys:
   w: { do: append(alice songs A) append(alice songs B)@100 append(alice songs C)@200, label: send ABC }
   x:
@@ -45,14 +45,14 @@ keys:
   d:
     {
       do: drop(reply from speaker)@when(sent reply from speaker),
-      label: lose an answer,
-      tells: The next answer will be lost,
+      label: lose an ack,
+      tells: The next ack will be lost,
     }
   c:
     {
       do: duplicate(request from alice)@when(sent request from alice),
-      label: copy a song,
-      tells: The network will copy the next song,
+      label: duplicate a song,
+      tells: The network will duplicate the next song,
     }
   l:
     do: hold(request from alice)@when(sent request from alice) release(oldest request from alice)@when(sent request from alice)+500
@@ -62,14 +62,14 @@ keys:
 knobs:
   memory:
     key: i
-    label: memory
+    label: dedup
     restarts: true
     values:
       "off": { label: "off" }
       "on": { label: "on", set: { phone.idempotencyKeys: true, speaker.deduplicate: true } }
   order:
     key: s
-    label: sort
+    label: in order
     restarts: true
     values:
       "off": { label: "off" }
@@ -84,7 +84,7 @@ knobs:
           speaker: { protocol: connection }
 predictions:
   - id: slow
-    ask: Nothing is lost this time. Song A takes half a second, and the phone waits 0.4 s before it sends a song again. What is in the queue?
+    ask: A phone sends songs A, B and C to a speaker, and retries after 0.4 s. Nothing is lost, but A takes half a second. What is in the queue?
     run: { do: l@100 w@200, untilMs: 1600 }
     options:
       - say: ABC
@@ -103,7 +103,7 @@ predictions:
         truth: speaker has songs=BC
         misconceptions: [no-answer-means-not-done]
   - id: reconnect
-    ask: Now the songs travel over a TCP connection. It breaks after C has arrived, but before the phone hears of that. The phone connects again. What is in the queue?
+    ask: An app sends songs A, B and C over TCP. The connection breaks after C has arrived, but before its ack. The app reconnects and retries. What is in the queue?
     run:
       knobs: { transport: connection }
       do: append(alice songs A)@200 append(alice songs B)@500 append(alice songs C)@800 cut(alice|speaker)@when(sent request alice#3) h@2000
@@ -114,16 +114,24 @@ predictions:
         truth: speaker has songs=["A","B","C"]
         misconceptions: [tcp-is-enough]
       - say: AB
-        why: C had arrived. Only the news of that was lost.
+        why: C had arrived. Only its ack was lost.
         truth: speaker has songs=["A","B"]
         misconceptions: [no-answer-means-not-done]
       - say: ABCC
         why: The phone cannot know that C arrived, so it sends C again over the new connection.
         truth: speaker has songs=["A","B","C","C"]
       - say: ABCABC
-        why: The phone knew that A and B had arrived. Only C was open.
+        why: The phone knew that A and B had arrived. Only C had no ack.
         truth: speaker has songs=["A","B","C","A","B","C"]
         misconceptions: [retry-is-harmless]
+  - id: gap
+    ask: A speaker deduplicates songs and keeps them in order. A is lost, and B and C arrive long before its retry. What is in the queue in the end?
+    run: { knobs: { memory: "on", order: "on" }, do: x@100 w@200, untilMs: 1200 }
+    options:
+      - { say: BCA, why: "B has number 2, so the speaker knew that one song was missing.", truth: speaker has songs=BCA }
+      - { say: ABC, why: The speaker held B and C back until A's retry filled the gap., truth: speaker has songs=ABC }
+      - { say: BC, why: "The speaker had never seen number 1, so the retry was no duplicate.", truth: speaker has songs=BC }
+
 goals:
   - id: twice
     say: One song is queued twice
@@ -146,16 +154,16 @@ goals:
     solution: x@100 w@200
     wrong:
       - { do: w@200, because: "Nothing happened to any message." }
-      - { do: c@100 w@200, because: "The copy arrives right behind the song." }
+      - { do: c@100 w@200, because: "The duplicate arrives right behind the song." }
   - id: straight
     say: The queue is right after all
     steps:
       - { say: a song was late, when: did release }
-      - { say: an answer was lost, when: measure lost of speaker >= 1 }
-      - { say: the queue is ABC, when: speaker has songs=ABC and alice.append ok min 3 }
+      - { say: an ack was lost, when: measure lost of speaker >= 1 }
+      - { say: ABC is queued and acked, when: speaker has songs=ABC and alice.append ok min 3 }
     tips:
-      - A lost answer makes a song come twice. A late song comes in the wrong place.
-      - Switch on both. i stops the second copy, and s keeps the order.
+      - A lost ack causes a duplicate, and a late song causes reordering.
+      - The speaker needs both remedies. Set up both faults before you send.
       - Press i, s, l, d, w and space.
     solution: { knobs: { memory: "on", order: "on" }, do: l@100 d@100 w@200 }
     wrong:
@@ -164,8 +172,22 @@ goals:
       - {
           knobs: { order: "on" },
           do: l@100 d@100 w@200,
-          because: "The queue is right, but the speaker drops the repeated song without an answer.",
+          because: "The queue is right, but the speaker drops the repeated song without an ack.",
         }
+  - id: report
+    say: Make the queue read BCAB
+    when: speaker has songs=BCAB
+    lost:
+      - { when: measure ok >= 3 and not speaker has songs=BCAB, because: "All songs are acked, and the queue is not BCAB." }
+    tips:
+      - A is there once, but late. B is there twice.
+      - If A never arrives, whose ack is the first to be sent?
+      - Press x, d, w and space.
+    solution: x@100 d@100 w@200
+    wrong:
+      - { do: d@100 w@200, because: "The lost ack was A's, so A came twice." }
+      - { do: x@100 w@200, because: "A is in the right place, but the phone had no reason to retry B." }
+
 claims:
   - id: lost-answer
     say: A lost answer makes one song appear twice.

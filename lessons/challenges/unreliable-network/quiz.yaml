@@ -1,24 +1,24 @@
 items:
   - id: payment-times-out
     kind: single
-    stem: A payment gets no answer in time. What is safe?
+    stem: A payment times out. Each server deduplicates by the sequence numbers that it has seen. What gets it paid exactly once?
     misconceptions: [no-answer-means-not-done, tcp-is-enough, retry-is-harmless]
     options:
-      - say: Send it again, because it did not happen.
+      - say: Retry it with the next free number.
         why: It may have happened, and only the answer was lost. Then the customer pays twice.
         misconception: no-answer-means-not-done
-      - say: Send it to another server.
+      - say: Retry it at another server.
         why: The first server may have done it already, and the second one does not know that.
         misconception: retry-is-harmless
-      - say: Send it again with the same number.
+      - say: Retry it with the same number.
         right: true
         why: If the payment was made, the server knows its number and only repeats the answer.
-      - say: Nothing. TCP will have delivered it.
+      - say: Leave the delivery to TCP.
         why: TCP cannot help once the connection is gone, and a request that arrived need not have been carried out.
         misconception: tcp-is-enough
   - id: what-happened
     kind: multiple
-    stem: The phone waits 0.4 s for an answer. Which of these look the same to it?
+    stem: A phone sends a song to a speaker, and times out after 0.4 s. What could have happened?
     misconceptions: [no-answer-means-not-done]
     options:
       - say: The song is lost.
@@ -30,11 +30,11 @@ items:
       - say: The speaker needs half a second.
         right: true
         why: No answer comes in time. The song will be queued, and so will its copy.
-      - say: 'The speaker answers "The queue is full."'
+      - say: A refusal came at once.
         why: This is an answer. The phone knows that the song is not queued.
   - id: which-line
     kind: line
-    stem: Some songs are still queued twice. Which line is to blame?
+    stem: This speaker deduplicates, yet some songs are queued twice. Which line is to blame?
     language: py
     misconceptions: [tcp-is-enough, retry-is-harmless]
     code: |
@@ -44,11 +44,11 @@ items:
         seen.clear()
         for song in connection:
           if song.number in seen:
-            connection.confirm(song)
+            connection.ack(song)
             continue
           queue.append(song)
           seen.add(song.number)
-          connection.confirm(song)
+          connection.ack(song)
     options:
       - line: 4
         right: true
@@ -70,3 +70,12 @@ items:
     why: If 100 requests are sent, 10 are lost. The other 90 are carried out, and 9 of their answers are lost. 9 of 19 are about 47 of 100.
     low: It is more. Almost as many answers are lost as requests, and a lost answer means that the work was done.
     high: It is fewer. Fewer answers are lost than requests, because a lost request never gets an answer that could be lost.
+  - id: idempotent-requests
+    kind: multiple
+    stem: A speaker does not deduplicate. Which requests are idempotent anyway?
+    misconceptions: [retry-is-harmless]
+    options:
+      - { say: Set the volume to 5, right: true, why: "After one request or two, the volume is 5." }
+      - { say: Skip a song, why: A duplicate skips a second song. }
+      - { say: Toggle mute, why: A duplicate undoes the first request. }
+      - { say: "Queue A, sequence number 7", why: A number only helps if the receiver remembers it. }

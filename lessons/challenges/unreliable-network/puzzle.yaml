@@ -1,0 +1,76 @@
+# Live captions with sequence numbers. Waiting for a missing one holds up all that follow it.
+nodes:
+  studio: { role: sender }
+  tv: { role: receiver }
+roles:
+  sender: { protocol: client, kind: client, config: { timeoutMs: 1000, retries: 2, idempotencyKeys: true } }
+  receiver: { protocol: server, config: { deduplicate: true, inOrder: true } }
+network: { latencyMs: 100 }
+untilMs: 3300
+deadlineMs: 4000
+map: ["studio            tv"]
+cards:
+  receiver: ["{captions}", "{early}"]
+words: { nothing: blank, OK: "", no early: "", "later: B C": "later: BC" }
+called: { studio: the studio, tv: the TV }
+story:
+  asks append: "The studio sends {value}"
+  answered append: ""
+  unanswered: "The studio gives up on {value}"
+  applied: "The TV shows {value}"
+  lost request: Caption A is lost
+  held back: "The TV holds {value} back"
+  passed over a missing number: The TV stops waiting for A
+  duplicate dropped: A arrives too late
+  duplicate recognised: ""
+  asks again: "Timeout: the studio retries"
+  refused-at-live-node: ""
+keys:
+  w: { do: append(studio captions A) append(studio captions B)@10 append(studio captions C)@20, label: send ABC }
+  x: { do: drop(request studio#1)@when(sent request studio#1), label: lose A once, tells: "" }
+  X:
+    do: >-
+      drop(request studio#1)@when(sent request studio#1 and measure lost = 1)
+      drop(request studio#1)@when(sent request studio#1 and measure lost = 2)
+    label: lose its retries
+    tells: ""
+knobs:
+  timeout:
+    key: r
+    label: retry after
+    values:
+      long: { label: 1 s }
+      medium: { label: 0.6 s, set: { sender.timeoutMs: 600 } }
+      short: { label: 0.3 s, set: { sender.timeoutMs: 300 } }
+      shortest: { label: 0.1 s, set: { sender.timeoutMs: 100 } }
+  gap:
+    key: s
+    label: skip after
+    values:
+      never: {}
+      long: { label: 1.2 s, set: { receiver.gapMs: 1200 } }
+      medium: { label: 0.5 s, set: { receiver.gapMs: 500 } }
+      short: { label: 0.2 s, set: { receiver.gapMs: 200 } }
+
+puzzle:
+  say: Keep the captions live
+  days:
+    gone: { say: A never arrives, do: x@1 X@1 w@10 }
+    once: { say: A is lost once, do: x@1 w@10 }
+    calm: { say: nothing is lost, do: w@10 }
+  steps:
+    - say: B and C are acked within 1 s
+      when: measure ok >= 2 and measure latency max <= 1000
+      now: "{latency max} ms"
+      on: [gone]
+    - { say: the TV shows ABC, when: tv has captions=ABC, now: "{applied of tv} of 3", on: [once] }
+    - { say: no retries, when: measure messages of studio <= 3, now: "{messages of studio} sent", on: [calm] }
+  tips:
+    - How long may B wait for A, and what has to happen within that time?
+    - Retry later than one round trip, but before the TV skips the caption.
+    - Press r twice, s twice, and space.
+  solution: { knobs: { timeout: short, gap: medium } }
+  wrong:
+    - { knobs: { timeout: short }, because: "Faster retries do not help if A never arrives. B and C wait for ever." }
+    - { knobs: { gap: medium }, because: "The TV had skipped A by the time the retry came." }
+    - { knobs: { timeout: shortest, gap: short }, because: "The timeout is shorter than a round trip." }
