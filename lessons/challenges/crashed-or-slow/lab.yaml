@@ -19,6 +19,8 @@ map:
 cards:
   fridge: [cooling, "sent {sent}"]
   monitor: ["{seems}", "phi {phi}", "{silence}", "max {limit}"]
+cardSets:
+  counts: { monitor: ["heard {heard}", "alarms {mistakes}", "{silence}"] }
 words: { 2.0 s: 2 s, 4.0 s: 4 s, alive: "", dead: ALARM, no phi: "" }
 story:
   after crash: "{node} loses power"
