@@ -1,6 +1,5 @@
 import type { Assignment } from '../../exercise/assignment.ts'
 import type { ManyRuns } from '../../lab/sweep/lab-runs.ts'
-import type { Preferences } from '../../progress/settings.ts'
 import type { Comparison, SystemState } from '../atlas/atlas-state.ts'
 import { edit } from '../edit.ts'
 import { type ExerciseState, isExercisePlaying } from '../exercise/exercise-state.ts'
@@ -36,7 +35,6 @@ export type Screen =
 
 /** The whole state of the program on the screen. */
 export interface Model extends Context {
-  readonly settings: Preferences
   /** What is shown last, the screens to go back to before it. Never empty. */
   readonly screens: readonly [Screen, ...Screen[]]
   /** The lesson where the learner left off; home shows its stage. Null until it is loaded. */

@@ -133,6 +133,7 @@ const turnPage = (state: LessonState, by: 1 | -1, progress: Progress): LessonTur
 const OPEN_TASKS = {
   incidents: 'An incident is still open. Press its number, or enter again to skip it.',
   goal: 'The goal is still open. Press enter again to skip it, or t for a tip.',
+  questions: 'Choose an answer, or press enter again to skip the questions.',
   puzzle: 'Press enter again to skip the puzzle. It will wait for you on the home screen.',
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
@@ -146,6 +147,8 @@ export const goOn = (state: LessonState, progress: Progress): LessonTurn => {
   }
   // During the run of a prediction enter goes to its end, where the answer stands.
   if (task.kind === 'predict' && task.saved) return turnPage(state, 1, progress)
+  // The answer is on its way to the disk.
+  if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
   if (task.kind === 'incidents' && !state.warned && task.incidents.some(id => !task.solved.includes(id)))
     return { state: { ...state, warned: true }, notice: OPEN_TASKS.incidents }
   if (task.kind === 'puzzle' && task.best === null && !state.warned)
@@ -193,7 +196,12 @@ const questionsKey = (state: LessonState, { id, action }: Pressed, progress: Pro
   const isAsking = task.quiz !== null && task.quiz.feedback === null
   const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isUntouched(task.quiz.question)))
   if (isBack) return state.page > 0 ? turnPage(state, -1, progress) : { state }
-  if (isAsking) return answerQuestion(state, id, progress)
+  const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
+  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isUntouched(task.quiz.question))
+    return state.warned
+      ? turnPage(state, 1, progress)
+      : { state: { ...state, warned: true }, notice: OPEN_TASKS.questions }
+  if (isAsking) return answerQuestion({ ...state, warned: false }, id, progress)
   if (action === 'next') return goOn(state, progress)
   const again = task.quiz === null && id === '!' ? startQuiz(wrongOnes(task.results), { id: 'retry' }) : undefined
   return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }

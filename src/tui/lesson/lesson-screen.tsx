@@ -36,7 +36,9 @@ const Place = ({
   at,
   lesson,
   role,
+  speed,
 }: {
+  readonly speed: number
   readonly role: Role
   readonly at: number
   readonly lesson: Lesson
@@ -47,7 +49,7 @@ const Place = ({
   if (isRead) return <Say>{`${takes}page ${at + 1} of ${count}`}</Say>
   return (
     <Text>
-      <Say style="old">{takes}</Say>
+      <Say style="old">{speed === 1 || role !== 'alone' ? takes : `speed ${speed}x  `}</Say>
       <Say style="accent">{glyph.event.repeat(at + 1)}</Say>
       <Say style="old">{`${glyph.open.repeat(count - at - 1)}  ${at + 1}/${count}`}</Say>
     </Text>
@@ -91,7 +93,9 @@ const LEAVE: KeyHint = { key: 'esc', label: 'leave lesson' }
 const fixedKeysOf = (state: LessonState, beside: boolean, following: string | null): readonly KeyHint[] => {
   const { task, running, view } = state
   const page = pageOf(state)
-  const next = isLastPage(state) ? (following === null ? 'all lessons' : `next: ${following}`) : 'next'
+  const after = state.lesson.pages[state.page + 1]
+  const nextPage = after?.task.kind === 'puzzle' && !after.skipped ? 'your turn: a puzzle' : 'next'
+  const next = isLastPage(state) ? (following === null ? 'all lessons' : `next: ${following}`) : nextPage
   const plays = page.keys.length > 0 || page.start !== null || state.page === 0 || task.kind === 'goal'
   const canRestart = plays && running.session.commands.length > 0
   // The row is full where a run can be started again, and where there are tips.
@@ -199,7 +203,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   // A tip stays in the place of the notices, so that the words and the goal can be read beside it.
   const hint = task.kind === 'goal' ? task.hint : task.kind === 'puzzle' ? task.puzzle.tips[task.tip - 1] : null
   const tip = hint ? `Tip: ${hint}` : null
-  const place = <Place at={state.page} lesson={lesson} role={role} />
+  const place = <Place at={state.page} lesson={lesson} role={role} speed={context.settings.speed} />
   const vote = voteHints(task, role) ?? (role === 'leader' ? reasonHints(task) : null)
   const common = {
     context,

@@ -62,7 +62,9 @@ export const stuckWords = (goal: Goal, session: Session, letters: readonly strin
   if (mistake !== null)
     return `${mistake} ${session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   const advice = adviceFor(goal, session, letters)
-  return advice?.do === 'restart' ? inWords(advice) : 'Your turn. Press t if you want a tip.'
+  return advice?.do === 'restart'
+    ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
+    : 'Your turn. Press t if you want a tip.'
 }
 
 /** The tip of this level, from 1. One that repeats what has been done gives way to the next step from where the run stands. */

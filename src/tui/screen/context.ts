@@ -3,6 +3,7 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { Scheduled } from '../../course/review/due.ts'
+import type { Preferences } from '../../progress/settings.ts'
 import type { Theme } from '../theme.ts'
 import type { Workshop } from '../workshop/workshop.ts'
 import type { Front, Size } from './layout.ts'
@@ -28,6 +29,7 @@ export interface Context {
   readonly progress: Progress
   /** When mistakes come back. It is worked out after the first picture, and after every answer. */
   readonly schedule: readonly Scheduled[]
+  readonly settings: Preferences
   readonly front: Front
   readonly workshop: Workshop
   /** A sentence above the keys; it stays until the next key. */

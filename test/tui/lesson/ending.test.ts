@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const id = 'start/one-click'
+const at = kind => bundledCourse.lesson(id).pages.findIndex(({ task }) => task.kind === kind) + 1
+
+it('the page before the puzzle announces it', () => {
+  expect(new Trial(bundledCourse).openLesson(id, at('puzzle') - 1).rows.at(-1)).toContain('your turn: a puzzle')
+})
+
+it('the questions can be skipped only in a finished lesson', () => {
+  const first = new Trial(bundledCourse).openLesson(id, at('questions'))
+  expect(first.press('enter enter').lesson.task.kind).toBe('questions')
+  const again = new Trial(bundledCourse).openLesson(id, at('puzzle') - 1).press('enter backspace backspace')
+  expect(again.press('enter').lesson.task.kind).toBe('questions')
+  expect(again.press('enter').lesson.task.kind).toBe('read')
+})
+
+it('a changed speed stays on the screen', () => {
+  expect(new Trial(bundledCourse).openLesson(id).press('+ w').rows[0]).toContain('speed 2x')
+})
