@@ -9,7 +9,7 @@ const indexOf = (text: string) => conceptIndex(readYaml('docs/concepts.yaml', te
 it('every page that the index of concepts names exists', () => {
   expect(indexOf(readFileSync('docs/concepts.yaml', 'utf8'))).toContainEqual({
     concept: 'clock offset',
-    lesson: 'What time is it?',
+    lesson: 'Clock skew, drift and NTP',
     page: 3,
     heading: 'The older write wins',
   })
