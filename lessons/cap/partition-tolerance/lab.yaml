@@ -1,4 +1,4 @@
-# Three offices with a copy of the price list each, and lines that lose and delay. Alice works at n1, Bob at n3.
+# Three offices with a replica of the price list each, and lines that lose and delay. Alice works at n1, Bob at n3.
 nodes:
   alice: { role: client, at: n1 }
   n1..n3: { role: store }
@@ -45,11 +45,11 @@ story:
   diverged: ""
   converged: All offices have the same price
 keys:
-  w: { do: write(alice price 20), label: Alice sets $20 }
-  b: { do: write(bob price 30), label: Bob sets $30 }
-  p: { do: cut(n1), label: cut n1 off, tells: n1 is cut off }
+  w: { do: write(alice price 20), label: "Alice: $20" }
+  b: { do: write(bob price 30), label: "Bob: $30" }
+  p: { do: cut(n1), label: isolate n1, tells: A partition isolates n1 }
   # It takes a moment, so that those who press all keys at once still write during the cut.
-  h: { do: heal@500, label: repair, tells: The line will be repaired in 0.5 s }
+  h: { do: heal@500, label: heal, tells: The partition will heal in 0.5 s }
 knobs:
   store:
     values:
@@ -64,46 +64,65 @@ knobs:
           store.suspectMs: 350
   notes:
     key: e
-    label: compare lists
+    label: anti-entropy
     values:
-      "off": { label: "no" }
-      "on": { label: "yes", set: { store.antiEntropyMs: 400 } }
+      "off": { label: "off" }
+      "on": { label: "on", set: { store.antiEntropyMs: 400 } }
 
 predictions:
   - id: whole-again
-    ask: n1 is cut off. Alice sets $20 there, and Bob sets $30 at n3. Then the line is repaired. What do the offices have in the end?
+    ask: Each price is sent to the other offices once. n1 is isolated. Alice sets $20 there, then Bob sets $30 at n3. What do the offices have after the partition heals?
     run: { do: p@500 w@1000 b@1100 h@2500 }
     options:
-      - say: $30 everywhere. It is newer.
-        why: n1 would have to hear of it. The news was sent once, and it was lost.
+      - id: 30-everywhere-it-is-newer
+        say: $30 in all three offices
+        why: n1 would have to hear of it. The price was sent once, and it was lost.
         truth: n1 has price=30 and n3 has price=30
-      - say: $20 everywhere. Alice was first.
+      - id: 20-everywhere-alice-was-first
+        say: $20 in all three offices
         why: n2 and n3 never heard of her price.
         truth: n1 has price=20 and n3 has price=20
-      - say: n1 has $20, the others have $30.
+      - id: n1-has-20-the-others-have-30
+        say: $20 at n1, $30 elsewhere
         why: What was lost is lost, and nobody sends it again.
         truth: n1 has price=20 and not n1 has price=30 and n2,n3 has price=30
   - id: promise
-    ask: An office may set the price only if a second office agrees. The same cut, and the same two prices. What happens?
-    run: { knobs: { store: agree }, do: p@500 w@1000 b@1100 h@2500, untilMs: 5000 }
+    ask: An office may set the price only if a second one agrees. n1 is isolated. Alice sets $20 there, and Bob sets $30 at n3. Who gets an OK?
+    run: { knobs: { store: agree, notes: "on" }, do: p@500 w@1000 b@1100 h@2500, untilMs: 5000 }
     options:
-      - say: Alice gets a no, and Bob gets an OK.
+      - id: alice-gets-a-no-and-bob-gets-an-ok
+        say: Only Bob
         why: n1 is alone. n3 still reaches n2, and two offices are enough.
         truth: linearizable holds and alice.write fail and bob.write ok
-      - say: Both get a no.
+      - id: both-get-a-no
+        say: Neither of them
         why: Bob's office still reaches n2, and two offices are enough.
         misconceptions: [consistent-stores-stop]
         truth: alice.write fail and not bob.write ok
-      - say: Both get an OK.
+      - id: both-get-an-ok
+        say: Both
         why: n1 finds no second office, so it may not set Alice's price.
         misconceptions: [pick-two-of-three]
         truth: alice.write ok and bob.write ok
+  - id: detour
+    ask: Anti-entropy is on. The link between n1 and n3 fails for good, and the others work. Alice sets $20 at n1. Which offices end up with her price?
+    run: { knobs: { notes: "on" }, do: cut(n1|n3)@200 w@300, untilMs: 2500 }
+    options:
+      - say: n1 alone
+        why: n1 still reaches n2, and sends it the price.
+        truth: not n2 has price=20
+      - say: n1 and n2
+        why: That is how it starts, but then n2 and n3 compare their data.
+        truth: n2 has price=20 and not n3 has price=20
+      - say: All three
+        why: Anti-entropy passes on every difference, whoever wrote it. n3 gets the price from n2.
+        truth: servers has price=20
 
 goals:
   - id: apart
     say: Two prices for one lamp
     steps:
-      - { say: n1 is cut off, when: faulty }
+      - { say: n1 is isolated, when: faulty }
       - { say: n1 has $20 and n3 has $30, when: n1 has price=20 and n3 has price=30 }
     tips:
       - What one side sets must not reach the other side.
@@ -115,28 +134,41 @@ goals:
   - id: together
     say: One price again
     steps:
-      - say: both set a price during the cut
+      - say: both write in a partition
         when: alice.write ok and bob.write ok and measure lost of n1 >= 2
-      - { say: the line is repaired, when: did cut and calm }
+      - { say: the partition has healed, when: did cut and calm }
       - say: all offices have one price
         when: (servers has price=20 or servers has price=30) and see acked-write-lost
     tips:
       - The offices have to send again what was lost.
-      - Switch on e, so that they compare their lists. Then do the same as before.
-      - Press e until it says "yes", and ! to start again. Then press p, w, b, h and space.
+      - With anti-entropy on, let both write during a partition, and heal it.
+      - Press e until it says "on", and ! to start again. Then press p, w, b, h and space.
     solution: { knobs: { notes: "on" }, do: p@500 w@1000 b@1100 h@2500 }
     wrong:
-      - { do: p@500 w@1000 b@1100 h@2500, because: "Nobody sends the lost news again." }
-      - { do: w@500 b@700 p@1000 h@1500, because: "Both prices were set before the cut, so nothing was lost." }
+      - { do: p@500 w@1000 b@1100 h@2500, because: "Nobody sends the lost prices again." }
+      - { do: w@500 b@700 p@1000 h@1500, because: "Both prices were set before the partition, so nothing was lost." }
+  - id: minority-wins
+    say: One office overrules two
+    knobs: { notes: "on" }
+    steps:
+      - { say: both get an OK, when: alice.write ok and bob.write ok }
+      - { say: all offices end up at $20, when: servers has price=20 }
+    tips:
+      - When two prices meet, does it matter how many replicas hold each?
+      - The later write wins, so Alice has to write after Bob.
+      - Press b and space. When Bob has his OK, press w and h.
+    solution: { knobs: { notes: "on" }, do: p@140 b@200 w@600 h@700 }
+    wrong:
+      - { knobs: { notes: "on" }, do: p@140 w@200 b@600 h@700, because: "Bob wrote later, so his price won." }
 
 claims:
   - id: promise-kept
-    say: The store that needs two offices refuses on one side and keeps its promise.
+    say: The database that needs two offices refuses on one side and keeps its promise.
     run: { knobs: { store: agree }, do: p@500 w@1000 b@1100 h@2500, untilMs: 5000 }
     seeds: 10
     expect: linearizable holds and alice.write fail and bob.write ok and servers has price=30
   - id: apart
-    say: The store that tells the others once stays apart after the cut.
+    say: The database that tells the others once stays apart after the partition.
     run: { do: p@500 w@1000 b@1100 h@2500 }
     seeds: 10
     expect: alice.write ok and bob.write ok and n1 has price=20 and n3 has price=30 and not see converged

@@ -49,7 +49,7 @@ test('a click is told from the request to the answer, with what was lost and wha
 
 test('a majority is told vote by vote', () => {
   const story = told('cap/cp-or-ap', 'p@500 w@1000 b@1020')
-  expect(story).toContain('0.50 The cable is cut')
+  expect(story).toContain('0.50 The network is partitioned')
   expect(story).toContain('1.00 n1 cannot reach n3, n4 and n5')
   expect(story).toContainEqual(expect.stringMatching(/ n2 agrees\. n1 needs one more\.$/))
   expect(story).toContainEqual(expect.stringMatching(/ Bob has the room$/))
@@ -70,7 +70,7 @@ test('a lab can have its own words for what one machine notes', () => {
 })
 
 test('a switch is told with what it is set to', () => {
-  expect(told('cap/partition-tolerance', 'e@200')).toEqual(['0.20 Compare lists: yes'])
+  expect(told('cap/partition-tolerance', 'e@200')).toEqual(['0.20 Anti-entropy: on'])
 })
 
 test('a message is drawn once, and an answer with the way that it took', () => {
@@ -87,8 +87,8 @@ test('a message is drawn once, and an answer with the way that it took', () => {
 })
 
 test('what changes nothing is not told', () => {
-  const cuts = told('cap/cp-or-ap', 'p@500 p@600').filter(line => line.endsWith('The cable is cut'))
-  expect(cuts).toEqual(['0.50 The cable is cut'])
+  const cuts = told('cap/cp-or-ap', 'p@500 p@600').filter(line => line.endsWith('The network is partitioned'))
+  expect(cuts).toEqual(['0.50 The network is partitioned'])
 })
 
 test('a fault that comes later than its key is told when it strikes, and one that comes at once only once', () => {

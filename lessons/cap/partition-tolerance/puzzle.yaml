@@ -1,0 +1,53 @@
+# Retries depend on the sender. Unlike anti-entropy, they stop for good when it dies.
+nodes:
+  alice: { role: client, at: n1 }
+  n1..n3: { role: store }
+  bob: { role: client, at: n3 }
+roles:
+  client: { protocol: client, config: { stick: true, timeoutMs: 800 } }
+  store: { protocol: causal, config: { resendMs: 700 } }
+network: { latencyMs: 10 }
+script: write(alice price 10)@0
+openAtMs: 200
+untilMs: 2500
+map:
+  - "alice     n1             "
+  - "                      n3 "
+  - "          n2          bob"
+cards:
+  store: ["{price}"]
+words: { "10": $10, "20": $20 }
+story:
+  asks write: "{client} sets the price to ${value}"
+  asks read: ""
+  answered read: "{client} reads ${value}"
+  applied: "{node} {has|have} the price ${value}"
+  stale-read: "{by}'s read is stale"
+  diverged: ""
+  converged: ""
+knobs:
+  network:
+    values: { whole: {}, split: {} }
+keys:
+  w: { do: write(alice price 20), label: Alice sets $20 }
+  p: { do: cut(n1) set(network=split), label: isolate n1, tells: A partition isolates n1 }
+  i: { do: cut(n3) set(network=split), label: isolate n3, tells: A partition isolates n3 }
+  h: { do: heal set(network=whole) read(bob price)@1000, label: heal, tells: The partition heals }
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+
+puzzle:
+  say: Make them differ for good
+  steps:
+    - { say: n2 has $20 and n3 has $10, when: n2 has price=20 and n3 has price=10 }
+    - { say: still so 1 s after healing, when: knob network=whole and see stale-read by bob and n1 is down }
+  lost:
+    - { when: n3 has price=20, because: "n1 got its message through to n3." }
+    - { when: n1 is down and bob.read ok and n2 has price=10, because: "n2 never got the price, so n2 and n3 agree." }
+  tips:
+    - Who knows that n3 has missed a price?
+    - Only the sender retries. Let it reach one office, and give it no chance to reach the other.
+    - Press i, w and space. When n2 has $20, press k and h.
+  solution: i@200 w@200 k@600 h@600
+  wrong:
+    - { do: i@200 w@200 h@600, because: "n1 retried after the partition, and n3 caught up." }
+    - { do: p@200 w@200 k@600 h@600, because: "The price died with n1, so n2 and n3 still agree." }
