@@ -17,41 +17,44 @@ items:
     code: |
       shop:
         balancer:
-          policy: round_robin
-          timeout: 600ms
           health_check:
             path: /healthz
             interval: 2h
+          policy: round_robin
+          timeout: 600ms
           servers:
             - n1.shop.example
             - n2.shop.example
             - n3.shop.example
     options:
-      - line: 3
-        why: Taking turns is fine as long as dead machines are left out.
-      - line: 4
-        why: The time limit ends the wait for one request. It does not leave the machine out.
+      - line: 6
+        why: Taking turns is fine as long as dead nodes are left out.
       - line: 7
+        why: The timeout ends the wait for one request. It does not leave the node out.
+      - line: 5
         right: true
-        why: The balancer checks only every two hours whether a machine is alive. It should do so every few seconds.
+        why: The balancer checks only every two hours whether a node is alive. It should do so every few seconds.
       - line: 10
-        why: n2 worked until last night. Every machine on the list can die.
+        why: n2 worked until last night. Every node on the list can die.
   - id: what-helps
     kind: multiple
     stem: A shop is slow for customers on another continent, and fast for those nearby. What helps?
     misconceptions: [bandwidth-shortens-the-trip]
     options:
-      - say: a copy of the pages on their continent
+      - say: a replica on their continent
         right: true
-        why: Messages have a short way to go. The copy may be a little out of date.
-      - say: more machines where the shop is now
-        why: The machines are not busy. The time is spent on the long way there and back.
+        why: Messages have a short way to go. The replica may be a little out of date.
+      - say: scaling out in the same data centre
+        why: The nodes are not busy. The time is spent on the long way there and back.
         misconception: bandwidth-shortens-the-trip
       - say: fewer requests that wait for one another
         right: true
         why: Each of them has to go there and back before the next one can start.
-      - say: looking more often whether machines are alive
-        why: The machines are alive. Health checks do not make the way shorter.
+      - say: more frequent health checks
+        why: The nodes are alive. Health checks do not make the way shorter.
+      - say: caching pictures in the browser
+        right: true
+        why: A cached picture needs no round trip at all.
   - id: three-replicas
     kind: single
     stem: A team stores its data on three servers instead of one. Every write waits for all three. What did they gain?
@@ -59,13 +62,13 @@ items:
     options:
       - say: Three times as many writes a second
         why: Each server has to do every write, so three do no more than one.
-      - say: Writes that still work when a server is down
+      - say: Writes that work while a server is down
         why: A write waits for all three, so it cannot finish while one is down.
         misconception: more-machines-are-safer
       - say: Data that survives the loss of a disk
         right: true
-        why: There are three copies. The price is that writes are slower and fail more often.
-      - say: Faster writes
+        why: There are three replicas. The price is that writes are slower and fail more often.
+      - say: Writes with lower latency
         why: A write is done when the slowest of the three has finished.
   - id: all-busy
     kind: run

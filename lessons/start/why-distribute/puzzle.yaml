@@ -1,0 +1,73 @@
+# The same capacity in one to four nodes. Few nodes leave too little after a crash, and small nodes are slow.
+nodes:
+  customers: { role: people }
+  front: { role: front }
+  n1..n4: { role: machine }
+roles:
+  people: { protocol: client, kind: client, config: { servers: [front], timeoutMs: 1500 } }
+  front: { protocol: balancer, config: { backends: [n1], timeoutMs: 550, ejectAfter: 1, ejectMs: 10000 } }
+  machine: { protocol: server, config: { workers: 1, processingMs: 42, queueLimit: 5 } }
+network: { latencyMs: 1 }
+model: register
+untilMs: 4500
+map:
+  - "n1         front         n4"
+  - "n2       customers       n3"
+cards:
+  people: [""]
+  front: ["{answered} OK"]
+  machine: ["{queue}"]
+words: { nothing: a page, reads: got }
+called: { front: front }
+story:
+  asks read: ""
+  answered read: ""
+  refused read: "A request fails // {times} requests fail"
+  unanswered read: "A request fails // {times} requests fail"
+  lost request: ""
+  refused-at-live-node: ""
+  false-suspicion: ""
+workloads:
+  usual: { clients: [customers], ratePerS: 15, every: even, mix: { read: 1 }, keys: [page], startMs: 100, count: 45 }
+keys:
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+knobs:
+  nodes:
+    key: m
+    values:
+      one: { label: "1", without: [n2..n4] }
+      two: { label: "2", without: [n3, n4], set: { front.backends: [n1, n2], machine.processingMs: 83 } }
+      three: { label: "3", without: [n4], set: { front.backends: [n1..n3], machine.processingMs: 125 } }
+      four: { label: "4", set: { front.backends: [n1..n4], machine.processingMs: 167 } }
+  asks:
+    key: f
+    label: ask
+    initial: all
+    values:
+      one: { label: one node }
+      all: { label: all at once, set: { front.fanOut: any } }
+  retry:
+    key: j
+    values:
+      "off": {}
+      "on": { set: { front.retries: 1 } }
+
+puzzle:
+  say: Size the cluster
+  days:
+    normal: { say: a normal day }
+    crash: { say: n1 dies, do: k@300 }
+  steps:
+    - { say: all are served, when: measure unserved <= 0, now: "{unserved} failed" }
+    - { say: pages in 150 ms, when: measure latency max <= 150, now: "{latency max} ms", on: [normal] }
+  tips:
+    - How much capacity is left after a crash? How long does a smaller node take for a page?
+    - The survivors must make 15 pages a second, and no page should be made twice.
+    - Press m twice, then f, j and space.
+  solution: { knobs: { nodes: three, asks: one, retry: "on" } }
+  wrong:
+    - { knobs: { nodes: three }, because: "Every node gets all 15 requests a second, and can handle only 8." }
+    - knobs: { nodes: two, asks: one, retry: "on" }
+      because: The survivor makes 12 pages a second, and 15 are wanted.
+    - knobs: { nodes: four, asks: one, retry: "on" }
+      because: A node that makes 6 pages a second takes 167 ms for each.
