@@ -1,4 +1,4 @@
-# A bike shop. n1 stands in Alice's branch and is cut off from the other machines. People who look at bikes online notice nothing.
+# A bike shop. n1 stands in Alice's branch and is cut off from the other nodes. People who look at bikes online notice nothing.
 nodes:
   alice: { role: client, at: n1 }
   n1..n3: { role: store }
@@ -53,7 +53,7 @@ story:
   diverged: ""
   converged: ""
 charts:
-  - title: time without service in a year
+  - title: downtime per year
     unit: ms
     bars:
       - { say: this shop, measure: downtime of visitors }
@@ -64,8 +64,10 @@ workloads:
 keys:
   # By then n1 knows that it is cut off, also when both keys are pressed at once.
   w: { do: write(alice bike sold)@300, label: sell the bike, tells: Alice has a customer }
-  p: { do: cut(n1), label: cut the cable, tells: n1 is cut off }
-  x: { do: "link(alice|n1 latencyMs=3000)", label: slow Alice's line down, tells: Alice's line becomes slow }
+  p: { do: cut(n1), label: isolate n1, tells: A partition isolates n1 }
+  j: { do: "crash(n2,n3)", label: kill n2+n3, tells: n2 and n3 die }
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+  x: { do: "link(alice|n1 latencyMs=3000)", label: slow Alice's link down, tells: Alice's link becomes slow }
 knobs:
   who:
     values:
@@ -74,11 +76,11 @@ knobs:
       visitors: { without: [alice, n1..n3, front, customers] }
   saves:
     key: o
-    label: a sale needs
+    label: replicas needed
     restarts: true
     values:
-      together: { label: another machine }
-      alone: { label: only n1, set: { store.r: 1, store.w: 1, alice.timeoutMs: 60000 } }
+      together: { label: "2" }
+      alone: { label: "1", set: { store.r: 1, store.w: 1, alice.timeoutMs: 60000 } }
   servers:
     key: g
     label: web servers
@@ -94,32 +96,37 @@ knobs:
 
 predictions:
   - id: slow-yes
-    ask: n1 sells alone, but Alice's line is slow. After 6 s the till says OK, and the customer has left. Does CAP call the store available?
+    ask: n1 sells alone, but Alice's link is slow. After 6 s the till says OK, and the customer has left. Does CAP call the database available?
     run: { knobs: { saves: alone }, do: "p@500 x@600 w@1000", untilMs: 7500 }
     options:
-      - say: Yes. She got her OK.
+      - id: yes-she-got-her-ok
+        say: "Yes: she got her OK"
         why: The rule asks for an answer without an error. It does not say when.
         truth: alice.write ok and measure latency of alice max >= 5000 and not see refused-at-live-node
-      - say: No. Nobody waits for 6 s.
+      - id: no-nobody-waits-for-6-s
+        say: "No: 6 s is too late"
         why: The customer did not wait, but the rule sets no time.
         misconceptions: [up-means-available]
         truth: alice.write ok and measure latency of alice max <= 4999
-      - say: No. n1 is still cut off.
+      - id: no-n1-is-still-cut-off
+        say: "No: n1 is isolated"
         why: n1 does not need the others now, so it can say yes.
         truth: see refused-at-live-node
   - id: two-measures
-    ask: 500 people look at bikes online. They come through a balancer, which skips machines that fail. n1 is cut off, and Alice tries to sell the last one. Who notices?
+    ask: 500 people look at bikes online. They come through a balancer, which skips nodes that fail. n1 is cut off, and Alice tries to sell the last one. Who notices?
     run: { knobs: { who: crowd }, do: p@500 w@2000, untilMs: 4500 }
     options:
-      - say: Everybody. The store needs n1.
-        why: The store needs two of three machines, and n2 and n3 are two.
+      - id: everybody-the-store-needs-n1
+        say: Everybody
+        why: The database needs two of three nodes, and n2 and n3 are two.
         misconceptions: [consistent-stores-stop]
         truth: measure ok of customers <= 250
-      - say: Alice and a third of them
-        why: Every third request went to n1 at first, but then front asked another machine and left n1 out.
+      - id: alice-and-a-third-of-them
+        say: Alice and a third of the 500
+        why: Every third request went to n1 at first, but then front asked another node and left n1 out.
         truth: measure ok of customers >= 251 and measure ok of customers <= 499
       - say: Only Alice
-        why: front left n1 out, and the other two machines served everybody.
+        why: front left n1 out, and the other two nodes served everybody.
         truth: measure ok of customers >= 500 and see refused-at-live-node by alice
       - say: Nobody
         why: Alice's till asks n1 directly, and n1 cannot confirm a sale.
@@ -130,13 +137,14 @@ predictions:
     run: { knobs: { who: visitors, servers: two }, untilMs: 400 }
     options:
       - say: about 50 minutes
-        why: For so long both servers are down at once. But everybody also needs the balancer, and there is only one.
+        why: That is how long both servers are down at once. But everybody also needs the balancer, and there is only one.
         misconceptions: [spare-servers-are-enough]
         truth: measure downtime of visitors <= 3600000
       - say: about 10 hours
         why: Both servers are hardly ever down at once, but the only balancer is down for nearly 9 hours.
         truth: measure downtime of visitors >= 32400000 and measure downtime of visitors <= 39600000
-      - say: about 2 days, half as long as before
+      - id: about-2-days-half-as-long-as-before
+        say: about 2 days
         why: One server is enough, so both would have to be down at once.
         truth: measure downtime of visitors >= 150000000
 
@@ -144,20 +152,20 @@ goals:
   - id: refused
     say: Alice cannot sell the bike
     steps:
-      - { say: the cable is cut, when: faulty }
+      - { say: n1 is isolated, when: faulty }
       - { say: "n1 runs, but says no", when: see refused-at-live-node by alice }
     tips:
-      - n1 confirms a sale only when another machine has it, too.
-      - Cut the cable first. Then let Alice sell.
+      - n1 confirms a sale only when another node has it, too.
+      - Partition the network first. Then let Alice sell.
       - Press p, then w, then space.
     solution: p@500 w@1000
     wrong:
       - { do: w@1000, because: "n1 reaches the others, and the sale counts." }
       - { do: crash(n1..n3)@500 w@1000, because: "n1 does not run. It cannot refuse anything." }
   - id: sold
-    say: Alice sells, and the cable is still cut
+    say: Sell during the partition
     steps:
-      - { say: the cable is cut, when: faulty }
+      - { say: n1 is isolated, when: faulty }
       - { say: Alice has sold the bike, when: alice.write ok after cut }
     tips:
       - n1 cannot reach anybody. What does it wait for?
@@ -165,16 +173,16 @@ goals:
       - Press o, then space.
     solution: { knobs: { saves: alone }, do: p@500 w@1000 }
     wrong:
-      - { do: p@500 w@1000, because: "n1 needs another machine and reaches none." }
+      - { do: p@500 w@1000, because: "n1 needs another node and reaches none." }
   - id: hour
     say: Down for less than an hour a year
     knobs: { who: visitors }
     steps:
       - { say: down for an hour at most, when: measure downtime of visitors <= 3600000 }
     tips:
-      - One part is still alone, and everybody needs it.
-      - The balancer needs a spare.
-      - Press i.
+      - Which parts does every request depend on?
+      - The web server and the balancer each need a spare.
+      - Press g and i.
     solution: { knobs: { who: visitors, servers: two, balancers: two }, untilMs: 400 }
     wrong:
       - {
@@ -187,30 +195,44 @@ goals:
           untilMs: 400,
           because: "The only web server is down for nearly four days.",
         }
+  - id: loophole
+    say: Available, and useless
+    steps:
+      - { say: Alice's sale fails, when: measure unserved of alice >= 1 }
+      - { say: CAP's rule is not broken, when: not see refused-at-live-node }
+    lost:
+      - { when: see refused-at-live-node, because: "n1 was running and did not serve Alice, which breaks the rule." }
+    tips:
+      - Which nodes does the rule speak of?
+      - A node that has crashed does not have to answer.
+      - Press k, w and space.
+    solution: k@500 w@500
+    wrong:
+      - { do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }
 
 claims:
   - id: at-once
-    say: A machine that is cut off refuses within two milliseconds.
+    say: A node that is cut off refuses within two milliseconds.
     run: { do: p@500 w@700, untilMs: 1002 }
     seeds: 10
     expect: alice.write fail
   - id: silence
-    say: A request right after the cut gets no answer at all, and that is a refusal, too.
+    say: A request right after the partition gets no answer at all, and that is a refusal, too.
     run: { do: "p@500 write(alice bike sold)@500", untilMs: 4000 }
     seeds: 10
     expect: see refused-at-live-node by alice
   - id: alone
-    say: A machine that decides alone refuses nothing.
+    say: A node that decides alone refuses nothing.
     run: { knobs: { saves: alone }, do: p@500 w@1000, untilMs: 2500 }
     seeds: 10
     expect: alice.write ok and not see refused-at-live-node
   - id: dark
-    say: With all machines down nothing is answered, and no running machine refuses.
+    say: With all nodes down nothing is answered, and no running node refuses.
     run: { do: "crash(n1..n3)@500 w@1000", untilMs: 4000 }
     seeds: 10
     expect: measure ok = 0 and not see refused-at-live-node
   - id: crowd
-    say: The crowd behind a balancer is served while a running machine refuses Alice.
+    say: The crowd behind a balancer is served while a running node refuses Alice.
     run: { knobs: { who: crowd }, do: p@500 w@2000, untilMs: 4500 }
     seeds: 3
     expect: see refused-at-live-node by alice min 1 and measure ok of customers = 500

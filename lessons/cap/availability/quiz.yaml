@@ -1,38 +1,41 @@
 items:
   - id: lone-node
     kind: single
-    stem: Three machines decide by majority. A cut separates n3, and n3 tells its clients "try n1". Is the store available in the sense of CAP?
+    stem: Three nodes decide by majority. A partition isolates n3, which tells its clients "try n1". Is this available in the sense of CAP?
     misconceptions: [pick-two-of-three, consistent-stores-stop, up-means-available]
     options:
-      - say: The store is available. n3 answers and helps.
+      - say: "Yes: n3 sends a helpful reply"
         why: n3 runs, but it does not do what it is asked. Its clients may not reach n1 either.
         misconception: up-means-available
-      - say: It is not available, but few may notice.
+      - say: "No: n3 refuses"
         right: true
-        why: One running machine that refuses is enough. Whoever comes to n1 or n2 is still served.
-      - say: It is down, because a machine is missing.
+        why: One running node that refuses is enough. Whoever comes to n1 or n2 is still served.
+      - say: "No: all three have stopped"
         why: Two of three are a majority, so n1 and n2 go on.
         misconception: consistent-stores-stop
-      - say: It is available. Two of three still answer.
-        why: CAP asks about every machine that runs, and n3 runs, too.
+      - say: "Yes: two of three answer"
+        why: CAP asks about every node that runs, and n3 runs, too.
         misconception: up-means-available
   - id: what-counts
     kind: multiple
-    stem: A machine runs, but is cut off from the others. Which answers does CAP accept from it?
+    stem: A running node is isolated. Which answers count as available in CAP?
     misconceptions: [up-means-available]
     options:
-      - say: the value of its own copy, which may be old
+      - say: a stale value, at once
         right: true
         why: CAP asks for an answer without an error. Whether it is up to date is a matter of consistency.
       - say: '"try later", within a millisecond'
         why: An error is a refusal, however quick it is.
         misconception: up-means-available
-      - say: the value of its own copy, after forty minutes
+      - say: its value, after 40 minutes
         right: true
         why: The rule sets no time.
-      - say: none, until the cable is repaired
-        why: The cable may never be repaired, and then the request is never answered.
+      - say: none, until the partition heals
+        why: The partition may never heal, and then the request is never answered.
         misconception: up-means-available
+      - say: an OK for a write that no other node has
+        right: true
+        why: The request succeeded. Whether the other nodes see the write is a matter of consistency.
   - id: minutes-a-year
     kind: estimate
     stem: A contract promises 99.95 % a year. How many minutes may the service be down?
@@ -50,41 +53,40 @@ items:
     misconceptions: [up-means-available]
     code: |
       def availability(requests):
+        if not requests:
+          return None
         answered = 0
         for r in requests:
           if r.timed_out:
             continue
           if r.status is not None:
             answered += 1
-          log(r.path, r.status, r.ms)
-        if not requests:
-          return None
         return 100 * answered / len(requests)
     options:
-      - line: 4
-        why: A request that timed out is not counted as answered. That is right.
       - line: 6
+        why: A request that timed out is not counted as answered. That is right.
+      - line: 8
         right: true
         why: Every status counts here, even 503. A quick error looks like a perfect answer.
         misconception: up-means-available
-      - line: 9
+      - line: 2
         why: Without requests there is nothing to measure, and the function says so.
-      - line: 11
+      - line: 10
         why: The division is right. The number of answered requests is not.
   - id: who-is-right
     kind: single
-    stem: '"Our store decides by majority and was up 99.999 % last year, so it is available in the sense of CAP." Right?'
+    stem: '"Our database decides by majority and was up 99.999 % last year, so it is available in the sense of CAP." Right?'
     misconceptions: [pick-two-of-three, up-means-available]
     options:
-      - say: Yes. Nothing is up more than that.
-        why: The number is about requests that people made. During a cut a running machine of this store still refuses.
+      - say: "Yes: five nines are enough"
+        why: The number is about requests that people made. During a partition a running node of this database still refuses.
         misconception: up-means-available
-      - say: No. A majority store cannot reach 99.999 %.
-        why: It can, if few requests come to a machine that is cut off.
+      - say: "No: a majority cannot reach five nines"
+        why: It can, if few requests come to a node that is cut off.
         misconception: consistent-stores-stop
-      - say: No. The number is good, but CAP asks something else.
+      - say: "No: an isolated node must always refuse"
         right: true
-        why: CAP asks whether every running machine would answer, in every possible case.
-      - say: It depends on how quickly it refuses.
+        why: CAP asks whether every running node would answer, in every possible case.
+      - say: Yes, if it usually refuses quickly
         why: A refusal is a refusal, quick or slow.
         misconception: up-means-available

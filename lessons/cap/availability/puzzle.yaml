@@ -1,0 +1,64 @@
+# A database that is not CAP-available serves Alice on both days, provided that her till fails over.
+nodes:
+  alice: { role: client, config: { servers: [n1, n2] } }
+  n1..n3: { role: store }
+  bob: { role: client, at: n3, config: { stick: true } }
+roles:
+  client: { protocol: client, config: { timeoutMs: 2000 } }
+  store: { protocol: quorum, config: { r: 1, w: 1, antiEntropyMs: 0, readRepair: before-return } }
+network: { latencyMs: 50 }
+model: register
+untilMs: 4500
+deadlineMs: 4000
+map:
+  - "           n1          n3 "
+  - "alice                     "
+  - "           n2          bob"
+cards:
+  store: ["{bike}"]
+words: { nothing: for sale }
+story:
+  asks write: "{client} sends the sale to {at}"
+  asks read: "{client} looks at the bike"
+  stale-read: "{by} is offered a sold bike"
+  false-suspicion: ""
+  refused-at-live-node: ""
+  diverged: ""
+keys:
+  w: { do: write(alice bike sold) read(bob bike)@when(alice ok)+10, label: sell, tells: Alice has a customer }
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+  p: { do: "cut(n1|n2,n3)", label: partition, tells: n1 can reach only Alice }
+knobs:
+  needs:
+    key: o
+    label: replicas needed
+    values:
+      one: { label: "1" }
+      two: { label: "2", set: { store.r: 2, store.w: 2 } }
+      three: { label: "3", set: { store.r: 3, store.w: 3 } }
+  failover:
+    key: f
+    label: try n2 after
+    values:
+      never: {}
+      slow: { label: 0.9 s, set: { alice.retries: 1, alice.timeoutMs: 900 } }
+      medium: { label: 0.5 s, set: { alice.retries: 1, alice.timeoutMs: 500 } }
+      fast: { label: 0.15 s, set: { alice.retries: 1, alice.timeoutMs: 150 } }
+
+puzzle:
+  say: Keep the shop open
+  days:
+    crash: { say: n1 dies, do: k@100 w@200 }
+    partition: { say: n1 reaches only Alice, do: p@100 w@200 }
+  steps:
+    - { say: an OK within 1 s, when: measure latency of alice max <= 1000, now: "{latency of alice max} ms" }
+    - { say: Bob then sees "sold", when: bob.read ok =sold }
+  tips:
+    - When n1 is isolated, is it good for Alice that it says OK?
+    - n1 must not confirm alone. A sale through n2 takes four messages, so leave time for those.
+    - Press o, then f twice, then space.
+  solution: { knobs: { needs: two, failover: medium } }
+  wrong:
+    - { knobs: { failover: medium }, because: "n1 confirmed alone, so the till never tried n2, and Bob's side never heard." }
+    - { knobs: { needs: two, failover: fast }, because: "A sale takes 200 ms, so the till gave up on n2 as well." }
+    - { knobs: { needs: two, failover: slow }, because: "After 900 ms of waiting, the sale itself still takes 200 ms." }
