@@ -1,4 +1,4 @@
-# An airport: three machines know the gate of one flight. n1 and n2 are close to each other, n3 stands in a far terminal.
+# An airport: three nodes know the gate of one flight. n1 and n2 are close to each other, n3 stands in a far terminal.
 nodes:
   alice: { role: client, at: n1 }
   n1: { role: store, config: { electionTimeoutMs: [35, 35] } } # the least patient, so the first to lead
@@ -34,10 +34,10 @@ story:
   answered write: "{client} gets her OK"
   asks read: "{client} asks {at} for the gate"
   passes on: "{from} asks {to} before it answers"
-  answered read: "{client} hears: gate {value}"
+  answered read: "{client} reads gate {value}"
   applied: "{node} {has|have} gate {value}"
-  stale-read: "{by} is sent to the old gate"
-  new-then-old: "Bob heard gate 2, then {by} gate 1"
+  stale-read: "{by}'s read is stale"
+  new-then-old: "Bob read gate 2, then {by} gate 1"
   refused-at-live-node: ""
   false-suspicion: ""
   diverged: ""
@@ -46,16 +46,16 @@ story:
   unacked-but-kept: ""
   starts an election: ""
   becomes leader: ""
-  completes the majority: "{by} agrees, so the change counts"
+  completes the majority: "{by} agrees, so it is committed"
 keys:
   w: { do: write(alice gate), label: move the flight }
-  r: { do: read(bob gate), label: Bob asks }
-  s: { do: read(carol gate), label: Carol asks }
-  p: { do: cut(n3), label: cut n3 off, tells: n3 is cut off }
+  r: { do: read(bob gate), label: Bob reads }
+  s: { do: read(carol gate), label: Carol reads }
+  p: { do: cut(n3), label: isolate n3, tells: A partition isolates n3 }
   x:
     do: drop(replicate to n3)@when(sent replicate alice.write#2 to n3)
-    label: lose the news to n3
-    tells: The next news to n3 will be lost
+    label: lose the write to n3
+    tells: The next write to n3 will be lost
 knobs:
   store:
     values:
@@ -77,45 +77,53 @@ knobs:
                 { n: 3, w: 2, r: 2, readRepair: off, antiEntropyMs: 0, requestTimeoutMs: 2000, replicaTimeoutMs: 1000 },
             }
   reads:
+    key: l
+    restarts: true
     values:
-      confirmed: {}
+      confirmed: { label: via n1 }
       local: { set: { store.reads: local } }
   repair:
     key: e
-    label: tell the others first
+    label: read repair
     restarts: true
     values:
-      "off": { label: "no" }
-      "on": { label: "yes", set: { store.readRepair: before-return } }
+      "off": { label: "off" }
+      "on": { label: "on", set: { store.readRepair: before-return } }
 
 predictions:
   - id: behind
-    ask: Alice has her OK, but n3 still has gate 1. Carol asks n3. What happens?
+    ask: This database promises that no read is stale. Alice has her OK for gate 2, but n3 still has gate 1. Carol asks n3. What happens?
     run: { do: "write(alice gate 2)@650 s@690", untilMs: 1150 }
     options:
-      - say: She hears gate 1. n3 knows nothing else.
-        why: n3 can ask another machine before it answers.
+      - id: she-hears-gate-1-n3-knows-nothing-else
+        say: She reads gate 1
+        why: n3 can ask another node before it answers.
         truth: carol.read ok =1
         misconceptions: [copies-are-always-equal]
-      - say: She hears gate 2, a little later.
+      - id: she-hears-gate-2-a-little-later
+        say: She reads gate 2
         why: n3 asked n1 first, and that took a third of a second.
         truth: carol.read ok =2
-      - say: n3 refuses to answer.
+      - id: n3-refuses-to-answer
+        say: She gets no answer
         why: It would have to if it could not reach the others. Here it can.
         truth: not carol.read ok
   - id: second-reader
-    ask: The news is still on its way to n3. Bob hears gate 2, and then Carol asks. What does she hear?
+    ask: A write waits for all three replicas, and a read asks one. Gate 2 is still on its way to n3. Bob reads it at n2, then Carol asks n3. What does she get?
     run: { knobs: { store: all-one }, do: "write(alice gate 2)@650 r@710 s@750", untilMs: 790 }
     options:
-      - say: Gate 2. All must have it.
-        why: Alice waits for everybody. Carol asks n3 alone, and n3 has not heard the news.
+      - id: gate-2-all-must-have-it
+        say: Gate 2, like Bob
+        why: Alice waits for everybody. Carol asks n3 alone, and n3 has not received the write.
         misconceptions: [careful-writes-are-enough]
         truth: carol.read ok =2
-      - say: Gate 1. n3 does not know better.
-        why: n3 answers from its own copy, and the news has not arrived there.
+      - id: gate-1-n3-does-not-know-better
+        say: Gate 1, at once
+        why: n3 answers from its local data, and the write has not arrived there.
         truth: bob.read ok =2 and carol.read ok =1
-      - say: Nothing, until Alice has her OK.
-        why: Only Alice waits. A machine that answers from its copy waits for nobody.
+      - id: nothing-until-alice-has-her-ok
+        say: Nothing yet
+        why: Only Alice waits. A node that answers from its local data waits for nobody.
         truth: not carol.read ok
 
 goals:
@@ -125,7 +133,7 @@ goals:
       - { say: Alice has her OK, when: alice.write#2 ok }
       - { say: "Carol asks later: gate 1", when: see stale-read by carol }
     tips:
-      - Carol has to ask after Alice's OK, but before the news reaches n3.
+      - Carol has to ask after Alice's OK, but before the write reaches n3.
       - Press w, then → until Alice has her OK. Then let Carol ask.
       - Press w, then → until it says that Alice gets her OK, then s and space.
     solution: { knobs: { reads: local }, do: w@650 s@690 }
@@ -139,53 +147,57 @@ goals:
   - id: legal
     say: Two answers, and both are right
     steps:
-      - { say: Carol hears gate 1, when: carol.read ok =1 }
-      - { say: Bob hears gate 2 after her, when: bob.read ok =2 and not see new-then-old }
+      - { say: Bob and Carol read different gates, when: carol.read ok =1 and bob.read ok =2 }
+      - { say: a single copy could have said the same, when: carol.read ok and not see new-then-old }
+    lost:
+      - { when: see new-then-old, because: "Carol read the old gate after Bob had read the new one." }
     knobs: { store: all-one }
     tips:
-      - Carol has to ask while n3 still has gate 1.
-      - Start again with !, and let Carol ask before Bob.
+      - In which order could a single copy give two different answers?
+      - The old gate has to be read first.
       - Press !, w and s. Press → until n2 has gate 2, then r and space.
     solution: { knobs: { store: all-one }, do: w@650 s@700 r@730 }
     wrong:
       - {
           knobs: { store: all-one },
           do: w@650 r@700 s@730,
-          because: "Bob heard the new gate, and Carol the old one after him.",
+          because: "Bob read the new gate, and Carol the old one after him.",
         }
   - id: repaired
-    say: Nobody hears the old gate after Bob
+    say: No going back
     steps:
-      - { say: Bob hears gate 2, when: bob.read ok =2 }
+      - { say: Bob reads gate 2, when: bob.read ok =2 }
       - { say: "Carol asks later: gate 2", when: carol.read ok =2 and not see new-then-old }
     knobs: { store: all-one }
     tips:
       - n3 can hear of gate 2 from n2 as well.
-      - Press e, so that n2 tells n3 before it answers Bob. Then let Bob ask, and Carol after him.
+      - With read repair, Bob's read updates n3.
       - Press e, w and space. When n2 has gate 2, press r. When Bob has heard it, press s.
     solution:
       knobs: { store: all-one, repair: "on" }
       do: x@600 w@650 r@700 s@1090
     wrong:
-      - { knobs: { store: all-one }, do: x@600 w@650 r@700 s@1090, because: "Without e, nobody tells n3 of gate 2." }
+      - { knobs: { store: all-one }, do: x@600 w@650 r@700 s@1090, because: "Without read repair, nobody tells n3 of gate 2." }
   - id: refused
-    say: Carol hears nothing, and that is consistent
+    say: No stale read in a partition
+    lost:
+      - { when: faulty and alice.write#2 ok and carol.read ok =1, because: "n3 answered on its own, and sent Carol to the old gate." }
     steps:
-      - { say: n3 is cut off, when: faulty }
-      - { say: Alice has her OK, when: alice.write#2 ok }
-      - { say: Carol gives up, when: carol.read unknown }
+      - { say: n3 is isolated, when: faulty }
+      - { say: then Alice moves the flight, when: alice.write ok after cut }
+      - { say: "Carol asks, and is not misled", when: carol.read unknown }
     tips:
-      - n3 answers only after it has asked n1.
-      - Cut n3 off first. Then n3 cannot ask, and Carol has to wait.
-      - Press p, w and s, then space.
-    solution: p@640 w@650 s@690
+      - n3 cannot learn of the new gate. What is left for it to do?
+      - Make n3 check with n1. It cannot, so Carol gets no answer.
+      - Press l, p, w and s, then space.
+    solution: { knobs: { reads: confirmed }, do: p@640 w@650 s@690 }
     wrong:
       - {
           knobs: { reads: local },
           do: p@640 w@650 s@690,
-          because: "n3 answered from its copy, and that was the old gate.",
+          because: "n3 answered from its local data, and that was the old gate.",
         }
-      - { do: w@650 s@690, because: "Without the cut n3 can ask n1." }
+      - { do: w@650 s@690, because: "Without the partition n3 can ask n1." }
 
 claims:
   - id: copies-lag
@@ -194,7 +206,7 @@ claims:
     seeds: 50
     expect: alice.write#2 ok and n3 has gate=1 and linearizable holds
   - id: any-door
-    say: Whoever asks after the OK hears the new gate, at whichever machine.
+    say: Whoever asks after the OK hears the new gate, at whichever node.
     run: { do: "w@650 read(alice gate)@680 r@680 s@680" }
     seeds: 50
     expect: alice.read ok =2 and bob.read ok =2 and carol.read ok =2
@@ -211,7 +223,7 @@ claims:
     seeds: 50
     expect: see new-then-old by carol and linearizable violated
   - id: overlap-is-not-enough
-    say: Write two, read two, with the copies held up; the same.
+    say: Write two, read two, with the replicas held up; the same.
     run:
       knobs: { store: two-two }
       do: "hold(replicate to n2)@when(sent replicate alice.write#2 to n2) hold(replicate to n3)@when(sent replicate alice.write#2 to n3) w@650 r@670 s@730"

@@ -1,66 +1,69 @@
 items:
   - id: three-acks-one-reader
     kind: single
-    stem: A write waits for all three copies, a read asks one. One reader saw the new value. What may the next one see?
+    stem: A write waits for all three replicas, a read asks one. One reader saw the new value. What may the next one see?
     misconceptions: [copies-are-always-equal, careful-writes-are-enough, one-kind-of-consistency]
     options:
-      - say: Only the new value, because writes wait for all
-        why: The write may still be under way, and the next reader may ask a copy that it has not reached.
+      - say: "The new value: writes wait for all"
+        why: The write may still be under way, and the next reader may ask a replica that it has not reached.
         misconception: careful-writes-are-enough
-      - say: Even the old value, so it is not consistent
+      - say: Either value, which is not linearizable
         right: true
-        why: The next reader may ask a copy that the write has not reached. With one copy only, nobody could go back.
-      - say: Only the old value, until all copies are equal
-        why: The first reader has seen the new value already. Copies need not be equal for that.
+        why: The next reader may ask a replica that the write has not reached. With one replica only, nobody could go back.
+      - say: The old value, until all replicas are equal
+        why: The first reader has seen the new value already. Replicas need not be equal for that.
         misconception: copies-are-always-equal
-      - say: Either, if the data obeys all rules
-        why: That is the C of ACID. The C of CAP forbids going back to the old value.
+      - say: Either value, which is still linearizable
+        why: Both values may be valid data, but linearizability forbids going back to the old one.
         misconception: one-kind-of-consistency
   - id: lagging-follower
     kind: single
-    stem: A machine asks the leader before each answer. It is 200 changes behind. What do its users notice?
+    stem: A replica checks with the leader before every read. It is 200 writes behind. What do its users notice?
     misconceptions: [copies-are-always-equal, careful-writes-are-enough]
     options:
-      - say: They get old values.
-        why: The machine hears from the leader what it has missed, and waits for that before it answers.
+      - say: Their reads are stale.
+        why: The node hears from the leader what it has missed, and waits for that before it answers.
         misconception: copies-are-always-equal
-      - say: At most that the answer takes longer
+      - say: Their reads are slower.
         right: true
-        why: It waits until it has the changes that it missed. Copies may differ, but the answers are up to date.
-      - say: They get errors.
-        why: The machine can reach the leader, so it fetches what it has missed and then answers.
-      - say: Nobody can write any more.
-        why: A change needs more than half of the machines, and this one need not be among them.
+        why: It waits until it has the changes that it missed. Replicas may differ, but the answers are up to date.
+      - say: Their reads return errors.
+        why: The node can reach the leader, so it fetches what it has missed and then answers.
+      - say: Their writes are lost.
+        why: A change needs more than half of the nodes, and this one need not be among them.
         misconception: careful-writes-are-enough
   - id: legal-pairs
     kind: multiple
-    stem: x is 1 in a consistent store, and somebody writes 2. Two people read x in turn. What may they get?
+    stem: x is 1 in a linearizable database. Somebody writes 2. What may two reads in a row return?
     misconceptions: [copies-are-always-equal]
     options:
-      - say: first 1, then 2, before the write has its OK
+      - say: 1 then 2, before the OK
         right: true
         why: The write is under way, so it may have happened between the two reads.
-      - say: first 2, then 1, before the write has its OK
+      - say: 2 then 1, before the OK
         why: The first answer shows that the write has happened. Nobody who asks later may get the old value.
-      - say: first 2, then 2, before the write has its OK
+      - say: 2 then 2, before the OK
         right: true
         why: The write may count before its OK, as long as nobody goes back.
-      - say: first 1, then 2, after the write has its OK
+      - say: 1 then 2, after the OK
         why: Once the write has its OK, the old value is wrong for everybody who asks.
+      - say: 1 then 1, before the OK
+        right: true
+        why: The write may take effect at any moment up to its OK.
   - id: which-switch-cures
     kind: single
-    stem: Writes wait for all three copies, reads ask one. A reader went back to the old value. What prevents it?
+    stem: Writes wait for all three replicas, reads ask one. A reader went back to the old value. What prevents it?
     misconceptions: [careful-writes-are-enough]
     options:
-      - say: The writer waits longer for the OK.
-        why: Readers do not wait for the writer's OK. They can ask while only some copies have the new value.
+      - say: A longer write timeout
+        why: Readers do not wait for the writer's OK. They can ask while only some replicas have the new value.
         misconception: careful-writes-are-enough
-      - say: A machine tells the others before it answers.
+      - say: Read repair before each answer
         right: true
-        why: When the first reader has the new value, all copies have it, so nobody can go back.
-      - say: A machine tells the others after its answer.
-        why: Between the answer and the news somebody else can ask and get the old value.
-      - say: The copies compare their values every second.
+        why: When the first reader has the new value, all replicas have it, so nobody can go back.
+      - say: Read repair after each answer
+        why: Between the answer and the repair somebody else can ask and get the old value.
+      - say: Comparing the replicas every second
         why: Within that second somebody can still get the old value.
   - id: stale-line
     kind: line
@@ -69,9 +72,9 @@ items:
     misconceptions: [copies-are-always-equal]
     code: |
       def get(name):
-        machine = nearest_machine()
+        node = nearest_node()
         try:
-          value = machine.own_copy(name)
+          value = node.read_local(name)
         except NotReachable:
           return "try again later"
         if value is None:
@@ -79,10 +82,10 @@ items:
         return value
     options:
       - line: 2
-        why: The nearest machine is fine, if it asks the leader before it answers.
+        why: The nearest node is fine, if it asks the leader before it answers.
       - line: 4
         right: true
-        why: The machine answers from its own copy, and that may be old.
+        why: The node answers from its local data, which may be stale.
         misconception: copies-are-always-equal
       - line: 6
         why: No answer is not an old answer. The promise says nothing about getting one.

@@ -1,0 +1,55 @@
+# Majorities overlap only for a write that has reached a majority. A half-finished write can appear and vanish again.
+nodes:
+  alice: { role: client, at: n1 }
+  bob: { role: client, at: n1 }
+  n1..n3: { role: store }
+  carol: { role: client, at: n3 }
+roles:
+  client: { protocol: client, config: { stick: true, timeoutMs: 400 } }
+  store:
+    protocol: quorum
+    config: { r: 2, w: 2, readRepair: "off", hintedHandoff: false, antiEntropyMs: 0, replicaTimeoutMs: 600000 }
+network:
+  latencyMs: 40
+  links: { n2|n3: { latencyMs: 10 } }
+script: write(alice gate 1)@0
+openAtMs: 300
+untilMs: 2000
+map:
+  - "alice                n2 "
+  - "bob    n1            n3 "
+  - "                   carol"
+cards:
+  store: ["gate {gate}"]
+words: { unanswered: no answer }
+story:
+  asks write: "{client} writes gate {value}"
+  asks read: "{client} asks {at} for the gate"
+  answered read: "{client} reads gate {value}"
+  new-then-old: "{by} has gone back in time"
+  refused-at-live-node: ""
+  diverged: ""
+  unacked-but-kept: ""
+keys:
+  w: { do: write(alice gate 2), label: Alice writes }
+  r: { do: read(bob gate), label: Bob reads }
+  s: { do: read(carol gate), label: Carol reads }
+  p: { do: cut(n1), label: isolate n1, tells: A partition isolates n1 }
+  h: { do: heal, label: heal, tells: The partition heals }
+
+puzzle:
+  say: Break linearizability
+  steps:
+    - { say: Bob reads gate 2, when: bob.read ok =2 }
+    - { say: then Carol reads gate 1, when: see new-then-old by carol }
+  lost:
+    - when: n2 has gate=2 and not carol.read open
+      because: Two replicas have gate 2 now, so every read will meet one of them.
+  tips:
+    - What is left of a write that never gets its OK?
+    - Leave gate 2 on n1 alone. Bob's read needs a second replica, and Carol's does not need n1.
+    - Press p, w and space. When Alice gives up, press h and r. When Bob has read, press s.
+  solution: p@300 w@300 h@1100 r@1100 s@1900
+  wrong:
+    - { do: w@300 r@1100 s@1900, because: "The write reached a majority, so every read meets it." }
+    - { do: p@300 w@300 r@1100 s@1900, because: "Bob's read needs two replicas, and n1 is still isolated." }
