@@ -1,4 +1,4 @@
-# Five machines keep the bookings of a hotel with one free room. The same cut, two ways to deal with it.
+# Five nodes keep the bookings of a hotel with one free room. The same partition, two ways to deal with it.
 nodes:
   n1: { role: store, config: { electionTimeoutMs: [150, 150] } } # the least patient, so the first to lead
   n2..n5: { role: store }
@@ -43,16 +43,22 @@ story:
 keys:
   w: { do: write(alice room Alice), label: Alice books }
   b: { do: write(bob room Bob), label: Bob books }
-  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: "cut(n1,n2|n3,n4,n5)", label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+  j: { do: crash(n3), label: kill n3, tells: n3 dies }
+  a:
+    do: write(alice room Alice)@1000 write(bob room Bob)@1020
+    label: both book
+    tells: Both guests will book in a second
 knobs:
   policy:
     key: m
-    label: who has to agree
+    label: mode
     values:
-      CP: { label: three of five }
+      CP: { label: CP }
       AP:
-        label: nobody else
+        label: AP
         roles:
           store:
             protocol: quorum
@@ -62,51 +68,73 @@ knobs:
     label: conflict
     restarts: true
     values:
-      newest: { label: keep newer, set: { store.conflict: lww } }
-      siblings: { label: keep both, set: { store.conflict: siblings } }
+      newest: { label: last write, set: { store.conflict: lww } }
+      siblings: { label: siblings, set: { store.conflict: siblings } }
 
 predictions:
   - id: who-gets-it
-    ask: The cable is cut. A moment later Alice and Bob both ask for the room. Who gets a confirmation?
+    ask: A booking needs three of five nodes. A partition separates n1 and n2 from the rest. Alice and Bob both ask for the room. Who gets a confirmation?
     run: { do: "p@500 w@1000 b@1020 h@3200", untilMs: 4000 }
     options:
-      - say: Both. Each side serves its own guest.
-        why: A booking counts only when three of the five machines have it, and Alice's side has two.
+      - id: both-each-side-serves-its-own-guest
+        say: Both
+        why: A booking counts only when three of the five nodes have it, and Alice's side has two.
         truth: alice.write ok and bob.write ok
-      - say: Neither. A store that must agree has to stop.
-        why: Three of the five machines can still agree. They are on Bob's side.
+      - id: neither-a-store-that-must-agree-has-to-stop
+        say: Neither
+        why: Three of the five nodes can still agree. They are on Bob's side.
         truth: not alice.write ok and not bob.write ok
-      - say: Only Alice. The leader is on her side.
-        why: Two machines cannot confirm a booking, because the store wants three of five. Having the leader does not help.
+      - id: only-alice-the-leader-is-on-her-side
+        say: Only Alice
+        why: Two nodes cannot confirm a booking, because the database wants three of five. Having the leader does not help.
         truth: alice.write ok and not bob.write ok
-      - say: Only Bob. Three machines are on his side.
-        why: Three machines are enough to choose a leader and to confirm a booking.
+      - id: only-bob-three-machines-are-on-his-side
+        say: Only Bob
+        why: Three nodes are enough to elect a leader and to confirm a booking.
         truth: bob.write ok and alice.write unknown
   - id: who-has-it
-    ask: Now every machine confirms at once, notes the time, and tells the others later. The cable is cut. Both guests get a confirmation. Then it is repaired. Who has the room?
+    ask: Every node confirms at once. Replicas compare their data later, and the last write wins. In a partition Alice books, then Bob. Who has the room after it heals?
     run:
       knobs: { policy: AP }
       do: "p@500 w@1000 b@1020 h@2000"
       untilMs: 4000
     options:
-      - say: Alice on two machines, Bob on three
-        why: That is how it was during the cut. Afterwards the machines compare their bookings until all have the same.
+      - id: alice-on-two-machines-bob-on-three
+        say: Each side keeps its own
+        why: That is how it was during the partition. Afterwards the nodes compare their bookings until all have the same.
         truth: n1,n2 has room=Alice and n3,n4,n5 has room=Bob
-      - say: Alice. She was first.
-        why: This store keeps the newer booking, and Bob's is 20 ms newer.
+      - id: alice-she-was-first
+        say: Alice, on all five
+        why: This database keeps the newer booking, and Bob's is 20 ms newer.
         truth: servers has room=Alice and not n3 has room=Bob
-      - say: Bob. His booking is newer.
-        why: The machines found two bookings for one room and kept the newer one.
+      - id: bob-his-booking-is-newer
+        say: Bob, on all five
+        why: The nodes found two bookings for one room and kept the newer one.
         truth: servers has room=Bob and not n1 has room=Alice and see acked-write-lost by alice
-      - say: Both, marked as a conflict
-        why: Some stores do that. This one keeps the newer booking and drops the other.
+      - id: both-marked-as-a-conflict
+        say: Both, as a conflict
+        why: Some databases do that. This one keeps the newer booking and drops the other.
         truth: servers has room=Alice and servers has room=Bob
+  - id: two-dead
+    ask: Five nodes decide by majority. The leader n1 and its follower n2 both die. Soon afterwards Bob books at n4. What happens?
+    run: { do: "crash(n1,n2)@500 b@1800", untilMs: 3900 }
+    options:
+      - say: He gets a confirmation
+        why: The other three are a majority. They elect a leader and carry on.
+        truth: bob.write ok
+      - say: He gets an error
+        why: Three nodes are enough to confirm, so there is no reason to refuse.
+        truth: bob.write fail
+      - say: He gets no answer
+        why: Nobody waits for the dead leader. The others elect a new one.
+        misconceptions: [consistent-stores-stop]
+        truth: bob.write unknown
 
 goals:
   - id: waits
-    say: Alice waits although every machine is running
+    say: Alice waits although every node is running
     steps:
-      - { say: the cable is cut, when: faulty }
+      - { say: there is a partition, when: faulty }
       - {
           say: Alice has had no answer for 2 s,
           when: measure waiting of alice >= 2 or alice.write unknown,
@@ -114,22 +142,22 @@ goals:
         }
     tips:
       - Alice's booking needs three of the five machines. How many can her side reach?
-      - Cut the cable first, then let Alice book.
+      - Partition the network first, then let Alice book.
       - Press p, then w, then space.
     solution: p@500 w@1000
     wrong:
-      - { do: w@1000, because: "Without a cut n1 reaches everyone, and Alice gets her confirmation." }
-      - { do: p@500 b@1500, because: "Bob is on the side with three machines, so he is served." }
+      - { do: w@1000, because: "Without a partition n1 reaches everyone, and Alice gets her confirmation." }
+      - { do: p@500 b@1500, because: "Bob is on the side with three nodes, so he is served." }
   - id: keep-both
     say: Two confirmations, no lost booking
     steps:
       - { say: both have a confirmation, when: alice.write ok and bob.write ok }
-      - { say: the cable is repaired, when: did cut and calm }
-      - { say: all machines have both, when: servers has room=Alice and servers has room=Bob }
+      - { say: the partition has healed, when: did cut and calm }
+      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob }
     tips:
-      - Both sides already say yes. The question is what happens when they meet again.
-      - The store can keep both bookings, and the hotel decides.
-      - Press c, then space, and wait for the repair.
+      - Can the side of two confirm anything? And what happens when the two bookings meet?
+      - Both sides must confirm on their own, and the merge must keep both values.
+      - Press m, c and space, and wait until the partition heals.
     solution: { knobs: { policy: AP, conflict: siblings }, do: p@500 w@1000 b@1020 h@2000 }
     wrong:
       - {
@@ -142,6 +170,21 @@ goals:
           do: p@500 w@1000 b@1020 h@2500,
           because: "As long as three of five must agree, Alice gets no confirmation.",
         }
+  - id: standstill
+    say: Stop the whole hotel
+    steps:
+      - { say: neither guest is served, when: alice.write unknown and bob.write unknown }
+      - { say: at most one node is dead, when: "not n1,n3 is down" }
+    lost:
+      - { when: alice.write ok or bob.write ok, because: "Three nodes could still reach each other, and that is a majority." }
+      - { when: "n1,n3 is down", because: "That is two crashes, and you may use only one." }
+    tips:
+      - What does the database need in order to confirm anything?
+      - No three running nodes may be able to reach each other.
+      - Press p, j, a and space.
+    solution: p@500 j@500 a@500
+    wrong:
+      - { do: p@500 k@500 a@500, because: "n1 was already on the minority side. The other three carry on." }
 
 claims:
   - id: majority-goes-on
@@ -150,13 +193,13 @@ claims:
     seeds: 100
     expect: bob.write ok and alice.write unknown and see refused-at-live-node by alice
   - id: small-side-never
-    say: While the cable is cut the side of two never gives an OK.
+    say: While the network is partitioned the side of two never gives an OK.
     run: { do: "p@500 w@1000 w@1500 w@2000", untilMs: 4500 }
     seeds: 100
     expect: alice.write ok
     in: never
   - id: before-the-election
-    say: A request right after the cut goes to a leader that cannot be reached, and ends in a ?.
+    say: A request right after the partition goes to a leader that cannot be reached, and ends in a ?.
     run: { do: "p@500 b@520", untilMs: 3000 }
     seeds: 50
     expect: bob.write unknown
@@ -166,18 +209,18 @@ claims:
     seeds: 100
     expect: alice.write unknown and bob.write unknown
   - id: majority-keeps-its-word
-    say: The majority store never loses an acknowledged write, and Alice's entry is thrown away.
+    say: The majority database never loses an acknowledged write, and Alice's entry is thrown away.
     run: { do: "p@500 w@1000 b@1020 h@4000" }
     seeds: 100
     expect: not see acked-write-lost and linearizable holds and servers has room=Bob
   - id: question-mark-survives
-    say: After a cut in three, the entry that ended in a ? is kept in some runs and thrown away in others.
+    say: After a partition in three, the entry that ended in a ? is kept in some runs and thrown away in others.
     run: { do: "cut(n1,n2|n3|n4,n5)@500 w@1000 h@4000" }
     seeds: 100
     expect: alice.write unknown and servers has room=Alice
     in: [0.25, 0.6]
   - id: accepting-loses-one
-    say: The accepting store loses one acknowledged write each time the halves meet.
+    say: The accepting database loses one acknowledged write each time the halves meet.
     run: { knobs: { policy: AP }, do: "p@500 w@1000 b@1020 h@4000" }
     seeds: 100
     expect: alice.write ok and bob.write ok and see acked-write-lost and servers has room=Bob
@@ -187,7 +230,7 @@ claims:
     seeds: 100
     expect: not see acked-write-lost and servers has room=Alice and servers has room=Bob
   - id: accepting-serves-stale
-    say: During the cut Bob reads what Alice has long overwritten.
+    say: During the partition Bob reads what Alice has long overwritten.
     run: { knobs: { policy: AP }, do: "b@200 p@500 w@1000 read(bob room)@2000", untilMs: 3000 }
     seeds: 100
     expect: see stale-read by bob

@@ -1,0 +1,48 @@
+# An unconfirmed entry survives if no leader can be elected without the vote of a node that holds it.
+nodes:
+  n1: { role: store, config: { electionTimeoutMs: [150, 150] } }
+  n2..n5: { role: store }
+  alice: { role: guest, at: n1 }
+roles:
+  guest: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1000 } }
+  store: { protocol: raft, config: { electionTimeoutMs: [250, 500], heartbeatMs: 100, forward: true, preVote: true } }
+network: { latencyMs: 15, fifo: true }
+openAtMs: 400
+untilMs: 1800
+map:
+  - "alice n1     n3        "
+  - "                   n4  "
+  - "      n2     n5        "
+cards:
+  store: ["{room}", "{role}"]
+words: { nothing: free, leader: leads, follower: follows, candidate: wants to lead, unanswered: no answer }
+story:
+  asks write: "{client} asks {at} for the room"
+  answered write: "{client} has the room"
+  unacked-but-kept: "{by}'s booking counts after all"
+  false-suspicion: ""
+  two-leaders: ""
+  refused-at-live-node: ""
+keys:
+  w: { do: write(alice room Alice), label: Alice books }
+  p: { do: "cut(n1,n2|n3,n4,n5)", label: isolate n1+n2, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
+  k: { do: crash(n1), label: kill n1, tells: n1 dies }
+  j: { do: crash(n5), label: kill n5, tells: n5 dies }
+
+puzzle:
+  say: Book the room behind her back
+  steps:
+    - { say: she books in a partition and gives up, when: alice.write unknown after cut and not alice.write ok }
+    - { say: her booking counts anyway, when: "n2,n3 has room=Alice" }
+  lost:
+    - { when: alice.write ok, because: "Alice got a confirmation, so she knows about her booking." }
+    - when: alice.write unknown and (n3 is leader or n4 is leader or n5 is leader)
+      because: The other side has elected a leader without her booking, and its log will win.
+  tips:
+    - Why was Alice's booking dropped in the lesson?
+    - A new leader overwrote it. Keep the other side from electing one until the partition heals.
+    - Press j, p, w and space. When Alice gives up, press h.
+  solution: j@400 p@400 w@400 h@1900
+  wrong:
+    - { do: p@400 w@400 h@1900, because: "Three nodes elected a leader without her booking, and its log wins." }
