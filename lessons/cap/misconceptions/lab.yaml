@@ -1,4 +1,4 @@
-# A message board on three machines. Alice has news, Bob replies, and Carol may see the reply without the news.
+# A message board on three nodes. Alice has news, Bob replies, and Carol may see the reply without the news.
 nodes:
   alice: { role: reader, at: n1 }
   n1: { role: board, config: { electionTimeoutMs: [200, 200] } } # where machines have to agree, the first to lead
@@ -22,7 +22,9 @@ map:
   - "carol n3            bob"
 cards:
   board: ["{reply}", "{news}"]
-words: { nothing: "", answered: answered }
+cardSets:
+  posts: { board: ["{news}", "{photo}"] }
+words: { nothing: "", no news: no news, answered: answered }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} looks for the {key}"
@@ -44,8 +46,13 @@ keys:
   p: { do: cut(n1|n3), label: cut n1 from n3, tells: n1 and n3 cannot reach each other }
   h:
     do: heal read(carol reply)@300 read(carol news)@350
-    label: repair the line
-    tells: The line is repaired
+    label: heal
+    tells: The partition heals
+  i: { do: cut(n1), label: isolate n1, tells: A partition isolates n1 }
+  a: { do: write(alice news "new job!"), label: Alice posts }
+  r: { do: read(alice photo)@10, label: Alice reads, tells: Alice opens the board }
+  c: { do: write(carol photo "my cat"), label: Carol posts }
+  s: { do: read(carol news)@10, label: Carol reads, tells: Carol opens the board }
 knobs:
   store:
     values:
@@ -53,15 +60,15 @@ knobs:
       log: {}
   replies:
     key: m
-    label: replies
+    label: consistency
     restarts: true
     values:
-      at-once: { label: at once, set: { board.waitForCauses: false } }
-      after: { label: after the news, set: { board.waitForCauses: true } }
+      at-once: { label: eventual, set: { board.waitForCauses: false } }
+      after: { label: causal, set: { board.waitForCauses: true } }
 
 predictions:
   - id: wait
-    ask: A reply names the post that it answers, and a machine shows it only after that post. The line from Alice's machine to Carol's is cut. What does Carol find?
+    ask: A reply names the post that it answers, and a node shows it only after that post. The link from Alice's node to Carol's is cut. What does Carol find?
     run:
       knobs: { replies: after }
       do: p@500 write(alice news "new job!")@600 read(bob news)@750 write(bob reply congrats)@800 read(carol reply)@1000 read(carol news)@1050
@@ -70,26 +77,30 @@ predictions:
       - say: The reply without the news
         why: The reply names the news, and n3 does not have that yet. So n3 does not show the reply.
         truth: carol.read#1 ok =congrats and carol.read#2 ok =null
-      - say: Neither
+      - id: neither
+        say: Neither of the two posts
         why: n3 has the reply, but holds it back until the news is there.
         truth: carol.read#1 ok =null and carol.read#2 ok =null
-      - say: Both
+      - id: both
+        say: Both posts
         why: The reply names the news but does not contain it, and n2 does not pass it on.
         truth: carol.read#1 ok =congrats and carol.read#2 ok ="new job!"
-      - say: Carol gets no answer
+      - id: carol-gets-no-answer
+        say: No answer
         why: Only the reply has to wait. Carol is answered at once, from what n3 has.
         misconceptions: [consistent-stores-stop]
         truth: not carol.read ok
   - id: lease
-    ask: No line is cut. n1 leads, and every answer has to be current. Alice posts at n1 and then reads there. What has to wait for another machine?
+    ask: The network works, and the database is linearizable. The leader n1 holds a lease. Alice posts at n1 and then reads there. Which of the two waits for another node?
     run: { knobs: { store: log }, do: 'write(alice news "new job!")@600 read(alice news)@900', untilMs: 1200 }
     options:
-      - say: Nothing, as long as no line is cut
-        why: A post counts when two of three machines have it. n1 is only one.
+      - id: nothing-as-long-as-no-line-is-cut
+        say: Neither
+        why: A post counts when two of three nodes have it. n1 is only one.
         misconceptions: [consistency-costs-nothing-without-a-cut]
         truth: measure latency of alice max <= 20
       - say: Only the post
-        why: The post has to reach a second machine. The others have promised to follow n1 for a while, so it can answer the read alone.
+        why: The post has to reach a second node. The others have promised to follow n1 for a while, so it can answer the read alone.
         truth: measure latency of alice max >= 60 and measure latency of alice min <= 20
       - say: Both
         why: n1 need not ask before it answers the read. The others have promised to follow it for a while.
@@ -109,21 +120,50 @@ goals:
     solution: p@500 w@600
     wrong:
       - { do: w@600, because: "Nothing is cut, so the news reaches Carol before the reply." }
-      - { do: w@500 p@800, because: "The news had reached n3 before the cut." }
+      - { do: w@500 p@800, because: "The news had reached n3 before the partition." }
   - id: held
-    say: Carol finds both, and never the reply alone
+    say: No reply before its news
+    lost:
+      - { when: causal violated, because: "n3 showed the reply at once, and Carol saw it without the news." }
     steps:
-      - { say: the line was cut and repaired, when: did cut and calm }
+      - { say: a partition came and went, when: did cut and calm }
       - { say: Carol has found both posts, when: 'carol.read ok =congrats and carol.read ok ="new job!"' }
       - { say: she never saw the reply alone, when: carol.read ok and causal holds }
     tips:
       - Bob's reply must not appear before the news.
-      - Press m, so that replies wait for the news. Then do the same as before.
+      - Make the board causal, let Alice post during a partition, and heal it.
       - Press m, p, w and space. When Carol has looked twice, press h.
     solution: { knobs: { replies: after }, do: p@500 w@600 h@1300 }
     wrong:
       - { do: p@500 w@600 h@1300, because: "The reply appeared at once, and Carol saw it without the news." }
-      - { knobs: { replies: after }, do: p@500 w@600, because: "The line is still cut, so Carol finds nothing." }
+      - { knobs: { replies: after }, do: p@500 w@600, because: "The link is still cut, so Carol finds nothing." }
+  - id: only-sequential
+    say: Sequential, not linearizable
+    steps:
+      - { say: a read is stale, when: linearizable violated }
+      - { say: one order explains it all, when: sequential holds }
+    lost:
+      - { when: sequential violated, because: "Each posted and then missed the other's post, so neither post can come first." }
+    tips:
+      - Which read would be correct if it had happened a little earlier?
+      - Let one of them post, and the other miss that post.
+      - Press a, s and space.
+    solution: { knobs: { replies: after }, do: i@440 a@500 s@500 }
+    wrong:
+      - { knobs: { replies: after }, do: i@440 a@500 r@500, because: "Carol has posted nothing, so Alice missed nothing." }
+  - id: only-causal
+    say: Causal, not sequential
+    steps:
+      - { say: no single order explains the reads, when: sequential violated and causal holds }
+    tips:
+      - Alice posts, and then finds nothing from Carol. Whose post must come first in the order?
+      - Give each of them proof that her own post came first.
+      - Press a, c, r, s and space.
+    solution: { knobs: { replies: after }, do: i@440 a@500 c@500 r@500 s@500 }
+    wrong:
+      - knobs: { replies: after }
+        do: i@440 a@500 c@500 s@500
+        because: "One order still fits: Carol posts, Carol reads, Alice posts."
 
 claims:
   - id: uncaused
@@ -147,7 +187,7 @@ claims:
     seeds: 20
     expect: linearizable holds and alice.write unknown and bob.read unknown and carol.read unknown
   - id: write-waits
-    say: With no line cut, a post waits for another machine.
+    say: With no line cut, a post waits for another node.
     run: { knobs: { store: log }, do: "write(alice news x)@600", untilMs: 1200 }
     seeds: 20
     measure: latency of alice max

@@ -1,0 +1,54 @@
+# Every replica is causally consistent by itself. A reader who changes replicas can still see an effect without its cause.
+nodes:
+  alice: { role: reader, at: n1 }
+  n1..n3: { role: board }
+  bob: { role: reader, at: n2 }
+  carol: { role: reader, config: { stick: false, servers: [n2] } }
+roles:
+  reader: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1000 } }
+  board: { protocol: causal, config: { resendMs: 2000 } }
+network: { latencyMs: 20, fifo: true }
+untilMs: 1500
+map:
+  - "alice n1            n2  bob"
+  - "      n3          carol    "
+cards:
+  board: ["{reply}", "{news}"]
+words: { nothing: "", no news: no news, answered: answered }
+story:
+  asks write: "{client} posts: {value}"
+  asks read: "{client} asks {at} for the {key}"
+  answered write: ""
+  answered read: "{client} finds {value}"
+  held back: "{node} holds the reply back"
+  stale-read: ""
+  new-then-old: ""
+  diverged: ""
+  converged: ""
+knobs:
+  phone:
+    values:
+      n2: {}
+      n3: { set: { carol.servers: [n3] } }
+keys:
+  w: { do: write(alice news "new job!") read(bob news)@50 write(bob reply congrats)@60, label: both post, tells: Alice has news }
+  n: { do: read(carol news), label: read news }
+  r: { do: read(carol reply), label: read reply }
+  m: { do: set(phone=n3), label: move to n3, tells: Carol's phone connects to n3 }
+  p: { do: cut(n1|n3), label: cut n1-n3, tells: n1 and n3 cannot reach each other }
+
+puzzle:
+  say: Confuse Carol anyway
+  steps:
+    - { say: she finds Bob's reply, when: carol.read ok =congrats }
+    - { say: then she finds no news, when: carol.read ok =null key news and causal violated }
+  lost:
+    - { when: 'n3 has news="new job!"', because: "Every replica has the news now, so Carol will find it anywhere." }
+  tips:
+    - Each replica knows what it has shown. Who knows what Carol has seen?
+    - Let her find the reply on one replica, and look for the news on another that lacks it.
+    - Press p, w and space. Once Bob has replied, press r. When Carol has the reply, press m and n.
+  solution: p@0 w@0 r@500 m@1000 n@1000
+  wrong:
+    - { do: p@0 m@0 w@0 r@500 n@1000, because: "n3 holds the reply back, so Carol finds neither post." }
+    - { do: p@0 w@0 r@500 n@1000, because: "n2 shows the reply only because it has the news." }
