@@ -1,4 +1,4 @@
-# Two harbours, three machines, one timetable. The cable between the shores is cut; each kind of store keeps one of two promises at most.
+# Two harbours, three nodes, one timetable. The cable between the shores is cut; each kind of database keeps one of two promises at most.
 nodes:
   alice: { role: office, at: n1 }
   n1: { role: store, config: { electionTimeoutMs: [150, 150] } } # the least patient, so the first to lead
@@ -30,12 +30,12 @@ story:
   asks read: "{client} asks {at} when it leaves"
   answered write: "{client} has an OK"
   answered read: "{client} hears: at {value}:00"
-  stale-read: "{by} was told the old time"
+  stale-read: "{by}'s read is stale"
   acked-write-lost: "{by}'s confirmed change is gone"
   steps down: "{node} no longer leads"
   becomes primary: "{node} takes over"
   becomes leader: "{node} leads now"
-  completes the majority: "{by} agrees, so the change counts"
+  completes the majority: "{by} agrees, so it is committed"
   refused-at-live-node: ""
   asks again: "{node} {asks|ask} again"
   starts an election: ""
@@ -47,8 +47,8 @@ story:
   new-then-old: ""
 keys:
   w: { do: "write(alice ferry 8) read(bob ferry)@1000", label: "Alice sets 8:00, Bob asks" }
-  p: { do: "cut(n1|n2,n3)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair the cable, tells: The cable is repaired }
+  p: { do: "cut(n1|n2,n3)", label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   machines:
     values:
@@ -56,18 +56,18 @@ knobs:
       one: { label: one, without: [n2, n3], set: { bob.at: n1 } }
   store:
     key: m
-    label: agree
+    label: writes wait for
     initial: all
     values:
       all:
-        label: all three
+        label: all
         roles: { store: { protocol: primary-backup, config: { mode: synchronous, forward: true } } }
-      log: { label: two of three }
+      log: { label: majority }
       everyone:
-        label: nobody else
+        label: any node
         roles: { store: { protocol: quorum, config: { n: 3, r: 1, w: 1, antiEntropyMs: 500, requestTimeoutMs: 4000 } } }
       primary:
-        label: n1, the rest later
+        label: primary
         roles:
           {
             store:
@@ -79,24 +79,24 @@ knobs:
 
 predictions:
   - id: all-or-nobody
-    ask: The cable is cut. Alice moves the ferry to 8:00, and a second later Bob asks when it leaves. Who gets an answer?
+    ask: Writes need all three nodes, and n1 answers every read. A partition isolates n1. Alice moves the ferry to 8:00, then Bob asks n3 when it leaves. Who gets an answer?
     run: { do: "p@500 write(alice ferry 8)@600 read(bob ferry)@1600", untilMs: 5600 }
     options:
       - say: Both, and Bob hears 8:00
-        why: While the cable is cut, n1 cannot tell the island about 8:00.
+        why: While the network is partitioned, n1 cannot tell the island about 8:00.
         misconceptions: [pick-two-of-three]
         truth: alice.write#2 ok and bob.read ok =8
       - say: Both, but Bob hears 9:00
-        why: n3 may not answer alone. It has to ask n1, and the cable is cut.
+        why: n3 may not answer alone. It has to ask n1, and the network is partitioned.
         truth: alice.write#2 ok and bob.read ok =9
       - say: Only Bob
-        why: Bob's question has to go to n1, because n1 decides. It does not get there.
+        why: Bob's read has to go to n1, because n1 decides. It does not get there.
         truth: alice.write#2 unknown and bob.read ok
       - say: Nobody
-        why: Alice's change needs all three machines, and Bob's question needs n1. Neither gets through.
+        why: Alice's write needs all three nodes, and Bob's read needs n1. Neither gets through.
         truth: alice.write#2 unknown and bob.read unknown
   - id: stranded-primary
-    ask: The primary n1 says OK at once and sends copies later. If it is cut off, a replica takes over, and n1 stops. Which promise does that keep during a cut?
+    ask: The primary n1 says OK at once and replicates later. If it is cut off, a replica takes over, and n1 stops. Which promise does that keep during a partition?
     run:
       {
         knobs: { store: primary },
@@ -104,71 +104,90 @@ predictions:
         untilMs: 6000,
       }
     options:
-      - say: Both, because n1 stops in time
+      - id: both-because-n1-stops-in-time
+        say: Both
         why: n1 stopped in time, but it had said OK to a change that the others never heard of.
         misconceptions: [pick-two-of-three]
         truth: linearizable holds and not see refused-at-live-node
-      - say: Every answer is current
+      - id: every-answer-is-current
+        say: Only consistency
         why: Alice had an OK for 8:00, and after that Bob was told 9:00.
         truth: linearizable holds and see refused-at-live-node
-      - say: Everybody is answered
-        why: n1 stopped after a while, so Alice's question got no answer.
+      - id: everybody-is-answered
+        say: Only availability
+        why: n1 stopped after a while, so Alice's read got no answer.
         truth: linearizable violated and not see refused-at-live-node
       - say: Neither
-        why: Bob was told the old time, and Alice's question got no answer.
+        why: Bob was told the old time, and Alice's read got no answer.
         truth: linearizable violated and see refused-at-live-node
+  - id: healthy-day
+    ask: Writes wait for a majority, and reads check with the leader. The network works all day. Which of CAP's promises hold on that day?
+    run: { knobs: { store: log }, do: w@600, untilMs: 2200 }
+    options:
+      - say: Both of them
+        why: CAP forces a choice only while messages are being lost.
+        truth: linearizable holds and alice.write#2 ok and bob.read ok
+      - say: Only consistency
+        why: A CP database refuses only when it cannot reach a majority.
+        misconceptions: [pick-two-of-three]
+        truth: linearizable holds and see refused-at-live-node
+      - say: Only availability
+        why: Every read checks with the leader, so none is stale.
+        truth: linearizable violated
 
 goals:
   - id: keep-c
-    say: Every answer is current
+    say: Keep consistency
     steps:
       - say: Bob hears the right time
         when: faulty and alice.write#2 invoked and bob.read ok and linearizable holds
     tips:
       - Bob's side has two of the three machines. Which store lets them decide?
       - Two of three is enough for a majority.
-      - Press m until it says "two of three", then space.
+      - Press m until it says "majority", then space.
     solution: { knobs: { store: log }, do: p@500 w@600 }
     wrong:
       - { do: p@500 w@600, because: "All three have to agree, so Bob gets no answer." }
       - { knobs: { store: everyone }, do: p@500 w@600, because: "Alice has her OK, and Bob still hears 9:00." }
-      - { knobs: { store: log }, do: w@600, because: "The cable was not cut." }
+      - { knobs: { store: log }, do: w@600, because: "There was no partition." }
   - id: keep-a
-    say: Everybody is answered
+    say: Keep availability
     steps:
       - { say: Alice and Bob get an answer, when: faulty and alice.write#2 ok and bob.read ok }
     tips:
-      - A machine that must always answer cannot wait for the others.
+      - A node that must always answer cannot wait for the others.
       - n1 has to say OK although it reaches nobody else.
-      - Press m until it says "nobody else", then space.
+      - Press m until it says "any node", then space.
     solution: { knobs: { store: everyone }, do: p@500 w@600 }
     wrong:
       - { do: p@500 w@600, because: "Nobody is answered when all three must agree." }
       - { knobs: { store: log }, do: p@500 w@600, because: "n1 reaches nobody, so Alice waits in vain." }
   - id: mended
-    say: A cut, and both promises kept
+    say: Nobody is let down
     steps:
-      - { say: the cable is repaired, when: did cut and calm }
+      - { say: the partition has healed, when: did cut and calm }
       - { say: "Alice waited, and has her OK", when: alice.write#2 ok and measure latency of alice max >= 300 }
       - { say: Bob heard the right time, when: bob.read ok and linearizable holds }
     knobs: { store: log }
+    lost:
+      - { when: alice.write#2 unknown, because: "Alice gave up before her write could reach a majority." }
     tips:
       - Alice waits for four seconds before she gives up.
-      - Cut the cable, let Alice ask, and repair the cable while she waits.
+      - Partition the network, let Alice ask, and heal it while she waits.
       - Press p, w and space. Press h as soon as Bob has his answer.
     solution: { knobs: { store: log }, do: p@500 w@600 h@1800 }
     wrong:
-      - { knobs: { store: log }, do: p@500 w@600 h@5000, because: "Alice gave up before the cable was repaired." }
-      - { knobs: { store: log }, do: w@600 p@1000 h@1800, because: "Alice had her OK before the cut." }
+      - { knobs: { store: log }, do: p@500 w@600 h@5000, because: "Alice gave up before the partition healed." }
+      - { knobs: { store: log }, do: w@600 p@1000 h@1800, because: "Alice had her OK before the partition." }
 
 claims:
   - id: never-both
-    say: With the cable cut, no store of this lab keeps both promises.
+    say: With the cable cut, no database of this lab keeps both promises.
     run: { over: { store: [all, log, everyone, primary] }, do: "p@500 w@600 read(alice ferry)@2000" }
     seeds: 10
     expect: linearizable violated or see refused-at-live-node
   - id: all-refuses
-    say: A store that needs all three machines answers nobody.
+    say: A database that needs all three nodes answers nobody.
     run: { do: p@500 w@600 }
     seeds: 20
     expect: alice.write#2 unknown and bob.read unknown and linearizable holds
@@ -183,22 +202,22 @@ claims:
     seeds: 20
     expect: alice.write#2 ok and bob.read ok =9 and see stale-read by bob
   - id: primary-keeps-none
-    say: A primary that copies later keeps neither promise.
+    say: A primary that replicates later keeps neither promise.
     run: { knobs: { store: primary }, do: "p@500 w@600 read(alice ferry)@2000" }
     seeds: 20
     expect: alice.write#2 ok and linearizable violated and see refused-at-live-node by alice at n1
   - id: primary-loses
-    say: What the cut-off primary confirmed is gone once the cable is repaired.
+    say: What the partition-off primary confirmed is gone once the partition heals.
     run: { knobs: { store: primary }, do: "p@500 w@600 write(bob ferry 10)@2200 h@3000" }
     seeds: 20
     expect: alice.write#2 ok and see acked-write-lost by alice
   - id: healthy
-    say: Without a cut every store keeps both promises.
+    say: Without a partition every database keeps both promises.
     run: { over: { store: [all, log] }, do: w@600 }
     seeds: 10
     expect: alice.write#2 ok and bob.read ok =8 and linearizable holds and not see refused-at-live-node
   - id: mended-in-time
-    say: A cut that ends while Alice still waits breaks no promise.
+    say: A partition that ends while Alice still waits breaks no promise.
     run: { knobs: { store: log }, do: p@500 w@600 h@1800 }
     seeds: 20
     expect: alice.write#2 ok and bob.read ok and linearizable holds and not see refused-at-live-node

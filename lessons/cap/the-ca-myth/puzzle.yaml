@@ -1,0 +1,55 @@
+# Synchronous replication that falls back to asynchronous: the choice between C and A is hidden in a timeout.
+nodes:
+  alice: { role: office, at: n1 }
+  n1..n2: { role: store }
+  bob: { role: office, at: n2 }
+roles:
+  office: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1500 } }
+  store: { protocol: primary-backup, config: { mode: semi-synchronous, fallbackMs: 1000, forward: true } }
+network: { latencyMs: 20, fifo: true }
+script: write(alice ferry 9)@100
+openAtMs: 400
+untilMs: 2500
+map:
+  - "   n1            n2  "
+  - "  alice          bob "
+titles: [the harbour, the island]
+cards:
+  store: ["at {ferry}", "{role}"]
+story:
+  asks write: "{client} sets the ferry to {value}:00"
+  asks read: "{client} asks when it leaves"
+  answered read: "{client} reads {value}:00"
+  stale-read: "{by}'s read is stale"
+  becomes primary: "{node} takes over"
+  refused-at-live-node: ""
+  false-suspicion: ""
+  diverged: ""
+knobs:
+  primary:
+    values:
+      n1: {}
+      n2: { set: { store.primary: n2 } }
+keys:
+  w: { do: write(alice ferry 8), label: Alice sets 8:00 }
+  r: { do: read(bob ferry), label: Bob reads }
+  k: { do: crash(n1) set(primary=n2), label: kill n1, tells: n1 dies }
+  p: { do: cut(n1|n2), label: partition, tells: The network is partitioned }
+
+puzzle:
+  say: Make Bob miss the ferry
+  steps:
+    - { say: Alice has an OK for 8:00, when: alice.write ok min 2 }
+    - { say: then Bob reads 9:00, when: see stale-read by bob }
+  lost:
+    - { when: n2 has ferry=8, because: "n2 has the new time, so even a failover will not lose it." }
+    - when: n1 is down and alice.write unknown and not alice.write ok min 2
+      because: n1 died before it confirmed 8:00, so 9:00 is still a correct answer.
+  tips:
+    - When does n1 confirm a write that n2 does not have?
+    - Let n1 give up on n2 and confirm alone. Then make n2 the one who answers.
+    - Press p, w and space. When Alice has her OK, press k and r.
+  solution: p@400 w@400 k@2100 r@2100
+  wrong:
+    - { do: w@400 k@2100 r@2100, because: "n1 waited for n2 before it confirmed, so the failover lost nothing." }
+    - { do: p@400 w@400 r@2100, because: "Bob's read cannot reach n1. That breaks availability, but it is not stale." }
