@@ -9,7 +9,7 @@ items:
         misconception: careful-writes-are-enough
       - say: Either value, which is not linearizable
         right: true
-        why: The next reader may ask a replica that the write has not reached. With one replica only, nobody could go back.
+        why: The next reader may ask a replica that the write has not reached. With a single copy, nobody could go back.
       - say: The old value, until all replicas are equal
         why: The first reader has seen the new value already. Replicas need not be equal for that.
         misconception: copies-are-always-equal

@@ -37,6 +37,7 @@ words:
 story:
   asks write: "{client} asks {at} for the room"
   answered write: "{client} has the room"
+  converged: The replicas agree again
   false-suspicion: ""
   two-leaders: "{node} does not know that {others} leads"
   acked-write-lost: "{by}'s confirmed booking is gone"
@@ -153,7 +154,7 @@ goals:
     steps:
       - { say: both have a confirmation, when: alice.write ok and bob.write ok }
       - { say: the partition has healed, when: did cut and calm }
-      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob }
+      - { say: all nodes have both, when: servers has room=Alice and servers has room=Bob and see converged }
     tips:
       - Can the side of two confirm anything? And what happens when the two bookings meet?
       - Both sides must confirm on their own, and the merge must keep both values.

@@ -5,7 +5,7 @@ items:
     misconceptions: [pick-two-of-three, consistent-stores-stop]
     options:
       - say: The spare links will hide it.
-        why: They make it rarer. A wrong setting can still cut both lines, and a node that hangs needs no cut.
+        why: They make it rarer. A wrong setting can still cut both links, and a node that hangs has the same effect.
         misconception: pick-two-of-three
       - say: Some promise breaks, unplanned.
         right: true

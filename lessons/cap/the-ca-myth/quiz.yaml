@@ -42,7 +42,7 @@ items:
         misconception: pick-two-of-three
       - say: Nothing, because it is not replicated.
         right: true
-        why: The theorem is about replicas on several nodes. One replica is always current, but whoever is cut off cannot reach it.
+        why: The theorem is about replicas on several nodes. A single copy is always current, but whoever is cut off cannot reach it.
       - say: It is AP, because one side is served.
         why: AP describes replicas that go on answering without each other. Here there is only one.
       - say: It is not C, because one side sees nothing.

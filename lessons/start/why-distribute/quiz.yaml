@@ -41,18 +41,18 @@ items:
     stem: A shop is slow for customers on another continent, and fast for those nearby. What helps?
     misconceptions: [bandwidth-shortens-the-trip]
     options:
-      - say: a replica on their continent
+      - say: a replica near them
         right: true
         why: Messages have a short way to go. The replica may be a little out of date.
-      - say: scaling out in the same data centre
+      - say: more nodes at home
         why: The nodes are not busy. The time is spent on the long way there and back.
         misconception: bandwidth-shortens-the-trip
-      - say: fewer requests that wait for one another
+      - say: fewer round trips
         right: true
-        why: Each of them has to go there and back before the next one can start.
-      - say: more frequent health checks
+        why: Every round trip crosses the ocean twice.
+      - say: more health checks
         why: The nodes are alive. Health checks do not make the way shorter.
-      - say: caching pictures in the browser
+      - say: a browser cache
         right: true
         why: A cached picture needs no round trip at all.
   - id: three-replicas
