@@ -101,7 +101,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
 test('a track ends with what the learner first believed, and then the next track begins', () => {
   const { trial, said } = surprised()
   const last = course.lesson('start/why-distribute')
-  const oneLastPage = { ...last, pages: last.pages.slice(-1) }
+  const oneLastPage = { ...last, pages: last.pages.filter(({ id }) => id === 'to-remember') }
   const { lab } = trial.openLesson(last.id).lesson
   trial.press('escape').send({ type: 'lesson-opened', lesson: oneLastPage, lab, shows: true })
   expect(isLastPage(trial.lesson)).toBe(true)
