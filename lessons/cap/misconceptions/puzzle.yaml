@@ -14,7 +14,7 @@ map:
   - "      n3          carol    "
 cards:
   board: ["{reply}", "{news}"]
-words: { no news: no news, no reply: "", answered: answered }
+words: { nothing: "", up: no posts, answered: answered }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} asks {at} for the {key}"
