@@ -20,7 +20,7 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress', 'tui'],
 }
 /** The only files directly in src/. They may import from every layer, and nothing imports them. */
-const ENTRY_POINTS = ['src/main.ts']
+const ENTRY_POINTS = ['src/judge.ts', 'src/main.ts']
 const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab']
 
 /** The packages that pure folders may use, and where: nothing of the machine in them. */
