@@ -24,7 +24,7 @@ cards:
   board: ["{reply}", "{news}"]
 cardSets:
   posts: { board: ["{news}", "{photo}"] }
-words: { nothing: "", up: no posts, answered: answered }
+words: { nothing: "", answered: answered }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} looks for the {key}"

@@ -14,7 +14,7 @@ map:
   - "      n3          carol    "
 cards:
   board: ["{reply}", "{news}"]
-words: { nothing: "", up: no posts, answered: answered }
+words: { nothing: "", answered: answered }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} asks {at} for the {key}"
