@@ -41,8 +41,8 @@ story:
 keys:
   w: { do: write(alice a A), label: Alice orders }
   b: { do: write(bob b B), label: Bob orders }
-  p: { do: "cut(n1,n2|others)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: "cut(n1,n2|others)", label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
   # Once awake, n1 is slow for a while, so that everybody can see the two leaders.
   z: { do: "pause(n1 1500) slow(n1 200) slow(n1 0)@2500", label: freeze n1 for 1.5 s, tells: n1 freezes for 1.5 s }
 knobs:
@@ -64,38 +64,46 @@ knobs:
 
 predictions:
   - id: oks-kept
-    ask: Alice's order A was confirmed in Berlin, Bob's order B in Rome. Now the cable is repaired. Which orders are left?
+    ask: Alice's order A was confirmed in Berlin, Bob's order B in Rome. Now the partition heals. Which orders are left?
     run: { do: "p@500 w@1500 b@1520 h@2500", untilMs: 4000 }
     options:
-      - say: Both. Each side learns what it missed.
+      - id: both-each-side-learns-what-it-missed
+        say: Both orders
         why: Nobody merges the two lists. Each machine copies the list of the leader.
         misconceptions: [partition-means-split-brain]
         truth: servers has a="A" and servers has b="B"
-      - say: Only A. n1 was the first leader.
+      - id: only-a-n1-was-the-first-leader
+        say: Only order A
         why: The leader that took over last wins, and that is n3.
         truth: servers has a="A" and not n1 has b="B"
-      - say: Only B. n3 took over later.
+      - id: only-b-n3-took-over-later
+        say: Only order B
         why: n1 hears that n3 took over, gives up, and copies n3's list.
         truth: servers has b="B" and not n1 has a="A" and see acked-write-lost by alice
-      - say: Neither. The orders contradict each other.
-        why: The store compares nothing. It keeps the whole list of the leader that took over last.
+      - id: neither-the-orders-contradict-each-other
+        say: Neither order
+        why: The database compares nothing. It keeps the whole list of the leader that took over last.
         truth: not n3 has b="B" and not n1 has a="A"
   - id: two-leaders
-    ask: Now a machine leads only if three of the five vote for it, and an order needs three copies. The cable is cut. Who thinks that it leads?
+    ask: Now a machine leads only if three of the five vote for it, and an order needs three replicas. The network is partitioned. Who thinks that it leads?
     run: { knobs: { design: majority }, do: "p@500 w@1000 b@1020", untilMs: 3600 }
     options:
-      - say: n1, and one machine in Rome
+      - id: n1-and-one-machine-in-rome
+        say: n1 and one in Rome
         why: Nobody can tell n1 about the vote in Rome.
         truth: n1 is leader and see two-leaders and bob.write ok
-      - say: only n1, because it still runs
+      - id: only-n1-because-it-still-runs
+        say: Only n1
         why: Rome cannot see that. It hears nothing from n1, and its three votes are enough for a new leader.
         misconceptions: [partition-means-split-brain]
         truth: n1 is leader and not see two-leaders
-      - say: only one machine in Rome
+      - id: only-one-machine-in-rome
+        say: Only one machine in Rome
         why: n1 would have to know that it was replaced, and nobody can tell it.
         misconceptions: [both-sides-have-a-leader]
         truth: not n1 is leader and bob.write ok
-      - say: nobody, until the cable is repaired
+      - id: nobody-until-the-cable-is-repaired
+        say: Nobody
         why: Rome has three of the five votes, which is enough for a new leader.
         truth: not n1 is leader and not bob.write ok
   - id: four
@@ -105,73 +113,83 @@ predictions:
       do: "p@500 w@1000 b@1020"
       untilMs: 3600
     options:
-      - say: Both. Each city has half of the machines.
+      - id: both-each-city-has-half-of-the-machines
+        say: Both
         why: If half were enough, both cities would have enough, and that would be split brain again.
         misconceptions: [both-sides-have-a-leader, four-survive-more-than-three]
         truth: alice.write ok and bob.write ok
-      - say: Only Alice. n1 leads already.
-        why: n1 needs three copies of each order, and it reaches two machines.
+      - id: only-alice-n1-leads-already
+        say: Only Alice
+        why: n1 needs three replicas for each order, and it reaches two machines.
         misconceptions: [four-survive-more-than-three]
         truth: alice.write ok and not bob.write ok
-      - say: Only Bob. Rome elects a new leader.
-        why: Rome tries, again and again. Each time its leader gets two votes and needs three.
+      - id: only-bob-rome-elects-a-new-leader
+        say: Only Bob
+        why: Rome tries, again and again. Each time a candidate gets two votes and needs three.
         misconceptions: [both-sides-have-a-leader]
         truth: bob.write ok and not alice.write ok
-      - say: Nobody, although all four run.
+      - id: nobody-although-all-four-run
+        say: Nobody
         why: More than half of four is three, and neither city has three.
         truth: alice.write unknown and bob.write unknown and servers is up
+  - id: quorum-heals
+    ask: Five machines need a quorum. In a partition Alice orders at the old leader in Berlin, and Bob in Rome. Then it heals. Whose confirmed order is lost?
+    run: { knobs: { design: majority }, do: p@500 w@1000 b@1020 h@3500, untilMs: 5000 }
+    options:
+      - say: Alice's
+        why: Her order is deleted, but it never reached a quorum, so it was never confirmed.
+        truth: see acked-write-lost by alice
+      - say: Nobody's
+        why: Only Bob's order was confirmed, and every replica ends up with it.
+        truth: not see acked-write-lost and servers has b="B"
+      - say: Bob's
+        why: Three replicas have his order, and a machine without it cannot win their votes.
+        truth: see acked-write-lost by bob
 
 goals:
   - id: brain
     say: Two machines take orders at once
     steps:
-      - { say: the cable is cut, when: faulty }
+      - { say: there is a partition, when: faulty }
       - { say: n1 and n3 both lead (★), when: n1 is primary and n3 is primary }
       - { say: both confirm an order, when: alice.write ok after cut and bob.write ok after cut }
     tips:
       - n3 takes over when it has heard nothing from n1 for a while.
-      - Cut the cable, and let time run until n3 has a star. Then let both order.
+      - Partition the network, and let time run until n3 has a star. Then let both order.
       - Press p and space. When n3 has a star, press w and b.
     solution: p@500 w@1500 b@1520
     wrong:
-      - { do: w@1000 b@1020, because: "Without a cut everybody hears n1, and nobody takes over." }
-      - { do: w@500 b@500 p@1000, because: "Both orders were confirmed before the cut, by n1." }
+      - { do: w@1000 b@1020, because: "Without a partition everybody hears n1, and nobody takes over." }
+      - { do: w@500 b@500 p@1000, because: "Both orders were confirmed before the partition, by n1." }
   - id: late
-    say: A confirmed order is lost, and no cable was cut
+    say: Lose a confirmed order
     steps:
       - { say: n1 was frozen, when: did pause and not did cut }
       - { say: Alice's order is confirmed, when: alice.write ok }
       - { say: her order is lost, when: see acked-write-lost by alice }
     tips:
-      - The order has to wait at n1 while n1 is frozen.
+      - What does n1 read first when it wakes, the order or the news of the failover?
       - Freeze n1 first, and let Alice order before you let time run.
       - Start again with !. Press z, then w, then space, and wait until n1 wakes.
     solution: z@500 w@500
     wrong:
-      - { do: w@500 z@700, because: "n1 had sent the copies before it froze, so the others have the order." }
+      - { do: w@500 z@700, because: "n1 had replicated the order before it froze, so the others have the order." }
       - { do: z@500 w@2000, because: "n1 first read that somebody else had taken over, and passed the order on." }
   - id: one-side
-    say: One city goes on during the cut
+    say: Keep Rome in business
     steps:
-      - { say: one city has more than half, when: not knob size=four }
-      - { say: the cable is cut, when: faulty }
-      - { say: an order is confirmed, when: alice.write ok or bob.write ok }
+      - { say: there is a partition, when: faulty }
+      - { say: Bob's order is confirmed, when: bob.write ok after cut }
+    lost:
+      - { when: bob.write unknown and not knob size=five, because: "Rome does not have more than half of the machines." }
     tips:
-      - One city needs more than half of the machines.
-      - Change the number of machines with n before you cut the cable.
-      - Press n, then p, w, b and space.
-    solution: { knobs: { design: majority, size: three }, do: p@500 w@1000 b@1020 }
+      - An odd number gives one city a quorum. Which city?
+      - Berlin has two machines, so Rome needs three.
+      - Press n until there are five, then p, b and space.
+    solution: { knobs: { design: majority, size: five }, do: p@500 b@520 }
     wrong:
-      - {
-          knobs: { design: majority, size: four },
-          do: p@500 w@1000 b@1020,
-          because: "Two against two: neither city has three of four.",
-        }
-      - {
-          knobs: { design: majority, size: four },
-          do: w@500 p@1000,
-          because: "Alice ordered before the cut. Now nobody can.",
-        }
+      - { knobs: { design: majority, size: four }, do: p@500 b@520, because: "Neither city has three of the four." }
+      - { knobs: { design: majority, size: three }, do: p@500 b@520, because: "Two of the three are in Berlin." }
 
 claims:
   - id: failover-loses

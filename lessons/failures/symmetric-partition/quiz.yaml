@@ -4,32 +4,32 @@ items:
     stem: A monitor reports split brain in a database. What has happened, if that is true?
     misconceptions: [partition-means-split-brain]
     options:
-      - say: The machines could not reach each other.
+      - say: The machines lost contact with each other.
         why: That is a partition. With a vote by majority there is a partition and no split brain.
         misconception: partition-means-split-brain
-      - say: Two machines thought that they were the leader.
+      - say: Two machines thought they led.
         why: That is harmless as long as only one of them can confirm anything.
         misconception: both-sides-have-a-leader
-      - say: Two machines led, and both confirmed orders.
+      - say: Two leaders confirmed writes.
         right: true
         why: Both said yes to customers, and nobody knew of the other. A frozen machine is enough to cause it.
-      - say: The copies were different for a moment.
-        why: Copies differ whenever news is on its way. That is normal.
+      - say: The replicas differed.
+        why: Replicas differ whenever news is on its way. That is normal.
   - id: heals
     kind: single
-    stem: Five machines vote. n1 leads and is cut off with n2, and the others elect n3. Then the cable is repaired. What happens to n1's new orders?
+    stem: Five machines vote. n1 leads and is cut off with n2, and the others elect n3. Then the partition heals. What happens to n1's new orders?
     misconceptions: [partition-means-split-brain, both-sides-have-a-leader, four-survive-more-than-three]
     options:
-      - say: Somebody has to merge them by hand.
+      - say: They are merged by hand.
         why: There is nothing to merge. The small side could not confirm any order.
         misconception: partition-means-split-brain
-      - say: They are deleted, and none of them was confirmed.
+      - say: They are deleted.
         right: true
-        why: A confirmed order has three copies. n1's new orders had two at most, so nobody was told yes.
+        why: A confirmed order has three replicas. n1's new orders had two at most, so nobody was told yes.
       - say: They stay if n1 wrote last.
         why: Time does not decide here. What three of five machines have counts.
         misconception: both-sides-have-a-leader
-      - say: They stay, because n1 was the leader.
+      - say: They stay.
         why: n1 has lost the vote without knowing it. It follows the new leader and copies its list.
         misconception: both-sides-have-a-leader
   - id: how-many
@@ -51,7 +51,7 @@ items:
         misconception: four-survive-more-than-three
   - id: line
     kind: line
-    stem: Three databases. Which line allows two primaries during a cut?
+    stem: Three databases. Which line allows two primaries during a partition?
     language: yaml
     misconceptions: [partition-means-split-brain, both-sides-have-a-leader]
     code: |
@@ -66,15 +66,30 @@ items:
         stop_if: hears_no_member_for 8s
     options:
       - line: 3
-        why: A longer wait gives fewer false alarms. A cut that lasts longer still makes two primaries.
+        why: A longer wait gives fewer false alarms. A partition that lasts longer still makes two primaries.
       - line: 4
         right: true
         why: One member that hears nothing is enough to name a new primary. More than half of them should have to agree.
         misconception: both-sides-have-a-leader
       - line: 5
-        why: The newest copy is the best candidate. The question is whether anybody should be promoted.
+        why: The newest replica is the best candidate. The question is whether anybody should be promoted.
       - line: 7
         why: This line decides how much is lost. It does not name a second primary.
       - line: 9
         why: This line helps. It stops a primary that is cut off alone.
         misconception: partition-means-split-brain
+  - id: causes
+    kind: multiple
+    stem: Two groups of healthy machines cannot reach each other. What can cause that?
+    options:
+      - say: A failed router
+        right: true
+        why: Everything that it connected falls apart into groups.
+      - say: A wrong firewall rule
+        right: true
+        why: Configuration changes are a common cause of partitions.
+      - say: Maintenance on a fibre link
+        right: true
+        why: That is how GitHub's partition of 2018 began.
+      - say: An even number of machines
+        why: That can leave both sides without a quorum, but it does not separate them.

@@ -1,0 +1,73 @@
+# A cluster survives the loss of a city only if that city has less than half of the votes.
+nodes:
+  n1..n6: { role: store }
+  alice: { role: client }
+roles:
+  client: { protocol: client, config: { timeoutMs: 150, retries: 8, idempotencyKeys: true } }
+  store: { protocol: raft, config: { electionTimeoutMs: [200, 400], heartbeatMs: 100, forward: true } }
+groups: { berlin: [n1..n3], rome: [n4, n5], beyond-berlin: [n4..n6, alice], beyond-rome: [n1..n3, n6, alice] }
+network: { latencyMs: 10, fifo: true }
+openAtMs: 500
+untilMs: 2700
+map:
+  - "n1        n6        n4"
+  - "n2                  n5"
+  - "n3       alice        "
+titles: [Berlin, Oslo, Rome]
+cards:
+  store: ["{role}"]
+words: { leader: leads, follower: follows, candidate: elect me, answered: confirmed, unanswered: no answer }
+story:
+  asks write: "{client} sends an order"
+  answered write: "{client}'s order is confirmed"
+  asks again: ""
+  lost request: ""
+  cannot reach: ""
+  two-leaders: ""
+  false-suspicion: ""
+  diverged: ""
+  refused-at-live-node: ""
+keys:
+  w: { do: write(alice a A), label: Alice orders }
+  p: { do: "cut(berlin|beyond-berlin)", label: isolate Berlin, tells: A partition isolates Berlin }
+  P: { do: "cut(rome|beyond-rome)", label: isolate Rome, tells: A partition isolates Rome }
+  k: { do: "crash(n1,n4)", label: kill two, tells: n1 and n4 crash }
+knobs:
+  berlin:
+    key: b
+    label: Berlin
+    initial: three
+    values:
+      one: { label: "1", without: [n2, n3] }
+      two: { label: "2", without: [n3] }
+      three: { label: "3" }
+  oslo:
+    key: o
+    label: Oslo
+    values:
+      none: { label: "0", without: [n6] }
+      one: { label: "1" }
+  rome:
+    key: r
+    label: Rome
+    values:
+      one: { label: "1", without: [n5] }
+      two: { label: "2" }
+
+puzzle:
+  say: Take orders on all days
+  days:
+    berlin: { say: Berlin is isolated, do: p@600 w@1200 }
+    rome: { say: Rome is isolated, do: P@600 w@1200 }
+    crashes: { say: two machines crash, do: k@600 w@1200 }
+  steps:
+    - { say: orders confirmed, when: alice.write ok, now: "{ok of alice} of 1" }
+  tips:
+    - Without its largest city, does the cluster still have a quorum?
+    - Two crashes call for five machines, and no city may have half of them.
+    - Press b twice, then o, r and space.
+  solution: { knobs: { berlin: two, oslo: one, rome: two } }
+  wrong:
+    - { knobs: { oslo: one, rome: two }, because: "The quorum of six is four, and only three are outside Berlin." }
+    - { knobs: { berlin: two, rome: two }, because: "With two cities, one always has at least half of the votes." }
+    - { knobs: { berlin: one, oslo: one }, because: "Three machines survive the loss of a city, but not two crashes." }
