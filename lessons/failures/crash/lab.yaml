@@ -29,7 +29,9 @@ map:
   - "bob       n2          n5"
 cards:
   store: ["{allergy}"]
-words: { no allergy: "-", unanswered: no answer }
+cardSets:
+  suspects: { store: [suspects, "{suspects}"] }
+words: { no suspects: nobody, no allergy: "-", unanswered: no answer }
 story:
   asks write: "{client} sends the note to {at}"
   answered write: "{client}'s note is saved"
@@ -37,7 +39,7 @@ story:
   answered read: "{client} reads: {value}"
   unanswered: "{client} gives up without an answer"
   refused read: n2 is still copying, so it says no
-  suspect: "{node} {takes|take} {whom} for dead"
+  suspect: "{node} {suspects|suspect} {whom}"
   trust: "{node} {hears|hear} {whom} again"
   has copied what the others hold: "{node} has copied the notes"
   stale-read: "{by} does not see the note"
@@ -51,9 +53,10 @@ keys:
     tells: Alice notes nuts, and n3 will miss it
   r: { do: read(bob allergy), label: look it up }
   e: { do: "crash(n2)@0 restart(n2 disk-lost)@600", label: new disk, tells: "n2 gets a new, empty disk" }
+  o: { do: "crash(n2) restart(n2)@600", label: reboot n2, tells: n2 crashes and reboots }
   k: { do: crash(n1), label: kill n1, tells: n1 crashes }
   K: { do: "crash(n1,n3)", label: kill n1 and n3, tells: n1 and n3 crash }
-  p: { do: "cut(n3|others)", label: cut n3 off, tells: n3 is cut off }
+  p: { do: "cut(n3|others)", label: isolate n3, tells: A partition isolates n3 }
 knobs:
   size:
     key: n
@@ -75,14 +78,17 @@ predictions:
     ask: Alice's note is on n1 and n2. Then n2 gets a new, empty disk. When it is back, n1 crashes. n2 and n3 are running. What does Bob read?
     run: { do: "w@400 e@1000 k@2200 r@2400", untilMs: 4500 }
     options:
-      - say: Nuts. Two of three had saved the note.
+      - id: nuts-two-of-three-had-saved-the-note
+        say: Nuts
         why: They had, but one of the two has crashed and the other has forgotten.
         misconceptions: [restarting-is-enough]
         truth: bob.read ok ="nuts"
-      - say: Nothing. No allergy is known.
+      - id: nothing-no-allergy-is-known
+        say: No allergy is known
         why: n2 has forgotten the note, and n3 never had it. Two of three answered, so the answer counts.
         truth: bob.read ok =null
-      - say: No answer. n2 is known to be empty.
+      - id: no-answer-n2-is-known-to-be-empty
+        say: He gets no answer at all
         why: Nobody knows. The others heard nothing for a moment, and then n2 was back.
         misconceptions: [crashes-are-noticed]
         truth: bob.read unknown or bob.read fail
@@ -90,31 +96,47 @@ predictions:
     ask: Two machines, and both have the note. n1 crashes, and Bob asks n2. What does he get?
     run: { knobs: { size: two }, do: "write(alice allergy nuts)@400 k@800 r@1500", untilMs: 3800 }
     options:
-      - say: Nuts. n2 has the note.
+      - id: nuts-n2-has-the-note
+        say: Nuts
         why: n2 has it, but a reader has to hear from more than half. Of two machines, that is both.
         misconceptions: [one-spare-is-enough]
         truth: bob.read ok ="nuts"
-      - say: No answer, as long as n1 is down.
+      - id: no-answer-as-long-as-n1-is-down
+        say: No answer
         why: More than half of two is two, and n2 cannot tell a dead n1 from one that is cut off.
         truth: bob.read unknown
-      - say: An error, because n2 knows that n1 is dead.
+      - id: an-error-because-n2-knows-that-n1-is-dead
+        say: The error "n1 is dead"
         why: n2 does not know that. It has heard nothing for a while, and a broken cable sounds the same.
         misconceptions: [crashes-are-noticed]
         truth: bob.read fail
+  - id: reboot
+    ask: Alice's note is on the disks of n1 and n2. n2 crashes and reboots. Then n1 crashes for good. Bob reads from n2 and n3. What does he get?
+    run: { do: "w@400 o@1000 k@2200 r@2400", untilMs: 3200 }
+    options:
+      - say: Nuts
+        why: n2 lost its memory, but the note was on its disk.
+        truth: bob.read ok ="nuts"
+      - say: No allergy is known
+        why: n3 knows of none, but the newer of the two answers counts.
+        truth: bob.read ok =null
+      - say: He gets no answer at all
+        why: n2 is back, so two of the three can answer.
+        truth: not bob.read ok
 
 goals:
   - id: suspect
-    say: A running machine is taken for dead
+    say: A running machine is suspected
     steps:
       - { say: n1 is dead and was noticed, when: 'n1 is down and (n2 shows suspects=n1 or n2 shows suspects="n1 n3")' }
       - { say: n3 runs and seems dead, when: see false-suspicion at n3 }
     tips:
-      - A machine is taken for dead when nobody hears it for 0.3 s.
-      - Kill n1 and let time run. Then cut n3 off, and let time run again.
+      - A machine is suspected when nobody hears it for 0.3 s.
+      - Kill n1 and let time run. Then isolate n3, and let time run again.
       - Press k, p and space.
     solution: k@500 p@1000
     wrong:
-      - { do: k@500, because: "n1 is taken for dead, and it is dead. n3 can still be heard." }
+      - { do: k@500, because: "n1 is suspected, and it is dead. n3 can still be heard." }
       - { do: k@500 p@1000 heal@1100, because: "The cable was back before 0.3 s were over." }
   - id: kept
     say: Bob reads nuts after all
@@ -122,10 +144,14 @@ goals:
       - { say: the note is saved, when: alice.write ok }
       - { say: n2 has a new disk, when: did restart and n2 is up }
       - { say: n1 is down, when: n1 is down }
-      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2' }
+      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2 after restart and n2 has allergy="nuts"' }
+    lost:
+      - { when: did restart and not alice.write invoked, because: "The note has to be saved before the disk is replaced." }
+      - when: did restart and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
+        because: n1 is down, and n2 has not copied the note from it.
     tips:
       - n2 must not answer before it knows what the others know.
-      - Switch g, and give n2 time to copy before you kill n1.
+      - n2 can only copy the note while n1 is still up.
       - Press g, w and space. Then e, wait until n2 has its note back, then k and r.
     solution: { knobs: { rejoin: copies }, do: w@400 e@1000 k@2200 r@2400 }
     wrong:
@@ -144,10 +170,13 @@ goals:
     say: Two machines crash, and Bob reads nuts
     steps:
       - { say: n1 and n3 are down, when: "n1,n3 is down" }
-      - { say: Bob reads nuts, when: 'bob.read ok ="nuts"' }
+      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" after crash' }
+    lost:
+      - when: n1,n3 is down and bob.read unknown and not knob size=five
+        because: The replicas that are left are not more than half, so there is no quorum.
     tips:
       - More than half of the machines have to be left.
-      - Two are dead, so three must be left. How many is that together?
+      - The survivors must outnumber the two that crash.
       - Press n until there are five. Then w, space, K and r.
     solution: { knobs: { size: five }, do: w@400 K@1200 r@1600 }
     wrong:

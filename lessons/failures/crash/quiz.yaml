@@ -1,19 +1,19 @@
 items:
   - id: how-many
     kind: single
-    stem: A store should go on after any one machine crashes. How many machines does it need?
+    stem: A database with majority quorums should go on after any one machine crashes. How many machines does it need?
     misconceptions: [crashes-are-noticed, restarting-is-enough, one-spare-is-enough]
     options:
-      - say: two, so that one is left
+      - say: two
         why: The one that is left cannot know whether the other is dead or cut off.
         misconception: one-spare-is-enough
-      - say: two, if the other one waits long enough
+      - say: two, with a long timeout
         why: A machine that is cut off is silent for just as long, and may be working.
         misconception: crashes-are-noticed
       - say: three
         right: true
         why: Two are left, and two of three are more than half.
-      - say: one that restarts quickly
+      - say: one, with quick restarts
         why: While it restarts, nobody can answer.
         misconception: restarting-is-enough
   - id: restart
@@ -21,16 +21,16 @@ items:
     stem: One of three machines comes back after a crash, with a new, empty disk. What now?
     misconceptions: [restarting-is-enough]
     options:
-      - say: Let it answer. The other two have everything.
-        why: A reader may ask the empty machine and one that missed a write. That is how Bob served nuts.
+      - say: Let it answer right away.
+        why: A reader may ask the empty machine and one that missed a write.
         misconception: restarting-is-enough
-      - say: Let it copy from the others, and count it then.
+      - say: Let it answer once it has copied all the data.
         right: true
         why: After that it knows what it had promised to keep.
-      - say: Let it answer, and compare copies every hour.
+      - say: Let it answer, and sync it every hour.
         why: Until the first comparison, it answers without knowing anything.
         misconception: restarting-is-enough
-      - say: Let it take only new notes.
+      - say: Let it take only new writes.
         why: It would still lack the old notes, and some of them are left on one machine only.
   - id: line
     kind: line
@@ -68,10 +68,10 @@ items:
     high: It is shorter. The 10 s are counted from the last heartbeat, and that came before the crash.
   - id: new-disks
     kind: single
-    stem: All three machines need new, empty disks. How do you lose nothing?
+    stem: Each note is on two of three replicas. All three need new, empty disks. How do you lose nothing?
     misconceptions: [restarting-is-enough]
     options:
-      - say: One at a time. It copies before the next one starts.
+      - say: One at a time, refilling each.
         right: true
         why: Every note is on two machines. So one is always there to copy from.
       - say: One at a time, an hour apart.
@@ -84,14 +84,27 @@ items:
         why: Then nobody is left to copy from.
   - id: frozen-again
     kind: single
-    stem: Whoever is silent for one second is taken for dead. n2 freezes for two seconds, then goes on. What do the others think?
+    stem: A machine that is silent for one second is suspected. n2 freezes for two seconds, then goes on. What do the others think?
     misconceptions: [crashes-are-noticed]
     options:
-      - say: That it is slow.
+      - say: That it is slow, then that it is healthy.
         why: To know that, they would have to hear from it. A frozen machine says nothing.
         misconception: crashes-are-noticed
-      - say: First that it is dead, then that it runs.
+      - say: That it is dead, then that it runs.
         right: true
         why: After a second of silence they take it for dead. When it wakes, they hear its heartbeats again.
       - say: That it is dead, for good.
         why: They only suspect it. When they hear its heartbeats again, they take it back.
+  - id: fail-stop
+    kind: multiple
+    stem: A server has not answered a heartbeat for a minute. What do you know for certain?
+    options:
+      - say: It has stopped running.
+        why: That would need fail-stop. On a real network it may be behind a partition.
+      - say: It takes no more writes.
+        why: Clients on its side of a partition may still reach it.
+      - say: It will not come back.
+        why: That is the crash-stop model. Real machines reboot.
+      - say: It, or the way to it, has a problem.
+        right: true
+        why: Silence tells you no more than that. So its replacement must be safe even if it is alive.

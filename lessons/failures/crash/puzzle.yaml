@@ -1,0 +1,52 @@
+# Two majorities may share a single replica, so one lost disk is enough however large the cluster is.
+nodes:
+  n1..n5: { role: store }
+  alice: { role: client, at: n3 }
+  bob: { role: client, at: n3 }
+roles:
+  client: { protocol: client, config: { stick: true, timeoutMs: 1000 } }
+  store:
+    protocol: quorum
+    config: { n: 5, r: 3, w: 3, hintedHandoff: false, readRepair: off, antiEntropyMs: 0, replicaTimeoutMs: 60000 }
+network: { latencyMs: 20, fifo: true }
+untilMs: 2000
+map:
+  - "n1      alice      n4"
+  - "         n3          "
+  - "n2       bob       n5"
+titles: [rack A, rack B]
+cards:
+  store: ["{allergy}"]
+words: { no allergy: "-", unanswered: no answer }
+story:
+  asks write: "{client} sends the note to {at}"
+  answered write: "{client}'s note is saved"
+  asks read: "{client} asks {at} about allergies"
+  answered read: "{client} reads: {value}"
+  stale-read: "{by} does not see the note"
+  refused-at-live-node: ""
+  diverged: ""
+  converged: ""
+keys:
+  w: { do: write(alice allergy nuts), label: note nuts }
+  r: { do: read(bob allergy)@10, label: read }
+  a: { do: "crash(n1,n2,n4,n5) restart(n4,n5)", label: only A off, tells: "Rack A is off, rack B is on" }
+  b: { do: "crash(n1,n2,n4,n5) restart(n1,n2)", label: only B off, tells: "Rack B is off, rack A is on" }
+  e: { do: crash(n3) restart(n3 disk-lost), label: empty disk for n3, tells: "n3 gets a new, empty disk" }
+
+puzzle:
+  say: Prove the vendor wrong
+  steps:
+    - { say: the note is saved, when: alice.write ok }
+    - { say: then Bob reads nothing, when: see stale-read by bob }
+  lost:
+    - when: n1 has allergy="nuts" and n4 has allergy="nuts"
+      because: Both racks have the note, so any three replicas include one that remembers it.
+  tips:
+    - How few replicas can the write and the read have in common?
+    - Write with one rack and read with the other. Then only n3 is in both quorums.
+    - Press a, w and space. Once the note is saved, press b, e and r.
+  solution: a@0 w@0 b@1000 e@1000 r@1000
+  wrong:
+    - { do: a@0 w@0 b@1000 r@1000, because: "n3 is in both quorums, and it still has the note." }
+    - { do: a@0 w@0 e@1000 r@1000, because: "n3 has forgotten the note, but rack B remembers it." }
