@@ -32,8 +32,12 @@ map:
   - "                  monitor"
 cards:
   sender: ["sent {sent}"]
-  archive: ["has {kept}", "misses {missing}"]
+  archive: ["has {kept}", "{missing} missing"]
   monitor: ["office {office}"]
+cardSets:
+  log:
+    sender: ["{unconfirmed} queued"]
+    archive: ["log: {ends}"]
 words: { nothing: "?", silent: "??", no missing: "" }
 called: { till: the till, tills: the tills }
 story:
@@ -68,14 +72,14 @@ knobs:
       "on": { label: "yes", set: { sender.reportTo: monitor } }
   acks:
     key: g
-    label: confirm
+    label: acks
     restarts: true
     values:
       "off": { label: "no" }
       "on": { label: "yes", set: { archive.acknowledge: true, sender.confirm: acknowledged } }
   again:
     key: m
-    label: send again
+    label: retries
     restarts: true
     values:
       "off": { label: "no" }
@@ -95,6 +99,14 @@ keys:
       label: lose the next sale,
       tells: The next sale will be lost,
     }
+  a:
+    do: drop(acknowledge to till)@when(sent acknowledge to till)
+    label: lose the next ack
+    tells: The next ack will be lost
+  z:
+    do: omit(office receive) omit(office receive 0)@700
+    label: deaf for 0.7 s
+    tells: The office drops everything for 0.7 s
   x: { do: omit(office receive 0.3), label: lose 30 %, tells: The office loses 30 % of what comes }
   o:
     {
@@ -107,33 +119,39 @@ predictions:
     ask: The office is busy and loses 30 % of what it receives. The tills send 40 sales. What do you see in the end?
     run: { knobs: { stage: stream }, do: x@250, untilMs: 4200 }
     options:
-      - say: 'The monitor says "down".'
+      - id: the-monitor-says-down
+        say: "\"Down\", and sales missing"
         why: The office still sends its heartbeats, and that is all the monitor looks at.
         truth: monitor shows office=silent
         misconceptions: [running-machines-lose-nothing]
-      - say: 'The monitor says "up", and all sales are there.'
+      - id: the-monitor-says-up-and-all-sales-are-there
+        say: "\"Up\", and all 40 sales"
         why: Somebody would have to send the lost sales again, and nobody knows that they are lost.
         truth: monitor shows office=up and measure fact kept of office >= 40
         misconceptions: [checksums-find-what-is-missing]
-      - say: 'The monitor says "up", and sales are missing.'
+      - id: the-monitor-says-up-and-sales-are-missing
+        say: "\"Up\", and sales missing"
         why: The office runs and sends its heartbeats. Nobody counts the sales.
         truth: monitor shows office=up and measure fact kept of office <= 36
   - id: last-record
-    ask: Now each sale has a number, and the office looks for gaps. A till sends five sales, and the fifth is lost. Then the shop closes. What does the office miss?
+    ask: Now each sale has a sequence number, and the office looks for gaps. A till sends five sales, and the fifth is lost. Then the shop closes. What happens at the office?
     run: { knobs: { numbers: watch }, do: w@300 w@400 w@500 w@600 d@690 w@700, untilMs: 2000 }
     options:
-      - say: Sale 5
+      - id: sale-5
+        say: It reports sale 5 missing
         why: The office has sales 1 to 4. It has never heard of a fifth.
         truth: office shows missing=1
-      - say: Nothing
+      - id: nothing
+        say: It notices nothing
         why: It has sales 1 to 4, and there is no gap between them.
         truth: office shows missing=0 and office shows kept=4
-      - say: Nothing, the till sends it again
+      - id: nothing-the-till-sends-it-again
+        say: It gets sale 5 late
         why: To the till, sale 5 is done. It does not send it again.
         truth: office shows missing=0 and office shows kept=5
         misconceptions: [checksums-find-what-is-missing]
   - id: flip-or-drop
-    ask: Sales have a checksum now, but no number. Of five sales the second is lost, and the fourth arrives damaged. What does the office notice?
+    ask: Sales have a checksum now, but no sequence number. Of five sales the second is lost, and the fourth arrives damaged. What does the office notice?
     run:
       {
         knobs: { checksums: "on" },
@@ -151,13 +169,27 @@ predictions:
       - say: Only the lost one
         why: It is the other way round. The damaged sale came, and its checksum was wrong.
         truth: office shows damaged=0 and office shows kept=4
+  - id: deaf
+    ask: A till resends a sale every 0.2 s until it gets an ack. The office drops all it receives for 0.7 s, and does not check for duplicates. How often is the sale booked?
+    run: { knobs: { acks: "on", again: "on" }, do: z@250 w@300, untilMs: 1600 }
+    options:
+      - say: Never
+        why: The till keeps the sale until it has an ack, so it outlasts the failure.
+        truth: office shows kept=0
+      - say: Exactly once
+        why: Only the last attempt got through, and its ack ended the retries.
+        truth: office shows kept=1
+      - say: Five times
+        why: The till sent it five times, but the office dropped the first four.
+        truth: office shows kept=5
+
 goals:
   - id: tail
-    say: The office misses the last sale
+    say: Detect a lost last sale
     steps:
       - { say: a sale was lost, when: did drop }
       - { say: the till reports its count, when: knob counts=on }
-      - { say: the office misses one, when: measure fact missing of office >= 1 }
+      - { say: the office notices, when: measure fact missing of office >= 1 }
     tips:
       - The office must hear how many sales there should be.
       - Let the till report how many sales it has sent.
@@ -170,11 +202,12 @@ goals:
     say: 40 sales, each of them once
     knobs: { stage: stream }
     steps:
-      - { say: all 40 are sent, when: measure operations of tills = 40, now: "so far: {operations of tills}" }
       - { say: the office has 40, when: measure fact kept of office = 40, now: "so far: {fact kept of office}" }
+      - { say: none is there twice, when: not see duplicate-applied }
+      - { say: no retry is pending, when: measure fact unconfirmed of tills = 0 }
     tips:
       - Compare the two bars. Are sales missing, or does the office have too many?
-      - A sale without a confirmation has to be sent again. If only the confirmation was lost, the sale comes twice.
+      - A sale without an ack has to be sent again. If only the ack was lost, the sale comes twice.
       - Press g, m, e and space. Then wait for the last sale.
     solution: { knobs: { stage: stream, acks: "on", again: "on", memory: "on" }, do: o@250 }
     wrong:
@@ -186,9 +219,21 @@ goals:
       - {
           knobs: { stage: stream, acks: "on", again: "on" },
           do: o@250,
-          because: "After a lost confirmation the sale is there twice.",
+          because: "After a lost ack the sale is there twice.",
         }
       - { knobs: { stage: stream }, do: o@250, because: "Nobody notices anything." }
+  - id: twice
+    say: Book one sale twice
+    steps:
+      - { say: the log has a duplicate, when: see duplicate-applied }
+    tips:
+      - When does the till retry a sale that the office already has?
+      - To the till, a lost ack looks just like a lost sale.
+      - Press a, w and space.
+    solution: { knobs: { acks: "on", again: "on" }, do: a@300 w@400 }
+    wrong:
+      - { knobs: { acks: "on", again: "on" }, do: d@300 w@400, because: "The first attempt never arrived, so the retry is no duplicate." }
+
 claims:
   - id: silent-loss
     say: The office loses 30 % of what it receives, is shown as up all the time, and every sale is called done.

@@ -10,7 +10,7 @@ items:
       - say: The health check of the archive
         why: The archive is up and answers. Nobody asked it how many records it has.
         misconception: running-machines-lose-nothing
-      - say: The number of records, compared at both ends
+      - say: A count at both ends
         right: true
         why: The two numbers differ, wherever the records were lost.
       - say: The error counters of the network
@@ -21,20 +21,20 @@ items:
     stem: Which of these are omission failures?
     misconceptions: [running-machines-lose-nothing]
     options:
-      - say: A full buffer drops messages. The program runs on.
+      - say: A full buffer drops messages.
         right: true
         why: The machine is up and does not receive what has arrived.
       - say: A logger drops lines while it is busy.
         right: true
         why: It should send these lines, and it goes on without them.
-      - say: A server dies before it has handled a message.
+      - say: A server dies in mid-request.
         why: The server is gone, so this is a crash. A heartbeat shows it.
         misconception: running-machines-lose-nothing
       - say: An answer comes four seconds late.
         why: It did come. Being late is another kind of failure.
   - id: agent-config
     kind: line
-    stem: Records disappear when there are many, and nobody is told. Which line lets them?
+    stem: Records disappear when there are many, and nobody is told. Which line causes that?
     misconceptions: [running-machines-lose-nothing, checksums-find-what-is-missing]
     language: toml
     code: |
@@ -53,7 +53,7 @@ items:
         why: The connection is fine. Records are lost before they are sent.
         misconception: running-machines-lose-nothing
       - line: 5
-        why: A longer queue is full a little later. The next line says what happens then.
+        why: A longer queue is full a little later. Another line says what happens then.
       - line: 6
         right: true
         why: When the queue is full, new records are dropped without a word. Let the program wait, or count what it drops.
@@ -61,3 +61,16 @@ items:
     kind: run
     misconceptions: [checksums-find-what-is-missing]
     prediction: flip-or-drop
+  - id: when-to-ack
+    kind: single
+    stem: A message queue redelivers whatever is not acknowledged. Your worker may crash at any time. How do you book each sale exactly once?
+    options:
+      - say: Ack, then book it.
+        why: A crash in between loses the sale.
+      - say: Book it, then ack.
+        why: After a crash in between, the sale is redelivered and booked again.
+      - say: Book it if its id is new, then ack.
+        right: true
+        why: A crash causes a redelivery at worst, and the id makes that harmless.
+      - say: Ack, then book it if its id is new.
+        why: The id stops duplicates, but a crash after the ack still loses the sale.

@@ -1,0 +1,53 @@
+# Deduplication by sequence number drops new messages once the sender starts counting from 1 again.
+nodes:
+  till: { role: sender }
+  office: { role: archive }
+  monitor: { role: monitor }
+roles:
+  sender: { protocol: log-shipping, kind: client, config: { to: office, confirm: acknowledged, retransmitMs: 200 } }
+  archive: { protocol: log-shipping, config: { reportTo: monitor, acknowledge: true, deduplicate: true } }
+  monitor: { protocol: log-shipping }
+network: { latencyMs: 25 }
+model: counter
+initial: 0
+openAtMs: 200
+untilMs: 2000
+settlingMs: 300
+map:
+  - "till        office "
+  - "            monitor"
+cards:
+  sender: ["counter {sent}"]
+  archive: ["log: {ends}", "dropped {repeated}"]
+  monitor: ["office {office}"]
+called: { till: the till, office: the office }
+story:
+  asks: "A sale leaves {client}"
+  answered: The till gets its ack
+  applied: The office keeps a sale
+  duplicate recognised: The office knows that number, and drops the sale
+  lost request: The sale is lost
+  acked-write-lost: An acknowledged sale is missing
+  out-of-order: ""
+keys:
+  d:
+    do: drop(replicate from till)@when(sent replicate from till)
+    label: lose next sale
+    tells: The next sale will be lost
+  e: { do: crash(till) restart(till disk-lost), label: replace till, tells: A brand-new till takes over }
+  k: { do: crash(office) restart(office), label: reboot office, tells: The office reboots with its disk }
+  w: { do: add(till log 1), label: send a sale }
+
+puzzle:
+  say: Lose a sale anyway
+  steps:
+    - { say: the till gets an ack, when: till ok }
+    - { say: that sale is not in the log, when: see acked-write-lost }
+  tips:
+    - When does the office acknowledge a sale without keeping it?
+    - Make a new sale look like a duplicate. Where does its number come from?
+    - Press w and space. After the ack, press e and w.
+  solution: w@200 e@1000 w@1000
+  wrong:
+    - { do: d@200 w@200, because: "No ack came, so the till retried." }
+    - { do: w@200 k@1000, because: "The office had the sale on disk before it sent the ack." }
