@@ -25,11 +25,11 @@ map:
   - "                   "
   - "bob   n2      store"
 cards:
-  door: ["lock {token}"]
+  door: ["token {token}"]
   locks: ["{holder}"]
-  store: ["count {visitors}"]
-called: { locks: the lock service, store: the store }
-words: { no visitors: "0", no holder: free, no token: "-", nobody: free, answered: counted ✓, unanswered: no answer }
+  store: ["count {visitors}", "highest {fence}"]
+called: { locks: the lock service, store: the database }
+words: { no visitors: "0", no holder: free, no token: "-", no fence: "", nobody: free, answered: counted ✓, unanswered: no answer }
 story:
   after pause: "{node} freezes"
   after resume: "{node} wakes up"
@@ -37,13 +37,14 @@ story:
   asks read: "{client} asks how many came"
   answered read: "{client} reads: {value}"
   answered add: "{client}'s visitor is counted"
-  applied: "{by} writes the new number"
-  lease ran out: The lock's second is over
-  lease over: "{node} sees that its time is over"
-  lease over on arrival: "For {node} the lock is already over"
-  fenced off: "The store refuses an old number"
+  applied: "{by} writes the new count"
+  lease ran out: The lease expires
+  reads: "{node} has the lease and reads {value}"
+  lease over: "{node} sees that its lease has expired"
+  lease over on arrival: "For {node} the lease has already expired"
+  fenced off: "The database refuses an old token"
   acked-write-lost: "{by}'s visitor is missing"
-  split-brain: "{nodes} both have the lock"
+  split-brain: "{nodes} both use the lease"
   two-leaders: ""
   false-suspicion: ""
   lost-update: ""
@@ -66,112 +67,136 @@ keys:
   I: { do: clock(n1 stepMs=-1500), label: n1's clock is behind, tells: n1's clock is 1.5 s behind }
   k:
     do: crash(n1)@when(locks shows holder=n1)
-    label: kill n1
-    tells: n1 dies as soon as it has the lock
+    label: kill n1 at work
+    tells: n1 dies as soon as it has the lease
 knobs:
   fence:
     key: e
-    label: store looks at
+    label: fencing
     values:
-      "off": { label: nothing }
+      "off": { label: "off" }
       writes: { label: writes, set: { store.fence: writes } }
       all: { label: reads and writes, set: { store.fence: all } }
   check:
     label: a door looks at its clock
     values:
-      once: { label: when the lock comes }
+      once: { label: when the lease comes }
       again: { label: once more before it writes, set: { door.check: before-write } }
   term:
     key: o
-    label: lock ends
+    label: lease ends
     restarts: true
     values:
       second: { label: after 1 s }
       endless: { label: never, set: { locks.termMs: 0 } }
   told:
-    label: the lock says
+    label: the lease says
     values:
       duration: { label: for one second }
       deadline: { label: until when, set: { door.expiry: deadline } }
 predictions:
   - id: two-owners
-    ask: n1 has the lock and has read 0. It freezes for 1.2 s and goes on where it was. Meanwhile somebody comes to n2. How many visitors are counted?
+    ask: n1 has the lease and has read 0. It freezes for 1.2 s and goes on where it was. Meanwhile somebody comes to n2. What happens?
     run: { do: z@50 w@100 b@600 c@2500, untilMs: 3400 }
     options:
-      - say: Two. Only one door counts at a time.
-        why: The lock went to n2 when n1's second was over. Nobody could tell n1, because it was frozen.
+      - id: two-only-one-door-counts-at-a-time
+        say: Both are counted
+        why: The lease went to n2 when n1's second was over. Nobody could tell n1, because it was frozen.
         truth: store has visitors=2
         misconceptions: [late-is-harmless]
-      - say: One. The other is missing.
+      - id: one-the-other-is-missing
+        say: One count is overwritten
         why: Both doors read 0, added one, and wrote 1.
         truth: store has visitors=1 and alice.add ok and bob.add ok
-      - say: One. n2 waits for n1 for ever.
-        why: The lock ends after a second, so that nobody waits for a dead door.
+      - id: one-n2-waits-for-n1-for-ever
+        say: n2 waits for n1 for ever
+        why: The lease ends after a second, so that nobody waits for a dead door.
         truth: not bob.add ok
   - id: late-write
-    ask: n1 looks at its clock right before it writes, and is in time. But the network delays its message by 0.9 s. How many visitors are counted?
+    ask: n1 looks at its clock right before it writes, and is in time. But the network delays its message by 0.9 s. What happens?
     run: { knobs: { check: again }, do: x@50 w@100 b@600 c@2500, untilMs: 3400 }
     options:
-      - say: Two. n1 wrote while it had the lock.
-        why: It sent the message in time. When the message arrived, n2 had the lock.
+      - id: two-n1-wrote-while-it-had-the-lock
+        say: Both are counted
+        why: It sent the message in time. When the message arrived, n2 had the lease.
         truth: store has visitors=2
         misconceptions: [late-is-harmless]
-      - say: One. The other is missing.
+      - id: one-the-other-is-missing
+        say: One count is overwritten
         why: n2 had read 0 before n1's message came, so both wrote 1.
         truth: store has visitors=1 and alice.add ok and bob.add ok
-      - say: One. The store refuses the late message.
-        why: It would have to know that the message is late. This store checks nothing.
+      - id: one-the-store-refuses-the-late-message
+        say: The late write is refused
+        why: It would have to know that the message is late. This database checks nothing.
         truth: store has visitors=1 and not alice.add ok
   - id: clock-ahead
-    ask: A lock says "until 10:15:01". It is 10:15:00, and n1's clock shows 10:15:02. Visitors come to n1 and to n2. Who is counted?
+    ask: A lease says "until 10:15:01". It is 10:15:00, and n1's clock shows 10:15:02. Visitors come to n1 and to n2. Who is counted?
     run: { knobs: { told: deadline }, do: i@50 w@100 b@300, untilMs: 4000 }
     options:
-      - say: both of them
-        why: n1 is so careful that it never starts. To n1 each lock is over on arrival.
+      - id: both-of-them
+        say: Both visitors
+        why: n1 is so careful that it never starts. To n1 each lease is over on arrival.
         truth: alice.add ok and bob.add ok
         misconceptions: [early-is-harmless]
-      - say: only the one at n2, after a wait
-        why: To n1 each lock is over. n2 has to wait until the lock service thinks so, too.
+      - id: only-the-one-at-n2-after-a-wait
+        say: Only the one at n2
+        why: To n1 each lease is over. n2 has to wait until the lock service thinks so, too.
         truth: not alice.add ok and bob.add ok and measure latency of bob >= 1200
-      - say: both, and then one gets lost
-        why: For that a lock would have to last too long. For n1 it ends too early.
+      - id: both-and-then-one-gets-lost
+        say: Both, but one is overwritten
+        why: For that a lease would have to last too long. For n1 it ends too early.
         truth: store has visitors=1 and alice.add ok and bob.add ok
+  - id: checked
+    ask: n1 has a lease of 1 s and freezes for 1.2 s at work. Before it writes, it checks its clock, and starts over if the lease has expired. Somebody comes to n2. What happens?
+    run: { knobs: { check: again }, do: z@50 w@100 b@600, untilMs: 3400 }
+    options:
+      - say: Both are counted
+        why: n1 saw that its lease had expired, took a new one, and read the count again.
+        truth: store has visitors=2
+      - say: One count is overwritten
+        why: n1's clock kept running during the pause, so the check caught it.
+        truth: store has visitors=1 and alice.add ok and bob.add ok
+      - say: n1 waits for n2 for ever
+        why: n2 gives the lease back as soon as it has written.
+        truth: not alice.add ok
+
 goals:
   - id: fenced
     say: n1 is late, and nobody is missing
     steps:
       - { say: n1's write was late, when: did release }
-      - { say: the store refused it, when: measure fact refused of store >= 1 }
+      - { say: the database refused it, when: measure fact refused of store >= 1 }
       - { say: both doors are done, when: alice.add ok and bob.add ok and not alice.add open and not bob.add open }
+    lost:
+      - when: alice.add ok and bob.add ok and store has visitors=1
+        because: n2 had only read, so the database did not know its token and accepted n1's late write.
     tips:
-      - The store must know that n2 has been there, although n2 has only read so far.
-      - Turn e until the store looks at reads, too.
-      - Press e twice, then x, w and space. Half a second later press b.
-    solution: { knobs: { fence: all }, do: x@50 w@100 b@600 }
+      - The database must know that n2 has been there, although n2 has only read so far.
+      - Let the database check the tokens of reads, too.
+      - Press e twice, then x, w, b and space.
+    solution: { knobs: { fence: all }, do: x@50 w@100 b@100 }
     wrong:
-      - { do: x@50 w@100 b@600, because: "The store checks nothing, so both doors write 1." }
+      - { do: x@50 w@100 b@600, because: "The database checks nothing, so both doors write 1." }
       - {
           knobs: { fence: writes },
           do: x@50 w@100 b@600,
-          because: "n2 had only read, so the store did not know its number yet.",
+          because: "n2 had only read, so the database did not know its token yet.",
         }
   - id: no-end
-    say: Nobody is counted any more
+    say: Bring n2 to a standstill
     steps:
-      - { say: the lock never ends, when: knob term=endless }
-      - { say: n1 is dead, when: n1 is down }
-      - { say: n2 has waited for 3 s, when: measure waiting of bob >= 3, now: "so far: {waiting of bob} s" }
+      - { say: n2 has waited for 3 s, when: measure waiting of bob >= 3 and n1 is down, now: "so far: {waiting of bob} s" }
     tips:
-      - Who gives the lock back if its owner is dead?
-      - n1 has to die while it has the lock. Then somebody has to come to n2.
-      - Press o, k, w, b and space.
+      - Who gives the lease back if its holder is dead?
+      - n1 has to die while it has the lease. Then somebody has to come to n2.
+      - Press k, w, b and space.
     solution: { knobs: { term: endless }, do: k@50 w@100 b@200 }
     wrong:
-      - { do: k@50 w@100 b@200, because: "The lock ended after a second, and n2 went on." }
-      - { knobs: { term: endless }, do: w@100 b@200, because: "n1 gave the lock back when it was done." }
+      - { knobs: { term: endless }, do: z@50 w@100 b@200, because: "n1 woke up and gave the lease back." }
+      - { knobs: { term: endless }, do: w@100 b@200, because: "n1 gave the lease back when it was done." }
 claims:
   - id: pause
-    say: A pause that is longer than the lock makes two owners, and one visitor is missing.
+    say: A pause that is longer than the lease makes two owners, and one visitor is missing.
     run: { do: z@50 w@100 b@600, untilMs: 3400 }
     seeds: 20
     expect: store has visitors=1 and alice.add ok and bob.add ok and see split-brain
@@ -191,7 +216,7 @@ claims:
     seeds: 20
     expect: store has visitors=1 and see split-brain
   - id: slow-clock-duration
-    say: Where the lock says how long it lasts, the same clock does no harm.
+    say: Where the lease says how long it lasts, the same clock does no harm.
     run: { knobs: { check: again }, do: I@50 z@50 w@100 b@600, untilMs: 5000 }
     seeds: 20
     expect: store has visitors=2 and not see split-brain
@@ -201,7 +226,7 @@ claims:
     seeds: 20
     expect: not alice.add ok and bob.add ok and not see two-leaders
   - id: endless
-    say: With a lock that never ends the frozen door does no harm.
+    say: With a lease that never ends the frozen door does no harm.
     run: { knobs: { term: endless }, do: z@50 w@100 b@600, untilMs: 5000 }
     seeds: 20
     expect: store has visitors=2 and not see two-leaders

@@ -1,0 +1,91 @@
+# No lease length suits both a long job and a crash. Renewal does, but it stops when the holder pauses.
+nodes:
+  alice: { role: client, at: n1 }
+  n1: { role: door }
+  locks: { role: locks }
+  db: { role: store }
+  n2: { role: door }
+  bob: { role: client, at: n2 }
+roles:
+  client: { protocol: client, config: { stick: true, timeoutMs: 5500 } }
+  door: { protocol: lease-holder, config: { store: db, workMs: 300, retryMs: 2000, repeat: true } }
+  locks: { protocol: lock-service }
+  store: { protocol: fenced-store }
+network: { latencyMs: 20 }
+model: counter
+initial: 0
+untilMs: 6000
+deadlineMs: 6000
+map:
+  - "alice n1      locks"
+  - "                   "
+  - "bob   n2       db  "
+cards:
+  door: ["token {token}"]
+  locks: ["{holder}"]
+  store: ["count {visitors}", "highest {fence}"]
+called: { locks: the lock service, db: the database }
+words:
+  { no visitors: "0", no holder: free, no token: "-", no fence: "", nobody: free, answered: counted ✓, unanswered: no answer }
+story:
+  asks add: "{client} lets somebody in at {at}"
+  answered add: "{client}'s visitor is counted"
+  reads: "{node} has the lease and reads {value}"
+  applied: "{by} writes the new count"
+  after resume: "{node} wakes up"
+  lease ran out: The lease expires
+  fenced off: The database refuses an old token
+  acked-write-lost: "{by}'s visitor is missing"
+  split-brain: "{nodes} both use the lease"
+  two-leaders: ""
+  false-suspicion: ""
+  lost-update: ""
+  refused-at-live-node: ""
+keys:
+  w: { do: add(alice visitors 1) add(bob visitors 1)@100, label: two visitors, tells: The museum opens }
+  k: { do: crash(n1), label: kill n1, tells: n1 crashes }
+  z: { do: pause(n1 2000), label: pause n1, tells: n1 pauses for 2 s }
+knobs:
+  job:
+    values:
+      short: {}
+      long: { set: { door.workMs: 2000 } }
+  lease:
+    key: o
+    label: lease
+    initial: three
+    values:
+      one: { label: 1 s }
+      three: { label: 3 s, set: { locks.termMs: 3000 } }
+      endless: { label: endless, set: { locks.termMs: 0 } }
+  renew:
+    key: r
+    label: renewal
+    values:
+      "off": {}
+      "on": { set: { door.renewMs: 400 } }
+  fence:
+    key: e
+    label: fencing
+    values:
+      "off": {}
+      "on": { set: { store.fence: all } }
+
+puzzle:
+  say: Keep counting
+  days:
+    slow: { say: counting takes 2 s, knobs: { job: long }, do: w@50 }
+    crash: { say: n1 crashes at work, do: w@50 k@250 }
+    pause: { say: n1 pauses for 2 s, do: w@50 z@250 }
+  steps:
+    - { say: the count ends at 2, when: db has visitors=2, on: [slow, pause] }
+    - { say: n2 is done within 2 s, when: measure latency of bob max <= 2000, now: "{latency of bob max} ms", on: [crash] }
+  tips:
+    - A crash calls for a short lease. How can a long job live with one?
+    - A busy door can renew its lease. A paused door cannot, and still writes when it wakes.
+    - Press o twice, then r, e and space.
+  solution: { knobs: { lease: one, renew: "on", fence: "on" } }
+  wrong:
+    - { knobs: { lease: one, fence: "on" }, because: "Each lease expires in mid-job, so the doors keep fencing each other off." }
+    - { knobs: { lease: one, renew: "on" }, because: "The pause stopped the renewals too, and nothing refused the late write." }
+    - { knobs: { renew: "on", fence: "on" }, because: "n2 has to wait until the dead door's lease expires." }
