@@ -25,20 +25,24 @@ charts:
   - title: people
     bars:
       - { say: know their platform, measure: ok }
-      - { say: got a no, measure: fail }
+      - { say: were rejected, measure: fail }
       - { say: have no answer, measure: unknown }
   - title: answers that came
     unit: ms
     bars:
       - { say: average, measure: latency of crowd mean }
-      - { say: 99 of 100 stay under, measure: latency of crowd p99 }
+      - { say: p99, measure: latency of crowd p99 }
+  - id: load
+    title: people
+    intervalMs: 500
+    rates: [{ say: served, measure: ok }, { say: not served, measure: unserved }]
 map:
   - "app                                 trains"
   - "                                          "
   - "alice crowd crowds                     bob"
 cards:
   app: ["sent {calls made}"]
-  trains: ["platform {platform}", "{queue} wait"]
+  trains: ["platform {platform}", "queue {queue}"]
 words: { nothing: "1", no queue: "", unanswered: gives up }
 story:
   asks read: "{client} asks for the platform"
@@ -68,23 +72,27 @@ knobs:
         set: { trains.processingMs: 1100, trains.processingMaxMs: 1500 }
   wait:
     key: j
-    label: app waits
+    label: timeout
     restarts: true
     values:
-      endless: { label: for ever }
+      endless: { label: none }
       one: { label: 1 s, set: { app.timeoutMs: 1000, app.retries: 1 } }
       half: { label: 0.5 s, set: { app.timeoutMs: 500, app.retries: 1 } }
       two: { label: 2 s, set: { app.timeoutMs: 2000, app.retries: 1 } }
+  adapt:
+    values:
+      "off": { label: a fixed timeout }
+      "on": { label: an adaptive timeout, set: { app.timeout: adaptive } }
   queue:
     values:
       endless: { label: everybody may wait }
       short: { label: twelve may wait, set: { trains.queueLimit: 12, trains.loadShedding: true } }
   memory:
     key: a
-    label: no answer
+    label: fallback
     values:
-      "off": { label: say nothing }
-      "on": { label: show the last one, set: { app.fallback: true } }
+      "off": { label: "off" }
+      "on": { label: last answer, set: { app.fallback: true } }
 keys:
   # Bob's change comes through first, also when all keys are pressed at once.
   w: { do: read(alice platform)@when(not bob.write open or trains is paused)+10, label: ask }
@@ -112,10 +120,11 @@ predictions:
         why: Nobody looks at the app for that long. They run on, and then no answer is measured.
         truth: measure latency of crowd mean >= 2501
   - id: impatient
-    ask: 8 people a second ask. The server can handle 12 requests a second, and needs 1.1 to 1.5 s for each. People wait for 3 s. The app waits for 1 s, and then asks the server once more. How many of 100 people learn their platform?
+    ask: 8 people a second ask. The server can handle 12 requests a second, and needs 1.1 to 1.5 s for each. People wait for 3 s. The app waits for 1 s, and then retries once. How many of 100 people learn their platform?
     run: { knobs: { who: crowd, speed: slow, wait: one }, untilMs: 16500 }
     options:
-      - say: All. 1.5 s is less than 3 s.
+      - id: all-1-5-s-is-less-than-3-s
+        say: Nearly all of them
         why: Each answer alone would be in time. But the app asks twice, and that is more than the server can handle.
         truth: measure ok of crowd >= 90
         misconceptions: [late-is-harmless]
@@ -123,32 +132,50 @@ predictions:
         why: It is fewer. The queue at the server grows all the time, so later people have no chance.
         truth: measure ok of crowd >= 40 and measure ok of crowd <= 89
       - say: About a quarter
-        why: The app asks again while the server still works on the first request, so the server has twice the work.
+        why: The app retries while the server still works on the first request, so the server has twice the work.
         truth: measure ok of crowd <= 39
   - id: refused
-    ask: 200 people ask a server that is too slow for them, and about 50 learn their platform. How many will it be if the server says no as soon as twelve are waiting?
+    ask: 200 people ask a server that is too slow for them, and about 50 learn their platform. How many will it be if the server rejects requests once twelve are waiting?
     run: { knobs: { who: crowds, speed: slow, queue: short }, untilMs: 16500 }
     options:
-      - say: Fewer than before, because some get a no.
-        why: Some get a no. But without them the others are served in time.
+      - id: fewer-than-before-because-some-get-a-no
+        say: Fewer than 40
+        why: Some are rejected. But without them the others are served in time.
         truth: measure ok of crowds <= 39
-      - say: As many as before. The server is no faster.
+      - id: as-many-as-before-the-server-is-no-faster
+        say: About 50 again
         why: It is no faster. But before, most of its answers came when people had left.
         truth: measure ok of crowds >= 40 and measure ok of crowds <= 60
         misconceptions: [late-is-harmless]
       - say: More than 100
         why: Nobody waits for long, so almost every answer finds somebody who still wants it.
         truth: measure ok of crowds >= 101
+  - id: adaptive
+    ask: A server needs 1.1 to 1.5 s. With a fixed timeout of 1 s, retries overload it. Now the timeout starts at 1 s and follows the measured latency. How many of 100 people are served?
+    run: { knobs: { who: crowd, speed: slow, wait: one, adapt: "on" }, untilMs: 16500 }
+    options:
+      - say: Nearly all of them
+        why: The first answers raise the timeout, and the needless retries stop.
+        truth: measure ok of crowd >= 90
+      - say: About half
+        why: Only the first few requests are retried, and the server has room for those.
+        truth: measure ok of crowd >= 40 and measure ok of crowd <= 89
+      - say: About a quarter
+        why: That happens if the timeout stays at 1 s.
+        truth: measure ok of crowd <= 39
+
 goals:
   - id: patient
     say: 90 of 100 learn their platform
     steps:
       - { say: all have asked, when: measure operations of crowd >= 100, now: "so far: {operations of crowd}" }
       - { say: 90 know their platform, when: measure ok of crowd >= 90, now: "so far: {ok of crowd}" }
+    lost:
+      - { when: measure unserved of crowd >= 11, because: "The timeout is shorter than a normal answer takes." }
     tips:
       - The server has time for 100 requests, but not for 200.
-      - The app should ask again only when an answer is really missing. How long does the slowest answer take?
-      - "Press j until the app waits for 2 s. Then press space."
+      - The app should retry only when an answer is really missing. How long does the slowest answer take?
+      - "Press j until the timeout is 2 s. Then press space."
     solution: { knobs: { who: crowd, speed: slow, wait: two }, untilMs: 16500 }
     wrong:
       - { because: The app asks twice for everybody., knobs: { who: crowd, speed: slow, wait: one }, untilMs: 16500 }
@@ -164,13 +191,13 @@ goals:
       - { say: Alice is told the old one, when: see stale-read by alice }
     tips:
       - The app can only show what it has seen before, so Alice has to ask twice.
-      - Between her two questions the platform has to change, and then the server has to freeze.
+      - Between her two requests the platform has to change, and then the server has to freeze.
       - "Press a, w and space. After the answer press b, then z, then w."
     solution: { knobs: { wait: one, memory: "on" }, do: w@500 b@1500 z@2500 w@2700, untilMs: 7000 }
     wrong:
-      - { because: "Without a memory the app says nothing.", do: w@500 b@1500 z@2500 w@2700, untilMs: 7000 }
+      - { because: "Without a fallback the app says nothing.", do: w@500 b@1500 z@2500 w@2700, untilMs: 7000 }
       - {
-          because: "The server answers, so the app does not need its memory.",
+          because: "The server answers, so the app does not need its fallback.",
           knobs: { wait: one, memory: "on" },
           do: w@500 b@1500 w@2700,
           untilMs: 7000,
@@ -187,7 +214,7 @@ claims:
     seeds: 5
     expect: measure latency of crowd mean <= 700 and measure latency of crowd p99 >= 2500 and measure unknown of crowd >= 7
   - id: impatient
-    say: An app that asks again after 1 s makes a slow server useless.
+    say: An app that retries after 1 s makes a slow server useless.
     run: { knobs: { who: crowd, speed: slow, wait: one }, untilMs: 16500 }
     seeds: 5
     expect: measure ok of crowd <= 35 and measure calls of trains >= 200

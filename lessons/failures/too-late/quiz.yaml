@@ -28,15 +28,15 @@ items:
     high: The slow answer is shared by a hundred. That adds 50 ms to the usual 10.
   - id: limit
     kind: line
-    stem: Half of all requests are sent twice, and no answer was lost. Which line does it?
+    stem: Half of all requests are sent twice, and no answer was lost. Which line causes the needless retries?
     misconceptions: [late-is-harmless]
     language: python
     code: |
       def ask(service, request, times):
         recent = times[-100:]
-        limit = median(recent)
+        wait = median(recent)
         for attempt in (1, 2):
-          answer = service.call(request, limit)
+          answer = service.call(request, wait)
           if answer:
             log("answered", request)
             return answer
@@ -46,7 +46,7 @@ items:
         why: The last hundred answers are a good guide to what the next one takes.
       - line: 3
         right: true
-        why: Half of all answers take longer than the median. The limit has to be well above it.
+        why: Half of all answers take longer than the median. The timeout has to be well above it.
         misconception: late-is-harmless
       - line: 4
         why: Two attempts are fine when the first answer was really lost.
@@ -57,13 +57,26 @@ items:
     stem: A server gets twice the requests it can handle. Callers wait for 3 s, and the queue takes 10 s. What helps most of them?
     misconceptions: [late-is-harmless]
     options:
-      - say: a longer queue, so that nobody is refused
+      - say: a longer queue
         why: Everybody would wait even longer, and nobody waits for more than 3 s.
         misconception: late-is-harmless
-      - say: a no at once for those who would wait too long
+      - say: a shorter queue
         right: true
-        why: Then the queue stays short, and those in it are served in time.
-      - say: callers that ask again after one second
+        why: The server sheds what does not fit, and serves the rest in time.
+      - say: a retry after one second
         why: That adds requests to a server that has too many.
-      - say: a better average
+      - say: an average-latency alert
         why: The average leaves out everybody who gave up.
+  - id: flapping
+    kind: single
+    stem: A busy server misses one health check and is removed. Idle, it passes and is put back. This repeats all day. What reduces the flapping?
+    options:
+      - say: A shorter timeout for the check
+        why: Then it is removed even sooner.
+      - say: Putting it back sooner
+        why: That only speeds up the cycle.
+      - say: Sending it less work while it is slow
+        right: true
+        why: It is slow, not dead. With less load it keeps serving and passes its checks.
+      - say: Retrying every request that it is slow to answer
+        why: Retries add to the load that makes it slow.

@@ -1,0 +1,72 @@
+# The queue must hold a burst, yet drain before the app retries. The retry must come before people leave.
+nodes:
+  group: { role: client, at: app }
+  crowd: { role: client, at: app }
+  app: { role: app }
+  server: { role: server }
+roles:
+  client: { protocol: client, config: { stick: true, timeoutMs: 3000 } }
+  app: { protocol: service, config: { downstream: [server], retries: 1 } }
+  server: { protocol: server, config: { workers: 1, processingMs: 200, loadShedding: true } }
+network: { latencyMs: 10 }
+untilMs: 11200
+deadlineMs: 3000
+paceMsPerS: 2000
+workloads:
+  burst: { clients: [group], ratePerS: 200, every: even, mix: { read: 1 }, keys: [ticket], startMs: 100, count: 8 }
+  rush: { clients: [crowd], ratePerS: 10, every: even, mix: { read: 1 }, keys: [ticket], startMs: 100, count: 80 }
+charts:
+  - title: people
+    intervalMs: 400
+    rates: [{ say: served, measure: ok }, { say: not served, measure: unserved }]
+map:
+  - "app                   server"
+  - "group crowd                 "
+cards:
+  app: ["sent {calls made}"]
+  server: ["queue {queue}"]
+words: { no queue: "0", nothing: a ticket, reads: got, unanswered: gives up }
+story: { refused-at-live-node: "" }
+keys:
+  d: { do: drop(request to server)@when(sent request to server), label: lose a request, tells: A request will be lost }
+knobs:
+  who:
+    values:
+      group: { without: [crowd] }
+      crowd: { without: [group] }
+  queue:
+    key: l
+    label: queue limit
+    initial: forty
+    values:
+      two: { label: "2", set: { server.queueLimit: 2 } }
+      eight: { label: "8", set: { server.queueLimit: 8 } }
+      twenty: { label: "20", set: { server.queueLimit: 20 } }
+      forty: { label: "40", set: { server.queueLimit: 40 } }
+  timeout:
+    key: j
+    label: timeout
+    initial: four
+    values:
+      half: { label: 0.5 s, set: { app.timeoutMs: 500 } }
+      two: { label: 2 s, set: { app.timeoutMs: 2000 } }
+      four: { label: 4 s, set: { app.timeoutMs: 4000 } }
+
+puzzle:
+  say: Survive a burst and a rush
+  days:
+    burst: { say: "8 at once, 1 request lost", do: d@1, untilMs: 3300 }
+    rush: { say: 10 a second for 8 s, knobs: { who: crowd } }
+  steps:
+    - { say: serve all 8, when: measure ok >= 8, now: "{ok}", on: [burst] }
+    - { say: serve 40, when: measure ok >= 40, now: "{ok}", on: [rush] }
+  tips:
+    - How long does the last request in a full queue wait?
+    - The queue must hold the burst and drain before the timeout. The retry must come within 3 s.
+    - Press l twice, j twice, then space.
+  solution: { knobs: { queue: eight, timeout: two } }
+  wrong:
+    - { knobs: { queue: twenty, timeout: two }, because: "A queue of 20 takes 4 s, so the server works for people who have left." }
+    - { knobs: { queue: two, timeout: two }, because: "The server sheds a burst that it could have served in time." }
+    - { knobs: { queue: eight }, because: "The lost request is retried after 4 s, when its owner has left." }
+    - { knobs: { queue: eight, timeout: half }, because: "The app gives up on requests that are only waiting in the queue." }
