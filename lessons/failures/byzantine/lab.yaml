@@ -42,6 +42,7 @@ story:
 keys:
   x: { do: "honest(n3) lie(n1 equivocate)", label: n1 lies, tells: n1 gives different orders }
   z: { do: "honest(n1) lie(n3 corrupt-values)", label: n3 lies, tells: n3 lies about what it heard }
+  c: { do: lie(n4 corrupt-values), label: n4 lies, tells: n4 lies about what it heard }
   w: { do: write(alice price 100), label: set the price }
   b: { do: write(bob price 200), label: Bob sets 200 }
   # Alice asks once the price is there, so that every order of the keys does what the page says.
@@ -106,43 +107,66 @@ predictions:
     ask: In doubt they believe n1. But n1 is the liar, and tells n2 to attack and n3 to retreat. They compare what they heard. What do they do?
     run: { knobs: { generals: three, tie: commander }, do: "x@0", untilMs: 900 }
     options:
-      - say: Both attack.
+      - id: both-attack
+        say: Both attack
         why: Each heard one attack and one retreat. There is no majority for anything.
         truth: n2,n3 has order="attack"
         misconceptions: [three-outvote-a-liar]
-      - say: Both retreat. They see that n1 lied.
+      - id: both-retreat-they-see-that-n1-lied
+        say: Both retreat
         why: They see that somebody lied. For n2 it could just as well be n3.
         truth: n2,n3 has order="retreat"
-      - say: n2 attacks, and n3 retreats.
+      - id: n2-attacks-and-n3-retreats
+        say: Only n2 attacks
         why: Both are in doubt, and each believes what n1 told it.
         truth: n2 has order="attack" and n3 has order="retreat"
   - id: flipped-bit
-    ask: The newest answer counts. The price is 100. A bit flips in the time of s2's copy. Bob changes the price to 200 and gets an OK. What does he read a moment later?
+    ask: The newest answer counts. The price is 100. A bit flips in s2's timestamp. Bob changes the price to 200 and gets an OK. What does he read a moment later?
     run: { do: "w@100 T@350 b@400 R@650", untilMs: 1500 }
     options:
-      - say: 200. Two of three have it.
-        why: Nobody counts how many have it. The newest answer counts, and s2's copy seems to be newer.
+      - id: "200-two-of-three-have-it"
+        say: $200
+        why: Nobody counts how many have it. The newest answer counts, and s2's replica seems to be newer.
         truth: bob.read ok =200
-      - say: 100. Bob's price is gone.
+      - id: "100-bob-s-price-is-gone"
+        say: $100
         why: With the flipped bit the old price seems to be the newest one.
         truth: bob.read ok =100
-      - say: An error. The copy is damaged.
-        why: Nobody has noticed. For that the store would need a checksum.
+      - id: an-error-the-copy-is-damaged
+        say: An error
+        why: Nobody has noticed. For that the database would need a checksum.
         truth: bob.read fail
   - id: signed-majority
     ask: Three machines sign all they say. Two of three decide, and do not wait for the third. s1 tells s2 and s3 different things. Alice sets the price to 100, Bob to 200. What happens?
     run: { knobs: { store: votes-of-three }, do: "L@0 w@100 b@100", untilMs: 500 }
     options:
-      - say: Nothing. s2 and s3 see that s1 lied.
+      - id: nothing-s2-and-s3-see-that-s1-lied
+        say: Neither write is accepted
         why: They would if they compared first. But each had two of three votes and needed no other.
         truth: not alice.write ok and not bob.write ok
-      - say: One price counts, because a false vote would show.
+      - id: one-price-counts-because-a-false-vote-would-show
+        say: All agree on one price
         why: No vote was false. s1 signed two different ones, and each of them was genuine.
         truth: not see disagreement and (alice.write ok or bob.write ok)
         misconceptions: [three-outvote-a-liar]
-      - say: s2 and s3 have different prices.
+      - id: s2-and-s3-have-different-prices
+        say: s2 and s3 disagree
         why: s1 and s2 were two of three, and so were s1 and s3.
         truth: see disagreement and alice.write ok and bob.write ok
+  - id: four-signed
+    ask: Four replicas sign all they say, and three decide. The leader s1 tells different replicas different things. Alice sets the price to 100, Bob to 200. What happens?
+    run: { knobs: { store: votes }, do: "L@0 w@300 b@300", untilMs: 4000 }
+    options:
+      - say: Neither write is accepted
+        why: The three honest replicas are a quorum, and can replace a leader that stalls.
+        truth: not alice.write ok and not bob.write ok
+      - say: The honest replicas agree
+        why: Two quorums share an honest replica, which votes only once.
+        truth: not see disagreement and alice.write ok and bob.write ok
+      - say: s2 and s3 disagree
+        why: Each version would need two honest votes, and there are only three.
+        truth: see disagreement
+
 goals:
   - id: split
     say: The honest generals do different things
@@ -189,8 +213,24 @@ goals:
       - {
           knobs: { store: newest },
           do: "w@300 T@700 r@800",
-          because: "This store does not vote. Here the flip changes the time of the copy.",
+          because: "This database does not vote. Here the flip changes the timestamp.",
         }
+  - id: collude
+    say: Split four generals
+    steps:
+      - { say: two honest ones disagree, when: see disagreement }
+    lost:
+      - when: n3 shows n1=retreat and n2,n3 has order="retreat"
+        because: The honest generals are n2 and n3, and they both retreat.
+    tips:
+      - An honest n1 always attacks. What would make n2 retreat?
+      - Two of the three voices that n2 hears must lie, and n1 must stay honest.
+      - Press z, c and space.
+    solution: { knobs: { generals: four }, do: z@0 c@0 }
+    wrong:
+      - { knobs: { generals: four }, do: c@0, because: "One liar is outvoted." }
+      - { knobs: { generals: four }, do: x@0 c@0, because: "The honest generals are n2 and n3, and they both retreat." }
+
 claims:
   - id: three-retreat
     say: Where doubt means retreat, a lying n3 makes n2 leave the commander alone.
@@ -236,7 +276,7 @@ claims:
     seeds: 15
     expect: bob.write ok and bob.read ok =100 and s1..s3 has price=100
   - id: bit-ignored
-    say: In the store that votes the wrong price is outvoted.
+    say: In the database that votes the wrong price is outvoted.
     run: { knobs: { store: votes }, do: "w@300 o@700 r@800", untilMs: 1200 }
     seeds: 10
     expect: s2 has price=36 and alice.read ok =100

@@ -4,16 +4,16 @@ items:
     stem: Machines vote, and all messages are signed. Why does it take four of them to outvote one liar?
     misconceptions: [only-hackers-cause-wrong-data, three-outvote-a-liar]
     options:
-      - say: Three must agree, so two groups share an honest one.
+      - say: Any two quorums must share an honest machine.
         right: true
         why: Two groups of three out of four share two machines, and only one machine lies.
-      - say: Signatures can be forged.
+      - say: One of the signatures may have been forged.
         why: They cannot. The liar signs two different messages, and both are genuine.
         misconception: three-outvote-a-liar
-      - say: One of the four may be hacked.
+      - say: One machine must be a spare for the hacked one.
         why: A flipped bit or a bug makes a machine wrong as well. The number is the same.
         misconception: only-hackers-cause-wrong-data
-      - say: One more is always safer.
+      - say: Each extra machine stops one more liar.
         why: A fifth machine would not help against a second liar. For that you need seven.
   - id: signed-what
     kind: multiple
@@ -33,19 +33,19 @@ items:
         why: The signature shows who reported it, not that it is true.
   - id: bit
     kind: single
-    stem: The copy with the highest version counts. Overnight one copy goes from version 35 to 99. What is likely?
+    stem: The replica with the highest version counts. Overnight one replica goes from version 35 to 99. What is likely?
     misconceptions: [only-hackers-cause-wrong-data]
     options:
-      - say: Somebody broke in.
+      - say: Somebody broke in and wrote 64 times.
         why: That is possible. But 35 and 99 differ in a single bit, and memory chips flip bits without any help.
         misconception: only-hackers-cause-wrong-data
-      - say: A bit flipped, and the old value will replace newer ones.
+      - say: A bit flipped, and that replica now wins.
         right: true
-        why: 35 + 64 = 99, which is one bit. From now on this copy wins every comparison.
-      - say: A bit flipped, and the other copies outvote it.
-        why: Nobody votes here. The highest version counts, even if only one copy has it.
+        why: 35 + 64 = 99, which is one bit. From now on this replica wins every comparison.
+      - say: A bit flipped, and the other replicas outvote it.
+        why: Nobody votes here. The highest version counts, even if only one replica has it.
         misconception: three-outvote-a-liar
-      - say: The machine was cut off for a while.
+      - say: The replica was behind a partition.
         why: Then it would have missed versions. It would not be ahead.
   - id: trust-line
     kind: line
@@ -83,3 +83,21 @@ items:
     why: Each further liar takes three more machines. That makes 4, 7 and 10. Seven of ten decide, so two groups share four, and one of those is honest.
     low: That is too few. With 9, two groups of six may share nobody but the three liars.
     high: That is more than needed. 10 are enough.
+  - id: bft-cost
+    kind: multiple
+    stem: You replace Raft with PBFT, and still want to survive one faulty replica. What do you have to expect?
+    options:
+      - say: More replicas
+        right: true
+        why: It takes four instead of three.
+      - say: Higher latency
+        right: true
+        why: Each write needs more rounds of messages.
+      - say: More messages
+        right: true
+        why: The replicas all write to each other, not just to the leader.
+      - say: More CPU time
+        right: true
+        why: Every message has to be authenticated.
+      - say: Safety from a bug in all replicas
+        why: The same bug everywhere is more than one faulty replica.

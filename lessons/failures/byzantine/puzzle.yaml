@@ -1,0 +1,38 @@
+# The generals' algorithm assumes that messages arrive in time. A late report counts as "retreat", like a second lie.
+nodes:
+  n1..n4: { role: general }
+roles:
+  general: { protocol: generals, config: { atMs: 100, roundMs: 150, everyMs: 1500 } }
+network: { latencyMs: 25, fifo: true }
+script: lie(n1 equivocate)@0
+openAtMs: 1400
+untilMs: 2200
+map:
+  - "n1              n2"
+  - "n3              n4"
+cards:
+  general: ["→ {order}", "{report 1}", "{report 2}", "{report 3}"]
+words: { nothing: "" }
+keys:
+  a: { do: link(n1>n4 latencyMs=600), label: n1 to n4, tells: n1's order to n4 will be late }
+  b: { do: link(n2>n4 latencyMs=600), label: n2 to n4, tells: n2's report to n4 will be late }
+  c: { do: link(n3>n4 latencyMs=600), label: n3 to n4, tells: n3's report to n4 will be late }
+  d: { do: link(n4>n2 latencyMs=600), label: n4 to n2, tells: n4's report to n2 will be late }
+  e: { do: link(n4>n3 latencyMs=600), label: n4 to n3, tells: n4's report to n3 will be late }
+
+puzzle:
+  say: Split the honest generals
+  steps:
+    - { say: n2 attacks, when: n2 has order="attack" }
+    - { say: n3 and n4 retreat, when: 'n3,n4 has order="retreat"' }
+  lost:
+    - when: n2 has order="retreat"
+      because: n2 retreats too. It needs to hear "attack" from both n1 and n4.
+  tips:
+    - Each card shows three voices. Which must go missing to turn the majority?
+    - Take one "attack" from n3 and one from n4, without changing what n4 passes on to n2.
+    - Press b, e and space.
+  solution: b@1400 e@1400
+  wrong:
+    - { do: a@1400 e@1400, because: 'n4 got no order, so it reported "retreat", and that turned n2 as well.' }
+    - { do: c@1400 e@1400, because: 'n3 was reporting "retreat" anyway, so n4 still attacks.' }
