@@ -56,53 +56,73 @@ knobs:
 keys:
   w: { do: write(mallory coin "shop"), label: pay the shop }
   b: { do: write(eve coin "hotel"), label: pay the hotel }
-  p: { do: "cut(m1,shop|m2,hotel)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: "cut(m1,shop|m2,hotel)", label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
 
 predictions:
   - id: who-keeps
-    ask: After 15 s the cable will be repaired. The shop's side has 30 % of the computing power, the hotel's side 70 %. Mallory paid first. Who will have the coin?
+    ask: After 15 s the partition heals. The shop's side has 30 % of the computing power, the hotel's side 70 %. Mallory paid first. Who will have the coin?
     run: { do: p@500 w@1000 b@2500 h@15000, untilMs: 23500 }
     options:
-      - say: The shop. Mallory paid first.
+      - id: the-shop-mallory-paid-first
+        say: The shop
         why: Miners do not compare times. They follow the longest chain.
         truth: m2 has coin="shop"
-      - say: The hotel. Its chain is longer.
+      - id: the-hotel-its-chain-is-longer
+        say: The hotel
         why: More computing power wrote more blocks on that side, and everybody follows the longest chain.
         truth: servers has coin="hotel"
-      - say: Both. Each got a payment three blocks deep.
+      - id: both-each-got-a-payment-three-blocks-deep
+        say: Both of them
         why: The two chains contradict each other, so one of them has to go, however deep the payment lies.
         truth: shop has coin="shop" and hotel has coin="hotel"
         misconceptions: [deep-payments-are-final]
   - id: almost-half
-    ask: Mallory's computer m1 has 45 % of the power. In secret it builds a chain in which she keeps the coin. She pays the shop, and the shop waits for six blocks. What happens?
+    ask: Mallory's computer m1 has 45 % of the power. In secret it builds a chain in which she keeps the coin. She pays the shop, and the shop waits for six confirmations. What is most likely?
     run: { knobs: { stage: secret, power: almost, deep: six }, do: w@500, seed: 3, untilMs: 26000 }
     options:
-      - say: The payment stays. Six blocks are final.
+      - id: the-payment-stays-six-blocks-are-final
+        say: The shop keeps the coin
         why: Six is a habit, not a rule. A longer chain replaces six blocks as it replaces one.
         truth: mallory.write ok and shop has coin="shop"
         misconceptions: [deep-payments-are-final]
-      - say: The shop notices, and keeps the bicycle.
+      - id: the-shop-notices-and-keeps-the-bicycle
+        say: The shop refuses to deliver
         why: It cannot notice. Nobody sees the secret chain until Mallory shows it.
         truth: not mallory.write ok
-      - say: She gets the bicycle, and her coin back.
+      - id: she-gets-the-bicycle-and-her-coin-back
+        say: She gets bicycle and coin
         why: With some luck her chain becomes the longest one, and then everybody follows it.
         truth: mallory.write ok and servers has coin="m1"
+  - id: weak-attacker
+    ask: Mallory has 10 % of the computing power. She pays the shop, and secretly mines a chain in which she keeps the coin. The shop waits for six confirmations. What is most likely?
+    run: { knobs: { stage: secret, power: tenth, deep: six }, do: w@500, seed: 3, untilMs: 30000 }
+    options:
+      - say: The shop keeps the coin
+        why: Her chain falls behind, and nobody follows a shorter chain.
+        truth: mallory.write ok and shop has coin="shop"
+      - say: The shop refuses to deliver
+        why: It sees six confirmations, and nothing of the secret chain.
+        truth: not mallory.write ok
+      - say: She gets bicycle and coin
+        why: She would have to outrun miners who are nine times as fast.
+        truth: shop has coin="m1"
+
 goals:
   - id: two-goods
     say: One coin pays twice
     steps:
-      - { say: the cable is cut, when: faulty }
+      - { say: there is a partition, when: faulty }
       - { say: the shop has delivered, when: mallory.write ok }
       - { say: the hotel has delivered, when: eve.write ok }
     tips:
-      - While the cable is cut, neither side sees what the other one writes.
-      - Cut the cable first. Then pay on both sides.
+      - While there is a partition, neither side sees what the other one writes.
+      - Partition the network first. Then pay on both sides.
       - Press p, w and b, and let time run. Mallory's side is slow.
     solution: p@500 w@1000 b@2500
     wrong:
       - { because: "Everybody sees the first payment, so the coin is spent.", do: w@1000 b@2500 }
-      - { because: "The first payment was known everywhere before the cut.", do: w@1000 p@6000 b@7000 }
+      - { because: "The first payment was known everywhere before the partition.", do: w@1000 p@6000 b@7000 }
   - id: for-sure
     say: Twelve blocks do not help the shop
     steps:
@@ -117,6 +137,9 @@ goals:
       - Her secret chain has to grow faster than that of all the others.
       - That takes more than half of all computing power.
       - Press j until she has 60 %. Then press w, and let time run.
+    lost:
+      - when: mallory.write ok and not knob power=most
+        because: The honest miners are faster on average, so she could only win by luck.
     solution: { knobs: { stage: secret, power: most, deep: twelve }, do: w@500 }
     wrong:
       - {
@@ -136,7 +159,7 @@ claims:
     seeds: 20
     expect: mallory.write ok
   - id: longer-chain
-    say: After a cut the chain of the stronger side stays, and a payment that was three blocks deep is gone.
+    say: After a partition the chain of the stronger side stays, and a payment that was three blocks deep is gone.
     run: { do: p@500 w@1000 b@1500 h@40000, untilMs: 65000 }
     seeds: 20
     expect: mallory.write ok and eve.write ok and servers has coin="hotel" and see acked-write-lost by mallory

@@ -1,19 +1,19 @@
 items:
   - id: longest-chain
     kind: single
-    stem: A shop has waited for six blocks on top of a payment. What does it know?
+    stem: A shop has waited for six confirmations of a payment. What does it know?
     misconceptions: [deep-payments-are-final]
     options:
-      - say: The payment is final.
+      - say: The payment can no longer be undone.
         why: It is likely to stay. But a longer chain without it would still replace it.
         misconception: deep-payments-are-final
-      - say: Undoing it would take a longer chain.
+      - say: Only a longer chain can undo it.
         right: true
         why: How likely that is depends on the attacker's share of the computing power.
       - say: Two thirds of the miners have agreed.
         why: Miners do not vote, and nobody knows how many there are.
         misconception: deep-payments-are-final
-      - say: Nothing. Any miner can replace six blocks.
+      - say: Any miner can undo it.
         why: A miner would have to write more blocks than all others in the same time.
   - id: most-power
     kind: multiple
@@ -63,7 +63,7 @@ items:
     steps:
       - say: She pays the shop.
         why: Her payment goes into the chain that everybody sees.
-      - say: Six blocks lie on her payment.
+      - say: It gets six confirmations.
         why: The shop waits for them.
       - say: The shop hands over the bicycle.
         why: Until then, she has to hide her chain.
@@ -71,3 +71,14 @@ items:
         why: She has built it in secret all the time.
       - say: Everybody follows her chain.
         why: It is the longest one, and in it the coin is still hers.
+  - id: sybil
+    kind: single
+    stem: A miner has 10 % of the computing power. She splits it among 900 fake miners, next to 100 honest ones. What share of the blocks does she find?
+    options:
+      - say: "10 %"
+        right: true
+        why: Blocks are won by guesses per second, and more names add no guesses.
+      - say: "50 %"
+        why: Her share of the blocks is her share of the computing power, which has not changed.
+      - say: "90 %"
+        why: That is her share of the names. Proof of work exists so that names do not count.

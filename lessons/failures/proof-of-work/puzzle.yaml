@@ -1,0 +1,53 @@
+# An eclipse attack: whoever controls the shop's connections needs no computing power of her own.
+nodes:
+  m1: { role: miner, config: { power: 60 } }
+  m2: { role: miner, config: { power: 20 } }
+  m3: { role: miner, config: { power: 20 } }
+  shop: { role: miner, config: { power: 0 } }
+  mallory: { role: client, at: shop }
+  eve: { role: client, at: m3 }
+roles:
+  miner: { protocol: chain, config: { confirmations: 2 } }
+  client: { protocol: client, config: { stick: true, timeoutMs: 200000 } }
+network: { latencyMs: 10 }
+untilMs: 30000
+deadlineMs: 200000
+map:
+  - "mallory  shop      m1     "
+  - "          m2       m3  eve"
+cards:
+  miner: ["{builds}", "coin {coin}", "{power}"]
+words: { no coin: "-", answered: done ✓, 0%: "" }
+story:
+  asks write: "{client} sends the coin to: {value}"
+  answered write: "{client}'s payment is confirmed"
+  refused: "{client} gets a no: {reason}"
+  rolled back: "{node} {drops|drop} {client}'s payment"
+  acked-write-lost: ""
+  refused-at-live-node: ""
+  diverged: ""
+  converged: ""
+keys:
+  w: { do: write(mallory coin "shop"), label: pay shop }
+  b: { do: write(eve coin "Eve"), label: pay Eve }
+  o: { do: "cut(shop,m1|m2,m3)", label: isolate with m1, tells: The shop and m1 are isolated }
+  p: { do: "cut(shop,m2|m1,m3)", label: isolate with m2, tells: The shop and m2 are isolated }
+  h: { do: heal, label: heal, tells: The partition heals }
+
+puzzle:
+  say: Double-spend without mining
+  steps:
+    - { say: the shop has delivered, when: mallory.write ok }
+    - { say: its chain says "coin Eve", when: shop has coin="Eve" }
+  lost:
+    - { when: m3 has coin="shop", because: "The payment to the shop has reached the chain that everybody follows." }
+    - when: shop has coin="Eve" and not mallory.write ok
+      because: The shop has seen that the coin is spent, so it will not deliver.
+  tips:
+    - Who could mine confirmations for the shop on a chain that is going to lose?
+    - Leave the shop with a weak miner, and spend the coin on the other side too.
+    - Press p, w, b and space. Once Mallory's payment is confirmed, press h.
+  solution: p@0 w@0 b@0 h@20000
+  wrong:
+    - { do: o@0 w@0 b@0 h@20000, because: "m1 mines faster than the other two together, so the shop's chain won." }
+    - { do: p@0 w@0 h@20000, because: "The coin was unspent on the winning chain, so the payment was mined again." }
