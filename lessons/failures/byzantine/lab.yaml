@@ -160,7 +160,7 @@ predictions:
       - say: Neither write is accepted
         why: The three honest replicas are a quorum, and can replace a leader that stalls.
         truth: not alice.write ok and not bob.write ok
-      - say: The honest replicas agree
+      - say: Both writes succeed safely
         why: Two quorums share an honest replica, which votes only once.
         truth: not see disagreement and alice.write ok and bob.write ok
       - say: s2 and s3 disagree

@@ -30,8 +30,8 @@ map:
 cards:
   store: ["{allergy}"]
 cardSets:
-  suspects: { store: [suspects, "{suspects}"] }
-words: { no suspects: nobody, no allergy: "-", unanswered: no answer }
+  suspects: { store: ["{suspects} dead?"] }
+words: { no suspects: "", no allergy: "-", unanswered: no answer }
 story:
   asks write: "{client} sends the note to {at}"
   answered write: "{client}'s note is saved"
@@ -70,7 +70,7 @@ knobs:
     key: g
     label: empty n2
     values:
-      at-once: { label: answers }
+      at-once: { label: serves now }
       copies: { label: copies first, set: { store.rejoin: copy-first } }
 
 predictions:

@@ -39,12 +39,12 @@ cardSets:
     sender: ["{unconfirmed} queued"]
     archive: ["log: {ends}"]
 words: { nothing: "?", silent: "??", no missing: "" }
-called: { till: the till, tills: the tills }
+called: { till: the till, tills: the tills, office: the office }
 story:
   asks: "A sale leaves {client}"
   answered: ""
   applied: The office keeps a sale
-  lost request: The sale is lost
+  lost request: "The message to {to} is lost"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale
   suspect: The monitor reports the office as down

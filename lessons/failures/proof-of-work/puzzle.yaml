@@ -17,7 +17,7 @@ map:
   - "          m2       m3  eve"
 cards:
   miner: ["{builds}", "coin {coin}", "{power}"]
-words: { no coin: "-", answered: done ✓, 0%: "" }
+words: { no coin: "-", answered: done ✓, unanswered: waits, 0%: "" }
 story:
   asks write: "{client} sends the coin to: {value}"
   answered write: "{client}'s payment is confirmed"
@@ -25,6 +25,7 @@ story:
   rolled back: "{node} {drops|drop} {client}'s payment"
   acked-write-lost: ""
   refused-at-live-node: ""
+  unanswered: ""
   diverged: ""
   converged: ""
 keys:

@@ -38,23 +38,24 @@ items:
     language: python
     code: |
       def on_new_block(chain, order):
+        needed = 1
         block = chain.find(order.payment)
         if block is None or order.done:
           return
         depth = chain.height - block.height + 1
-        if depth >= 1:
+        if depth >= needed:
           deliver(order)
           order.done = True
     options:
-      - line: 3
+      - line: 4
         why: Without a block, or after the delivery, there is nothing to do. That is right.
-      - line: 5
-        why: It counts the payment's own block as the first. That is the usual way.
       - line: 6
+        why: It counts the payment's own block as the first. That is the usual way.
+      - line: 2
         right: true
         why: One block is replaced easily, even without an attacker, when two miners are quick at once. Expensive goods need more blocks.
         misconception: deep-payments-are-final
-      - line: 8
+      - line: 9
         why: Without this line the shop would deliver again with each block.
   - id: steps
     kind: order

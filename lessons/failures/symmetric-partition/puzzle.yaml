@@ -61,7 +61,7 @@ puzzle:
     rome: { say: Rome is isolated, do: P@600 w@1200 }
     crashes: { say: two machines crash, do: k@600 w@1200 }
   steps:
-    - { say: orders confirmed, when: alice.write ok, now: "{ok of alice} of 1" }
+    - { say: Alice's order is confirmed, when: alice.write ok }
   tips:
     - Without its largest city, does the cluster still have a quorum?
     - Two crashes call for five machines, and no city may have half of them.
