@@ -3,10 +3,14 @@ nodes:
   alice: { role: page }
   bob: { role: writer }
   shop: { role: store }
+  carol: { role: page }
+  dave: { role: page, config: { servers: [cdn], items: 1 } }
+  cdn: { role: edge }
 roles:
   page: { protocol: api-client, kind: client, config: { servers: [shop], items: 1000, headBytes: 100 } }
   writer: { protocol: api-client, kind: client, config: { servers: [shop] } }
   store: { protocol: api, config: { fields: [price json 40], headBytes: 160 } }
+  edge: { protocol: edge, config: { origin: shop } }
 network:
   latencyMs: 75
   minMs: 0
@@ -14,43 +18,53 @@ network:
   bandwidth: 125000000 # 1 Gb/s
   links:
     bob|shop: { latencyMs: 20 }
+    carol|shop: { latencyMs: 0.25 }
+    alice,dave|cdn: { latencyMs: 5 }
 untilMs: 200000
 deadlineMs: 190000
 map:
-  - "alice      shop"
-  - "               "
-  - "            bob"
+  - "alice  cdn        shop"
+  - "                      "
+  - "dave         bob  carol"
+called: { cdn: the CDN }
 cards:
   page: ["{items}"]
   writer: [" "]
   store: ["calls {calls}", "{page}"]
+  edge: ["hits {hits}", "cached {kept}"]
 words: { nothing: "", $3: tea $3, $4: tea $4 }
 story:
   asks read: "{client} opens the {key}"
   answered read: "{client} has the whole {key}"
   asks write: "{client} sells tea for {value}"
   answered write: The shop has the new price
-  stale-read: That is the old price
+  stale-read: That price is stale
 charts:
   - title: how long the page took
     unit: ms
     bars:
-      - { say: one price in a call, claim: distance }
-      - { say: this time, measure: latency of alice min }
+      - { say: Alice's loop, claim: distance }
+      - { say: this time, measure: "latency of alice,carol min" }
 keys:
-  r: { do: read(alice page), label: open the page }
+  r: { do: read(alice page), label: load page }
   w: { do: 'write(bob page "$4")', label: Bob makes it $4 }
+  k: { do: crash(shop), label: kill the shop, tells: The shop goes down }
 knobs:
   what:
     label: what the page needs
     values:
-      prices: { label: "1,000 prices", without: [bob] }
-      kept: { label: "1,000 prices, which change", set: { alice.itemsPerCall: 0 } }
-      chain: { label: ten things that name one another, without: [bob], set: { alice.items: 10, alice.chained: true } }
+      prices: { label: "1,000 prices", without: [bob, carol, dave, cdn] }
+      kept: { label: "1,000 prices, which change", without: [carol, dave, cdn], set: { alice.itemsPerCall: 0 } }
+      chain: { label: a chain of ten records, without: [bob, carol, dave, cdn], set: { alice.items: 10, alice.chained: true } }
       picture:
-        { label: a picture of 1 MB, without: [bob], set: { alice.items: 1, shop.fields: [picture sealed 1000000] } }
+        { label: a picture of 1 MB, without: [bob, carol, dave, cdn], set: { alice.items: 1, shop.fields: [picture sealed 1000000] } }
+      nearby: { label: "1,000 prices, next door", without: [bob, dave, cdn] }
+      cdn:
+        label: a picture from a CDN
+        without: [bob, carol]
+        set: { alice.items: 1, alice.servers: [cdn], shop.fields: [picture sealed 1000000] }
   distance:
-    label: there and back
+    label: round trip
     values:
       ocean: { label: 150 ms }
       building: { label: 0.5 ms, links: { "alice|shop": { latencyMs: 0.25 } } }
@@ -62,7 +76,7 @@ knobs:
       wide: { label: 100 Gb/s, network: { bandwidth: 12500000000 } }
   batch:
     key: i
-    label: prices in a call
+    label: batch
     restarts: true
     values:
       one: { label: "1" }
@@ -73,58 +87,74 @@ knobs:
     label: calls
     restarts: true
     values:
-      one: { label: one at a time }
-      all: { label: all at once, set: { alice.callsInFlight: 1000 } }
+      one: { label: in turn }
+      all: { label: at once, set: { alice.callsInFlight: 1000 } }
   copy:
     key: c
-    label: keep the page
+    label: browser cache
     restarts: true
     values:
-      "off": { label: "no" }
-      "on": { label: for 60 s, set: { alice.cacheMs: 60000 } }
+      "off": { label: "off" }
+      "on": { label: 60 s, set: { alice.cacheMs: 60000 } }
   walker:
     key: o
-    label: who asks for the next
+    label: loop runs in
     restarts: true
     values:
-      alice: { label: the browser }
-      shop: { label: the shop, set: { alice.coarse: true } }
+      alice: { label: browser }
+      shop: { label: shop, set: { alice.coarse: true } }
 
 predictions:
   - id: loop
-    ask: Alice moves into the building of the shop. A call takes 0.5 ms there and back. How long does the page take now?
-    run: { knobs: { distance: building }, do: read(alice page)@0, untilMs: 700 }
+    ask: Carol sits in the shop's building, where a round trip takes 0.5 ms. Her page makes 1,000 calls, one after the other. How long does it take?
+    run: { knobs: { what: nearby }, do: read(carol page)@0, untilMs: 700 }
     options:
       - say: 0.5 ms
         why: One call takes 0.5 ms, and the page makes 1,000 of them.
-        truth: measure latency of alice <= 1
+        truth: measure latency of carol <= 1
         misconceptions: [remote-calls-are-like-local-calls]
       - say: 50 ms
         why: That would need calls that overlap. Each of these waits for the one before.
-        truth: measure latency of alice >= 1.01 and measure latency of alice <= 100
+        truth: measure latency of carol >= 1.01 and measure latency of carol <= 100
         misconceptions: [remote-calls-are-like-local-calls]
       - say: 0.5 s
         why: 1,000 calls of 0.5 ms are half a second.
-        truth: measure latency of alice >= 400 and measure latency of alice <= 600
+        truth: measure latency of carol >= 400 and measure latency of carol <= 600
       - say: 8 minutes
         why: 1,000 times 0.5 ms is half a second. 8 minutes would be half a second for each call.
-        truth: not alice.read returned
+        truth: not carol.read returned
         misconceptions: [one-number-for-every-network]
   - id: wider
-    ask: The page has a picture of 1 MB. It takes 158 ms. Now the line gets 100 times the bandwidth. How long does the picture take?
+    ask: A 1 MB picture takes 158 ms over a link with a round trip of 150 ms. How long does it take with 100 times the bandwidth?
     run: { knobs: { what: picture, wire: wide }, do: read(alice picture)@0, untilMs: 400 }
     options:
-      - say: 2 ms
+      - id: 2-ms
+        say: About 2 ms
         why: Only the 8 ms that the bytes need to leave get shorter. The ocean is as wide as before.
         truth: measure latency of alice <= 5
         misconceptions: [bandwidth-shortens-the-trip]
-      - say: 80 ms
+      - id: 80-ms
+        say: About 80 ms
         why: Crossing the ocean and coming back takes 150 ms, whatever the bandwidth.
         truth: measure latency of alice >= 40 and measure latency of alice <= 100
         misconceptions: [bandwidth-shortens-the-trip]
-      - say: 150 ms
+      - id: 150-ms
+        say: About 150 ms
         why: The bytes leave in 0.08 ms and not in 8 ms. The ocean still takes 150 ms.
         truth: measure latency of alice >= 149 and measure latency of alice <= 153
+  - id: cached-nearby
+    ask: A CDN near Alice and Dave caches pictures for 60 s. Alice loads one from a shop 150 ms away. Then the shop goes down, and Dave asks for it for the first time. What does he get?
+    run: { knobs: { what: cdn }, do: read(alice picture)@0 k@300 read(dave picture)@400, untilMs: 800 }
+    options:
+      - say: The picture, in 20 ms
+        why: Alice has filled the cache, so his request never crosses the ocean.
+        truth: measure latency of dave <= 20
+      - say: The picture, in 170 ms
+        why: Only the first visitor waits for the ocean. Everybody shares this cache.
+        truth: measure latency of dave >= 21
+      - say: No picture
+        why: Until the TTL runs out, the CDN does not even ask the shop.
+        truth: not dave ok
 
 goals:
   - id: fast-page
@@ -158,7 +188,7 @@ goals:
       - { say: the page opened in 0.2 s, when: measure latency of alice min <= 200 }
     tips:
       - The calls do not need one another's answers.
-      - Let the browser send all of them at once, with a.
+      - Let the browser send all of them at once.
       - Press a, then r, and let time run.
     solution: { knobs: { flight: all }, do: r@0, untilMs: 400 }
     wrong:
@@ -175,13 +205,13 @@ goals:
     steps:
       - { say: all ten answers came in 0.2 s, when: measure latency of alice min <= 200 }
     tips:
-      - Somebody has to go from one thing to the next. Who is close to them?
+      - Somebody has to follow the chain. Who is closest to the records?
       - Let the shop do it, and send Alice everything at the end.
       - Press o, then r, and let time run.
     solution: { knobs: { what: chain, walker: shop }, do: r@0, untilMs: 400 }
     wrong:
       - {
-          because: "Nobody can ask for ten things whose names are not known yet.",
+          because: "Nobody can ask for ten records whose IDs are not known yet.",
           knobs: { what: chain, batch: all },
           do: r@0,
           untilMs: 3000,
@@ -193,19 +223,19 @@ goals:
           untilMs: 3000,
         }
   - id: old-price
-    say: Alice sees the old price
+    say: Serve a stale price
     knobs: { what: kept }
     steps:
       - { say: tea costs $4 in the shop, when: 'shop has page="$4"' }
-      - { say: Alice still sees $3, when: see stale-read by alice }
+      - { say: then a reload shows $3, when: see stale-read by alice }
     tips:
       - The shop always answers with the new price. So Alice must not ask it.
-      - Let the browser keep the page with c, and open it. Then let Bob change the price.
-      - Press c and r, and let time run. When Alice sees $3, press w, then r again.
+      - The page must be cached before the change, and loaded again after it.
+      - Press c, r and space. When Alice sees $3, press w. When the shop has $4, press r.
     solution: { knobs: { what: kept, copy: "on" }, do: 'write(bob page "$3")@0 r@100 w@400 r@600', untilMs: 800 }
     wrong:
       - {
-          because: "Without a copy the browser asks the shop each time.",
+          because: "Without a cache the browser asks the shop each time.",
           knobs: { what: kept },
           do: 'write(bob page "$3")@0 r@100 w@400 r@600',
           untilMs: 900,
@@ -252,12 +282,12 @@ claims:
     atLeast: 157.5
     atMost: 158.5
   - id: chain
-    say: Ten things that name one another take ten trips.
+    say: A chain of ten records takes ten trips.
     run: { knobs: { what: chain }, over: { switch: [batch=all, flight=all] }, do: "set($switch)@0 r@0" }
     measure: latency of alice
     atLeast: 1500
     atMost: 1510
   - id: expired
-    say: After 60 s the copy is not used any more.
+    say: After 60 s the cached page has expired.
     run: { knobs: { what: kept, copy: "on" }, do: 'write(bob page "$3")@0 r@100 w@1000 r@62000' }
     expect: not see stale-read

@@ -1,28 +1,28 @@
 items:
   - id: which-line
     kind: line
-    stem: The page is quick on the laptop and takes a minute overseas. Which line does it?
+    stem: The page is quick on the laptop and takes a minute overseas. Which line is to blame?
     language: py
     misconceptions: [remote-calls-are-like-local-calls, bandwidth-shortens-the-trip]
     code: |
-      def cart_page(user):
-        api = connect(API, keep_open=True)
-        cart = api.get("/carts/" + user)
+      def cart_page(ids):
         names = []
-        for id in cart.ids:
+        for id in ids:
           names.append(api.get("/name/" + id))
-        prices = api.post("/prices", cart.ids)
+        bank = connect(BANK, keep_open=True)
+        cards = bank.get("/cards")
+        prices = api.post("/prices", ids)
         total = sum(prices)
-        return render(names, total)
+        return render(names, total, cards)
     options:
-      - line: 2
+      - line: 5
         why: The connection is opened once and then kept.
-      - line: 3
-        why: This is a single call, and the page cannot begin without it.
-        misconception: remote-calls-are-like-local-calls
       - line: 6
+        why: This is a single call, however large the cart is.
+        misconception: remote-calls-are-like-local-calls
+      - line: 4
         right: true
-        why: This call is in a loop. For 400 things in the cart it is made 400 times, one after the other.
+        why: This call is in a loop. For 400 items in the cart it is made 400 times, one after the other.
       - line: 7
         why: This line asks for all prices in one call. The names should come the same way.
         misconception: bandwidth-shortens-the-trip
@@ -40,10 +40,10 @@ items:
       - say: About 1 s
         right: true
         why: 2,000 times 0.5 ms, because each call waits for the one before.
-      - say: About 0.5 s, with twice the bandwidth
-        why: The bytes of a small call take microseconds. The rest is distance, and bandwidth does not change that.
+      - say: About 0.5 s
+        why: That is the time for 1,000 calls. More bandwidth would not halve it either.
         misconception: bandwidth-shortens-the-trip
-      - say: About 0.5 ms more than without a network
+      - say: About 0.5 ms
         why: The 0.5 ms are paid for each of the 2,000 calls.
         misconception: remote-calls-are-like-local-calls
   - id: how-many-calls
@@ -61,32 +61,35 @@ items:
     stem: A page fetches 500 products in a loop, 80 ms away. What makes it much faster?
     misconceptions: [bandwidth-shortens-the-trip]
     options:
-      - say: one call with the list of all products
+      - say: one batch call
         right: true
         why: One call takes the place of 500.
-      - say: 50 calls under way at the same time
+      - say: 50 concurrent calls
         right: true
         why: Then 500 calls take only as long as ten.
       - say: ten times the bandwidth
-        why: The answers are small. Each call takes 80 ms on any line.
+        why: The answers are small. Each call takes 80 ms on any link.
         misconception: bandwidth-shortens-the-trip
       - say: compressing the answers
         why: Compression saves bytes. The time is lost in 500 calls.
         misconception: bandwidth-shortens-the-trip
+      - say: running the loop on the server
+        right: true
+        why: Next to the data, the loop needs no round trips.
   - id: chain-cure
     kind: single
-    stem: 12 documents are 100 ms away, and each names the next. How do you get them all in 0.2 s?
+    stem: 12 documents are a 100 ms round trip away, and each links to the next. How do you get them all in 0.2 s?
     misconceptions: [remote-calls-are-like-local-calls]
     options:
-      - say: Ask for all 12 at once.
+      - say: Send 12 concurrent requests.
         why: You only know the name of the first. The other names are in documents that you do not have yet.
-      - say: Let the server go from one to the next.
+      - say: Have the server follow the links.
         right: true
         why: The server is close to the documents. It collects them, and you make one call.
-      - say: Buy a faster line.
-        why: 12 calls of 100 ms take 1.2 s on any line.
+      - say: Buy more bandwidth.
+        why: 12 calls of 100 ms take 1.2 s on any link.
         misconception: bandwidth-shortens-the-trip
-      - say: You cannot. 12 documents are 12 calls.
+      - say: You cannot get below 1.2 s.
         why: You would need 12 calls. The server is next to the documents and needs next to no time.
         misconception: remote-calls-are-like-local-calls
   - id: which-pair
@@ -94,15 +97,29 @@ items:
     stem: '"The network is 5,000 times slower than memory." When is that true?'
     misconceptions: [one-number-for-every-network]
     options:
-      - say: Always
+      - say: For calls over any distance
         why: Across an ocean it is more than a million times slower. It depends on how far the call goes.
         misconception: one-number-for-every-network
-      - say: For a call inside one building
+      - say: For calls within a building
         right: true
         why: Such a call takes about 0.5 ms, and memory answers in 100 ns.
-      - say: For a line of 1 Gb/s
+      - say: For links of 1 Gb/s
         why: That is a bandwidth. It says how many bytes pass in a second, not how long one call takes.
         misconception: bandwidth-shortens-the-trip
-      - say: Never, because networks are fast today
+      - say: For no modern network
         why: Bandwidth has grown a lot. The distances are the same.
         misconception: bandwidth-shortens-the-trip
+  - id: stampede
+    kind: single
+    stem: A cached page expires. Before the new one arrives, 900 users miss the cache, and each calls the database. What helps?
+    misconceptions: [remote-calls-are-like-local-calls]
+    options:
+      - say: Coalescing the requests
+        right: true
+        why: The first miss calls the database, and the other 899 wait for its answer.
+      - say: A shorter TTL
+        why: The page would expire more often, with the same rush each time.
+      - say: Asynchronous calls
+        why: The 900 calls overlap already. The trouble is their number.
+      - say: A larger cache
+        why: The page expired. It was not evicted for lack of room.

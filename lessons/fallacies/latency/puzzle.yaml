@@ -1,0 +1,77 @@
+# A CDN helps even when it may cache nothing, because the handshakes of a new connection end there.
+nodes:
+  alice: { role: visitor }
+  dave: { role: visitor }
+  cdn: { role: edge }
+  shop: { role: api }
+  bob: { role: seller }
+roles:
+  visitor: { protocol: api-client, kind: client, config: { servers: [shop], items: 5, connection: new } }
+  seller: { protocol: api-client, kind: client, config: { servers: [shop] } }
+  edge: { protocol: edge, config: { origin: shop, ttlMs: 0 } }
+  api: { protocol: api, config: { fields: [price json 40] } }
+network:
+  latencyMs: 75
+  fifo: true
+  links:
+    alice,dave|cdn: { latencyMs: 5 }
+    bob|shop: { latencyMs: 1 }
+script: write(bob page "$3")@0
+openAtMs: 10
+untilMs: 3000
+map:
+  - "alice           shop"
+  - "       cdn          "
+  - "dave            bob "
+cards:
+  visitor: ["{items}"]
+  seller: [" "]
+  edge: ["hits {hits}"]
+  api: ["tea {page}"]
+words: { nothing: "" }
+called: { cdn: the CDN }
+story:
+  asks read: "{client} opens the page"
+  answered read: "{client} sees tea at {value}"
+  asks write: "{client} makes it {value}"
+  answered write: ""
+  stale-read: That price is stale
+knobs:
+  route:
+    key: o
+    label: connect to
+    values:
+      shop: {}
+      cdn: { label: CDN, set: { visitor.servers: [cdn] } }
+  ttl:
+    key: c
+    label: CDN's TTL
+    initial: minute
+    values:
+      zero: { label: "0" }
+      second: { label: 1 s, set: { edge.ttlMs: 1000 } }
+      minute: { label: 60 s, set: { edge.ttlMs: 60000 } }
+  batch:
+    key: i
+    label: batch
+    values:
+      "off": {}
+      "on": { set: { visitor.itemsPerCall: 0 } }
+
+puzzle:
+  say: Fast and never stale
+  days:
+    first: { say: the first visitor, do: read(alice page)@20 }
+    change: { say: a price changes, do: 'read(alice page)@20 write(bob page "$4")@600 read(dave page)@700' }
+  steps:
+    - { say: within 200 ms, when: "measure latency of alice,dave max <= 200", now: "{latency of alice,dave max} ms" }
+    - { say: no stale page, when: measure stale-reads <= 0, now: "{stale-reads}" }
+  tips:
+    - You can afford one trip across the ocean. Which trips need not cross it?
+    - Handshakes end at whoever you connect to, even if it caches nothing.
+    - Connect to the CDN with o, set its TTL to 0 with c, and batch with i. Then press space.
+  solution: { knobs: { route: cdn, ttl: zero, batch: "on" } }
+  wrong:
+    - { knobs: { batch: "on" }, because: Two handshakes cross the ocean before the one call does. }
+    - { knobs: { route: cdn, batch: "on" }, because: Dave gets the price that the CDN cached for Alice. }
+    - { knobs: { route: cdn, ttl: second, batch: "on" }, because: A price can change within a second. }
