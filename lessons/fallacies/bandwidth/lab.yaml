@@ -1,4 +1,4 @@
-# One cable between two buildings, which a backup shares with three machines that keep orders. And a phone on a slow line.
+# One link between two buildings, which a backup shares with three machines that keep orders. And a phone on a slow link.
 nodes:
   customers: { role: buyers, at: n1 }
   # n1 is the least patient when the cluster starts, so that it leads when the night begins.
@@ -30,18 +30,18 @@ untilMs: 12000
 deadlineMs: 11000
 openAtMs: 400
 paceMsPerS: 100
-titles: [one end, one line, the other]
+titles: [one end, one link, the other]
 map:
   - "customers  n1     n2"
   - "phone        shop n3"
   - "backup            vault"
 cards:
   store: ["{role}"]
-  backup: ["{sent}"]
+  backup: ["{on the way} out"]
   vault: [backups]
   phone: ["{items}"]
   shop: [products]
-words: { nothing: "", leader: leads, follower: follows, candidate: votes }
+words: { nothing: "", no on the way: 0 kB, leader: leads, follower: follows, candidate: votes }
 story:
   agrees: ""
   completes the majority: ""
@@ -55,10 +55,17 @@ story:
   answered read: The page is there
 charts:
   - title: how long the page took
+    id: page
     unit: ms
     bars:
       - { say: with everything, claim: whole-page }
       - { say: this time, measure: latency of phone min }
+  - title: the slowest order
+    id: orders
+    unit: ms
+    bars:
+      - { say: without a rate limit, claim: waiting }
+      - { say: at 90 %, measure: latency of customers max }
 workloads:
   orders: { clients: [customers], thinkMs: 100, mix: { write: 1 }, keys: [x], startMs: 500 }
 knobs:
@@ -69,32 +76,33 @@ knobs:
       bus: { label: a phone, without: [customers, n1..n3, backup, vault] }
   pack:
     key: i
-    label: compress it
+    label: compress
     restarts: true
     values:
       "off": { label: "no" }
       "on": { label: 4 to 1, set: { backup.ratio: 4 } }
   speed:
     key: g
-    label: speed
+    label: rate limit
     restarts: true
     values:
-      full: { label: no limit }
-      limited: { label: 40 % of the cable, set: { backup.rateBytesPerS: 5000000 } }
+      full: { label: none }
+      limited: { label: 40 %, set: { backup.rateBytesPerS: 5000000 } }
+      high: { label: 90 %, set: { backup.rateBytesPerS: 11250000 } }
   items:
     key: a
-    label: products at once
+    label: page size
     restarts: true
     values:
       all: { label: "200" }
       some: { label: "20", set: { phone.items: 20 } }
   fields:
     key: c
-    label: ask for
+    label: fields
     restarts: true
     values:
-      all: { label: everything }
-      two: { label: name and price, set: { phone.fields: [name, price] } }
+      all: { label: all }
+      two: { label: "name, price", set: { phone.fields: [name, price] } }
   gzip:
     key: z
     label: gzip
@@ -103,74 +111,90 @@ knobs:
       "off": { label: "no" }
       "on": { label: "yes", set: { phone.gzip: true } }
 keys:
-  n: { do: put(backup night all), label: start the backup }
-  r: { do: read(phone page), label: open the page }
+  n: { do: put(backup night all), label: back up }
+  r: { do: read(phone page), label: load }
 
 predictions:
   - id: packed
-    ask: Somebody compresses the backup to a quarter. It still uses the same cable. What happens to n1?
+    ask: A backup with 4 MB in flight delays the heartbeats of the leader n1, which is voted out. Now it is compressed from 16 MB to 4 MB. What happens to n1?
     run: { knobs: { pack: "on" }, do: n@1000, untilMs: 2600 }
     options:
-      - say: It still leads. The cable has room now.
-        why: While the backup runs, it puts as much onto the cable as before. It only ends sooner.
+      - id: it-still-leads-the-cable-has-room-now
+        say: It stays the leader
+        why: While the backup runs, it puts as much onto the link as before. It only ends sooner.
         truth: n1 is leader and measure term <= 1
         misconceptions: [compression-always-helps]
-      - say: It is voted out again.
+      - id: it-is-voted-out-again
+        say: It is voted out
         why: The queue is as long as before, and the heartbeats stand in it.
         truth: n2 is leader or n3 is leader
-      - say: It breaks down under the work.
-        why: n1 does nothing for the backup. Only the cable is full.
+      - id: it-breaks-down-under-the-work
+        say: It crashes
+        why: n1 does nothing for the backup. Only the link is full.
         truth: n1 is down
         misconceptions: [full-lines-are-only-slow]
   - id: zipped-photos
     ask: A phone on the bus opens a list of 200 products with photos. It takes 8 s. The shop turns on gzip. How long does it take now?
     run: { knobs: { scene: bus, gzip: "on" }, do: r@500, untilMs: 9500 }
     options:
-      - say: 1 s
+      - id: 1-s
+        say: About 1 s
         why: Text shrinks that much, but nearly all of this page is photos.
         truth: measure latency of phone <= 2000
         misconceptions: [compression-always-helps]
-      - say: 4 s
+      - id: 4-s
+        say: About 4 s
         why: Photos are compressed already, so gzip finds nothing to save in them.
         truth: measure latency of phone >= 2001 and measure latency of phone <= 6000
         misconceptions: [compression-always-helps]
-      - say: 8 s, as before
+      - id: 8-s-as-before
+        say: About 8 s
         why: Photos are compressed already. gzip saves the text, and there is little text.
         truth: measure latency of phone >= 7000
+  - id: nearly-full
+    ask: A backup shares a link with orders and with the leader's heartbeats. It is sent evenly, at 90 % of the link's bandwidth. What happens?
+    run: { knobs: { speed: high }, do: n@500, untilMs: 2000 }
+    options:
+      - say: Orders take under 20 ms
+        why: The link drains faster than the backup fills it.
+        truth: measure term <= 1 and measure latency of customers max <= 20
+      - say: Orders slow to 300 ms
+        why: Long waits need a long queue, and none builds up.
+        truth: measure term <= 1 and measure latency of customers max >= 21
+      - say: The leader is voted out
+        why: A heartbeat waits behind one small piece at most.
+        truth: measure term >= 2
 
 goals:
   - id: voted-out
-    say: n1 is voted out, and nothing is broken
+    say: Unseat a healthy leader
     knobs: { scene: night }
     steps:
       - { say: the backup is running, when: backup.put open }
       - { say: another machine leads, when: n2 is leader or n3 is leader }
     tips:
-      - The backup goes over the same cable as the messages of n1.
+      - The backup goes over the same link as the messages of n1.
       - Start the backup and let time run.
       - Press n, and let time run.
     solution: { do: n@1000, untilMs: 2000 }
     wrong:
       - { because: "Without the backup the night is calm.", do: "", untilMs: 3000 }
   - id: calm-night
-    say: A backup, and a calm night
+    say: A quick, harmless backup
     knobs: { scene: night }
     steps:
-      - { say: the backup is done, when: backup.put ok, now: "so far: {fact sent of backup} %" }
-      - { say: n1 led all the time, when: n1 is leader and measure term <= 1 }
+      - { say: it takes at most 1 s, when: measure latency of backup max <= 1000 }
+      - { say: n1 leads all the time, when: n1 is leader and measure term <= 1 }
+    lost:
+      - { when: measure term >= 2, because: The heartbeats were stuck behind the backup. }
     tips:
-      - The backup fills the cable as fast as it can. Nobody needs it that fast.
-      - Limit its speed with g before you start it.
-      - Press g, then n, and let time run.
-    solution: { knobs: { speed: limited }, do: n@1000 }
+      - How long do 16 MB take, even with the whole link?
+      - Compression shortens the transfer, and a rate limit keeps the queue short.
+      - Press i, g, n and space.
+    solution: { knobs: { speed: limited, pack: "on" }, do: n@1000, untilMs: 2500 }
     wrong:
-      - {
-          because: "The backup ends sooner, but it fills the cable while it runs.",
-          knobs: { pack: "on" },
-          do: n@1000,
-          untilMs: 9000,
-        }
-      - { because: "There was no backup.", do: "", untilMs: 9000 }
+      - { because: "It ends sooner, but fills the queue while it runs.", knobs: { pack: "on" }, do: n@1000, untilMs: 2500 }
+      - { because: "Even at 90 %, 16 MB take 1.4 s.", knobs: { speed: high }, do: n@1000, untilMs: 3000 }
   - id: in-a-second
     say: Photos in 1 s
     knobs: { scene: bus }

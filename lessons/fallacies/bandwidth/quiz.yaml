@@ -7,18 +7,18 @@ items:
       - say: A crash of the leader
         why: It is healthy. The others have not heard from it for a moment, and that looks the same.
         misconception: full-lines-are-only-slow
-      - say: A job that fills the network at two
+      - say: A bulk job that fills the link
         right: true
         why: The same hour every night points to a job. Behind its data the heartbeats arrive too late.
-      - say: Lost packets, because small ones are never late
+      - say: Loss of small packets
         why: Small packets stand in the same queue as large ones. They are late without being lost.
         misconception: other-traffic-does-not-matter
-      - say: A backup that is not compressed
-        why: A compressed backup fills the cable as well, only for a shorter time.
+      - say: An uncompressed backup
+        why: A compressed backup fills the link as well, only for a shorter time.
         misconception: compression-always-helps
   - id: which-line
     kind: line
-    stem: The leader is voted out whenever this job runs. Which line makes it fill the cable?
+    stem: The leader is voted out whenever this job runs. Which line makes it fill the link?
     language: yaml
     misconceptions: [other-traffic-does-not-matter, full-lines-are-only-slow, compression-always-helps]
     code: |
@@ -35,72 +35,92 @@ items:
         why: At another hour the leader would be voted out at another hour.
         misconception: full-lines-are-only-slow
       - line: 4
-        why: The backup has to go to the other building. With a limit it may use the cable.
+        why: The backup has to go to the other building. With a limit it may use the link.
         misconception: other-traffic-does-not-matter
       - line: 5
-        why: Compression makes the job shorter. While it runs, the cable is just as full.
+        why: Compression makes the job shorter. While it runs, the link is just as full.
         misconception: compression-always-helps
       - line: 6
         right: true
-        why: Without a limit the job takes the whole cable, and everybody else waits behind it.
+        why: Without a limit the job takes the whole link, and everybody else waits behind it.
       - line: 7
-        why: Checking costs work on the machine. The cable is full, not the machine.
+        why: Checking costs work on the machine. The link is full, not the machine.
         misconception: full-lines-are-only-slow
   - id: how-long-queue
     kind: estimate
-    stem: 10 MB wait in front of a line of 100 Mb/s. How long does a small message behind them wait?
+    stem: 10 MB wait in front of a link of 100 Mb/s. How long does a small message behind them wait?
     unit: ms
     answer: 800
     within: 1.3
     misconceptions: [other-traffic-does-not-matter]
-    why: 10 megabytes are 80 megabits. The line sends 100 megabits in a second, so they take 800 ms.
+    why: 10 megabytes are 80 megabits. The link sends 100 megabits in a second, so they take 800 ms.
     low: It waits longer. A byte has eight bits.
-    high: It waits less. The line sends 12.5 megabytes in a second.
+    high: It waits less. The link sends 12.5 megabytes in a second.
   - id: worth-gzip
     kind: multiple
     stem: Which of these get much smaller with gzip?
     misconceptions: [compression-always-helps]
     options:
-      - say: a list of 500 orders as JSON
+      - say: 500 orders as JSON
         right: true
         why: Every row repeats the names of its fields.
-      - say: a web page with 60 kB of text
+      - say: 60 kB of HTML
         right: true
         why: Words and tags come again and again.
-      - say: JPEG photos
+      - say: a folder of JPEG photos
         why: They are compressed already.
         misconception: compression-always-helps
-      - say: an encrypted backup
+      - say: an encrypted text file
         why: Encrypted data looks random, and nothing repeats. Compress first, then encrypt.
         misconception: compression-always-helps
+      - say: a server log
+        right: true
+        why: Its lines are nearly all alike.
+      - say: an XML feed
+        right: true
+        why: Every tag appears again and again.
   - id: first-cut
     kind: single
-    stem: A list with photos takes 9 s on a phone that shows names only. What helps most?
+    stem: An API returns 15 names with photos, which takes 9 s. The phone shows only the names. What helps most?
     misconceptions: [compression-always-helps]
     options:
-      - say: Ask for the names only.
+      - say: Projection
         right: true
         why: Nearly all of the bytes are photos, and nobody looks at them.
-      - say: Compress the answer.
+      - say: Compression
         why: Photos are compressed already, so hardly anything is saved.
         misconception: compression-always-helps
-      - say: Use a binary format.
+      - say: A binary format
         why: It makes the text shorter. The photos stay as large as they are.
         misconception: compression-always-helps
-      - say: Load it in 15 parts at once.
-        why: The line carries no more bytes in a second than before.
+      - say: 15 parallel requests
+        why: The link carries no more bytes in a second than before.
         misconception: other-traffic-does-not-matter
   - id: zip-then-lock
     kind: single
     stem: A backup should be compressed and encrypted. In which order?
     misconceptions: [compression-always-helps]
     options:
-      - say: Compress it, then encrypt it.
+      - say: Compress, then encrypt.
         right: true
         why: Compression finds what repeats, and in encrypted data nothing does.
-      - say: Encrypt it, then compress it.
+      - say: Encrypt, then compress.
         why: Encrypted data looks random, so there is nothing left to compress.
         misconception: compression-always-helps
-      - say: The order does not matter.
-        why: It does. Encrypted data looks random, and random data does not shrink.
+      - say: Either order will do.
+        why: The order matters. Encrypted data looks random, and random data does not shrink.
         misconception: compression-always-helps
+  - id: below-the-fold
+    kind: single
+    stem: An article has 60 photos, and most readers leave after the third. What saves the most bandwidth?
+    misconceptions: [compression-always-helps]
+    options:
+      - say: Lazy loading of the photos
+        right: true
+        why: A photo is fetched only when it scrolls into view, so most are never sent.
+      - say: gzip compression
+        why: Photos are compressed already.
+      - say: A binary format
+        why: That shrinks field names and numbers, not photos.
+      - say: One batch request
+        why: That saves round trips, but still sends all 60.

@@ -1,0 +1,77 @@
+# A fixed rate is wrong as soon as the bandwidth changes. A window of bandwidth times round trip fills the link and bounds the queue.
+nodes:
+  alice: { role: caller }
+  upload: { role: sender }
+  shop: { role: api }
+  vault: { role: receiver }
+roles:
+  caller: { protocol: api-client, kind: client, config: { servers: [shop] } }
+  api: { protocol: api }
+  sender: { protocol: bulk, kind: client, config: { to: vault, totalBytes: 8000000, windowBytes: 4000000 } }
+  receiver: { protocol: bulk, kind: server }
+groups:
+  here: [alice, upload]
+  there: [shop, vault]
+network:
+  latencyMs: 25
+  fifo: true
+  links:
+    here>there: { bandwidth: 10000000, line: shared }
+untilMs: 1300
+deadlineMs: 10000
+paceMsPerS: 300
+workloads:
+  calls: { clients: [alice], thinkMs: 100, mix: { read: 1 }, keys: [page] }
+titles: [one end, one link, the other]
+map:
+  - "alice      shop "
+  - "upload     vault"
+cards:
+  caller: [" "]
+  sender: ["{on the way} out"]
+  api: ["calls {calls}"]
+  receiver: ["{received}"]
+words: { nothing: "", no on the way: 0 kB }
+story:
+  asks read: ""
+  answered read: Alice gets an answer
+  asks put: The upload starts
+  answered put: The upload is done
+  refused-at-live-node: ""
+keys:
+  s: { do: link(here>there bandwidth=2000000), label: slow the link, tells: The link drops to 2 MB/s }
+knobs:
+  rate:
+    key: g
+    label: rate limit
+    initial: half
+    values:
+      none: {}
+      half: { label: 5 MB/s, set: { sender.rateBytesPerS: 5000000 } }
+      low: { label: 1 MB/s, set: { sender.rateBytesPerS: 1000000 } }
+  window:
+    key: w
+    label: window
+    values:
+      huge: { label: 4 MB }
+      large: { label: 1 MB, set: { sender.windowBytes: 1000000 } }
+      fitting: { label: 0.5 MB, set: { sender.windowBytes: 512000 } }
+      small: { label: 0.2 MB, set: { sender.windowBytes: 200000 } }
+
+puzzle:
+  say: Share a link that changes
+  days:
+    fast: { say: the link has 10 MB/s, do: put(upload file all)@1 }
+    slow: { say: it drops to 2 MB/s, do: s@1 put(upload file all)@1, untilMs: 2500 }
+  steps:
+    - { say: calls within 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
+    - { say: all sent in 1.3 s, when: upload.put ok, now: "{fact received of vault} kB", on: [fast] }
+  tips:
+    - No fixed rate suits both days. What else limits the queue?
+    - The queue never exceeds the window. To fill the link, a window needs bandwidth times round trip.
+    - Remove the rate limit with g, choose 0.5 MB with w, and press space.
+  solution: { knobs: { rate: none, window: fitting } }
+  wrong:
+    - { knobs: { rate: low }, because: A rate that is safe on the slow link wastes the fast one. }
+    - { knobs: { rate: none, window: small }, because: 0.2 MB every 50 ms is only 4 MB/s. }
+    - { knobs: { rate: none, window: large }, because: "At 2 MB/s, a queue of 1 MB takes half a second." }
