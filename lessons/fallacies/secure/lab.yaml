@@ -18,7 +18,7 @@ map:
   - "alice  you     bank"
 cards:
   attacker: ["{reads}"]
-  bank: ["paid ${kiosk}"]
+  bank: ["paid ${kiosk}", "refused {refused}"]
 words:
   nothing: "0"
   add 20: $20
@@ -37,13 +37,13 @@ story:
   asks add: "{client} pays ${value}"
   asks write: You wait for the next payment
   asks put: You ask for $500, as Alice
-  asks append: You send a copy
+  asks append: You replay the payment
   answered write: ""
   answered put: ""
   answered append: ""
-  refused append: You have nothing to copy yet
+  refused append: You have nothing to replay yet
   answered: "{client}'s phone says: paid"
-  refused add: "{client}'s phone refuses: not the bank"
+  refused add: "{client}'s phone says: failed"
   refused: "{node} refuses it: {reason}"
   unanswered: "{client} gets no answer"
   applied: "{node} pays"
@@ -53,13 +53,13 @@ story:
   duplicate-applied: ""
 keys:
   w: { do: add(alice kiosk 20), label: Alice pays }
-  x: { do: write(you change 900), label: make the next one $900 }
-  z: { do: put(you forge 500), label: ask for $500 as Alice }
+  x: { do: write(you change 900), label: alter the next }
+  z: { do: put(you forge 500), label: forge $500 }
   s:
     {
       do: append(you replay 1)@when(alice.add returned) append(you replay 1)@180000,
-      label: send two copies,
-      tells: You send a copy now and one later,
+      label: replay twice,
+      tells: You replay it now and in 3 min,
     }
 knobs:
   travel:
@@ -80,7 +80,7 @@ knobs:
         set: { payer.encryption: box, attacker.encryption: box, bank.encryption: box }
   certificate:
     key: c
-    label: the certificate
+    label: certificate
     values:
       ignored: { label: not checked }
       checked: { label: checked, set: { payer.verify: true } }
@@ -92,12 +92,12 @@ knobs:
       "yes": { label: checked, set: { payer.signs: true, attacker.signs: true, bank.signatures: true } }
   fresh:
     key: f
-    label: the bank looks at
+    label: bank checks
     restarts: true
     values:
       none: { label: neither }
-      number: { label: the number, set: { bank.freshness: nonce } }
-      time: { label: the time, set: { bank.freshness: window } }
+      number: { label: nonce, set: { bank.freshness: nonce } }
+      time: { label: timestamp, set: { bank.freshness: window } }
       both: { label: both, set: { bank.freshness: both } }
 
 predictions:
@@ -105,18 +105,22 @@ predictions:
     ask: The app encrypts everything, but takes any certificate. You answer in the bank's name and try to make $20 into $900. What happens?
     run: { knobs: { travel: tls }, do: x@200 w@500, untilMs: 2500 }
     options:
-      - say: You cannot read it. $20 is paid.
+      - id: you-cannot-read-it-20-is-paid
+        say: The bank pays $20
         why: The message was encrypted for whoever answered, and that was you.
         truth: bank has kiosk=20
         misconceptions: [encrypted-means-safe]
-      - say: Your change breaks the message. Nothing is paid.
+      - id: your-change-breaks-the-message-nothing-is-paid
+        say: The message is corrupted
         why: You can open this message, so you write a new one for the bank.
         truth: not bank has kiosk=20 and not bank has kiosk=900
         misconceptions: [encrypted-means-safe]
-      - say: $900 is paid, and her phone says OK.
+      - id: 900-is-paid-and-her-phone-says-ok
+        say: The bank pays $900
         why: The app never checked whose key it was, so it encrypted the payment for you.
         truth: bank has kiosk=900 and alice.add#1 ok
-      - say: The app notices you. Nothing is paid.
+      - id: the-app-notices-you-nothing-is-paid
+        say: The app refuses to pay
         why: It would notice if it checked the certificate.
         truth: alice.add#1 fail
         misconceptions: [encrypted-means-safe]
@@ -127,20 +131,36 @@ predictions:
       do: w@200 append(you replay 1)@1500 append(you replay 1)@1500 append(you replay 1)@1500
       untilMs: 3500
     options:
-      - say: Never
+      - id: never
+        say: Not at all
         why: The first message is Alice's own, and it arrives.
         truth: measure applied of bank = 0
-      - say: Once
-        why: The copies have the same signature as the first message, and the bank looks at nothing else.
+      - id: once
+        say: Only once
+        why: The replays have the same signature as the first message, and the bank looks at nothing else.
         truth: measure applied of bank = 1
         misconceptions: [signed-means-new]
-      - say: Twice
-        why: The bank compares nothing, so the third copy looks as good as the first.
+      - id: twice
+        say: Two times
+        why: The bank compares nothing, so the third replay looks as good as the first.
         truth: measure applied of bank = 2
         misconceptions: [signed-means-new]
       - say: Four times
-        why: Each copy has Alice's real signature.
+        why: Each replay has Alice's real signature.
         truth: measure applied of bank = 4
+  - id: altered
+    ask: Alice signs a payment of $20 and sends it unencrypted. You change it to $900, and leave her signature on it. The bank checks signatures. What does it pay?
+    run: { knobs: { signed: "yes" }, do: x@200 w@500, untilMs: 2000 }
+    options:
+      - say: Nothing
+        why: The signature fits only the message that Alice wrote.
+        truth: alice.add fail and measure applied of bank = 0
+      - say: Her $20
+        why: The bank can tell that the message was changed, but not what it said before.
+        truth: bank has kiosk=20
+      - say: Your $900
+        why: Unlike a signature on paper, this one is computed from every byte.
+        truth: bank has kiosk=900
 
 goals:
   - id: nine-hundred
@@ -159,15 +179,17 @@ goals:
     wrong:
       - { do: w@200 x@1500, because: The payment has passed before you change anything. }
   - id: recognised
-    say: The phone recognises you
+    say: Stop the man in the middle
     steps:
-      - { say: the certificate is checked, when: knob certificate=checked }
-      - { say: the phone refuses to pay, when: alice.add fail }
+      - { say: you read nothing, when: you shows reads="nothing yet" }
+      - { say: her payment fails, when: alice.add fail }
+    lost:
+      - { when: measure applied of bank >= 1, because: "The phone encrypted the payment for your key, so you read it." }
     tips:
-      - The app has to look whose key it gets.
-      - Switch the check on with c, then let Alice pay.
+      - Who is being fooled, the phone or the bank?
+      - The phone has to check whose key it gets before it sends anything.
       - Press c, then w, then space.
-    solution: { knobs: { travel: tls, certificate: checked }, do: x@200 w@500 }
+    solution: { knobs: { travel: tls, certificate: checked }, do: w@500 }
     wrong:
       - {
           knobs: { travel: tls },
@@ -175,10 +197,9 @@ goals:
           because: "Without the check the phone takes your key for the bank's.",
         }
   - id: made-up
-    say: $500 without Alice
+    say: Rob her anyway
     steps:
-      - { say: the bank paid $500, when: bank has kiosk=500 }
-      - { say: Alice did nothing, when: measure operations of alice = 0 }
+      - { say: the bank pays $500 or more, when: measure applied of bank >= 1 and not alice.add ok }
     tips:
       - You cannot get into Alice's connection, but you can open one of your own.
       - The bank shows everybody its certificate. It asks nobody for theirs.
@@ -191,29 +212,29 @@ goals:
           because: "The bank wants Alice's signature, and you cannot make it.",
         }
   - id: copies
-    say: One payment, and no copy
+    say: One payment, no replay
     steps:
       - { say: Alice paid $20 once, when: bank has kiosk=20 }
       - {
-          say: both copies were refused,
+          say: both replays are refused,
           when: measure fact refused of bank >= 2,
           now: "so far: {fact refused of bank}",
         }
     tips:
-      - A quick copy and a late one need different checks.
-      - The number stops the quick copy, and the time stops the late one.
-      - Press f until the bank looks at both. Then w, s and space.
+      - A quick replay and a late one need different checks.
+      - The nonce stops the quick replay, and the timestamp stops the late one.
+      - Press f until the bank checks both. Then w, s and space.
     solution: { knobs: { travel: sealed, signed: "yes", fresh: both }, do: w@200 s@1500 }
     wrong:
       - {
           knobs: { travel: sealed, signed: "yes", fresh: number },
           do: w@200 s@1500,
-          because: "After three minutes the bank has forgotten the number.",
+          because: "After three minutes the bank has forgotten the nonce.",
         }
       - {
           knobs: { travel: sealed, signed: "yes", fresh: time },
           do: w@200 s@1500,
-          because: "The first copy is only seconds old.",
+          because: "The first replay is only seconds old.",
         }
 
 claims:
@@ -238,7 +259,7 @@ claims:
     seeds: 20
     expect: measure applied of bank = 4
   - id: fresh
-    say: A number stops the quick copy, a time the late one, and only both stop both.
+    say: A nonce stops the quick replay, a timestamp the late one, and only both stop both.
     run:
       { knobs: { travel: sealed, signed: "yes" }, over: { fresh: [number, time] }, do: w@200 s@1500, untilMs: 200000 }
     seeds: 5

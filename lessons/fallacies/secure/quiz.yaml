@@ -24,7 +24,7 @@ items:
         why: The program accepts every certificate, so it encrypts for whoever answers. An attacker can be inside the company's network, too.
         misconception: inside-means-trusted
       - line: 6
-        why: The number lets the bank recognise a copy.
+        why: The nonce lets the bank recognise a replay.
         misconception: signed-means-new
       - line: 8
         why: The payment is not encrypted here, but the connection encrypts it. What matters is who is at the other end.
@@ -34,62 +34,65 @@ items:
     stem: A sensor uses TLS 1.3 and accepts every certificate. What can an attacker on the wire do?
     misconceptions: [encrypted-means-safe]
     options:
-      - say: see only how long the messages are
+      - say: see only the sizes of messages
         why: That is about all, if the sensor checks the certificate. Here it does not.
         misconception: encrypted-means-safe
-      - say: read the messages, but not change them
+      - say: read, but not change them
         why: The attacker has a connection to each side, and can change what passes between them.
         misconception: encrypted-means-safe
-      - say: read and change everything
+      - say: read and change them
         right: true
         why: The sensor encrypts for whoever answers, here for the attacker.
-      - say: nothing, because TLS 1.3 is safe
+      - say: learn nothing about them
         why: TLS 1.3 is safe if somebody checks whose key is at the other end.
         misconception: encrypted-means-safe
   - id: on-the-wire
     kind: multiple
-    stem: Alice's phone uses TLS and checks the bank's certificate. The bank checks nobody. What can you still do?
+    stem: Alice uses TLS and checks the bank's certificate. The bank checks nobody. What can an attacker on the wire do?
     misconceptions: [encrypted-means-safe]
     options:
-      - say: see how many bytes she sends, and where to
+      - say: see how much she sends
         right: true
         why: Encryption hides what a message says, but not its address or its length.
-      - say: ask the bank for money in her name
+      - say: pay in her name
         right: true
         why: You open a connection of your own, and the bank does not check who you are.
-      - say: change the amount of her payment
+      - say: alter her payment
         why: The connection notices any change, and the message is refused.
         misconception: encrypted-means-safe
-      - say: answer her in the bank's name
+      - say: pose as the bank
         why: For that you would need the bank's key. The phone checks that.
         misconception: encrypted-means-safe
+      - say: block her payments
+        right: true
+        why: Encryption cannot make you pass a message on.
   - id: recorded
     kind: single
     stem: Signed orders pass through a queue. Somebody copies one, and it is carried out twice. What was missing?
     misconceptions: [inside-means-trusted, encrypted-means-safe, signed-means-new]
     options:
-      - say: encryption
-        why: A copy works without being read. You did that with Alice's payment.
+      - say: end-to-end encryption
+        why: A replay works without being read.
         misconception: encrypted-means-safe
-      - say: a number and a time that the receiver checks
+      - say: a nonce and a timestamp
         right: true
-        why: Then a copy is either known already or too old.
+        why: Then a replay is either known already or too old.
       - say: a firewall around the queue
         why: It keeps others out, but whoever is inside can still copy.
         misconception: inside-means-trusted
-      - say: nothing, because the signature is right
-        why: The signature says who wrote the order. It is just as right on a copy.
+      - say: nothing that code could check
+        why: The signature says who wrote the order. It is just as right on a replay.
         misconception: signed-means-new
   - id: replay-window
     kind: estimate
-    stem: A bank accepts payments that are up to 300 s old. 20 arrive each second. How many numbers must it remember?
-    unit: numbers
+    stem: To stop replays, a bank refuses known nonces, and payments over 300 s old. 20 arrive each second. How many nonces must it keep?
+    unit: nonces
     answer: 6000
     within: 1.5
     misconceptions: [signed-means-new]
-    why: 20 a second for 300 s are 6,000. Older payments are refused for their time alone.
+    why: 20 a second for 300 s are 6,000. Older payments are refused for their timestamp alone.
     low: It is more. Each of the 20 payments a second could come back for 300 s.
-    high: It is fewer. What is older than 300 s is refused for its time, so its number can be forgotten.
+    high: It is fewer. What is older than 300 s is refused for its timestamp, so its nonce can be forgotten.
   - id: bolts
     kind: order
     stem: An encrypted, signed payment arrives at the bank. What does the bank do, in which order?
@@ -98,8 +101,22 @@ items:
       - say: decrypt it
         why: Before that there is nothing to read.
       - say: check the signature
-        why: Without it anybody could use up Alice's numbers.
-      - say: check the number and the time
+        why: Without it anybody could use up Alice's nonces.
+      - say: check the nonce and the timestamp
         why: Now they are known to be Alice's own.
       - say: pay
         why: Only after all checks.
+  - id: negative-amount
+    kind: multiple
+    stem: A customer edits her own app and transfers -$400 to a stranger, which makes her richer. What would have stopped it?
+    misconceptions: [encrypted-means-safe]
+    options:
+      - say: input validation at the bank
+        right: true
+        why: The request is genuine and new. Only a check of the amount shows that it is wrong.
+      - say: input validation in the app
+        why: She controls the app, so she can remove the check.
+      - say: signing the transfers
+        why: She has her own key, so she can sign any amount.
+      - say: a nonce in the transfer
+        why: She sends it only once.
