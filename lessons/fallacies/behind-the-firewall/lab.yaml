@@ -50,7 +50,7 @@ words:
 story:
   asks read: "You ask {key} for everything"
   asks write: "You order a refund of ${value}"
-  asks get: "{key}'s orders, please"
+  asks get: "{key}'s orders are requested"
   asks append: Alice logs in
   answered append: Alice gets a token
   gets a token: web gets her token
@@ -73,10 +73,11 @@ keys:
     label: ask from web
   e:
     do: get(program carol)@500 get(program bob)@1000 get(program alice)@1500
-    label: ask for all orders
+    label: read all orders
   b: { do: append(alice login), label: Alice logs in }
   p: { do: "cut(laptop | web,orders,payroll,refunds)", label: firewall on, tells: A firewall protects the shop }
   h: { do: heal, label: switch the firewall off, tells: You switch the firewall off }
+  g: { do: "cut(web | payroll,refunds)", label: segment the network, tells: The network is segmented }
 knobs:
   place:
     label: you attack from
@@ -99,28 +100,29 @@ knobs:
           service.members: [program, orders, payroll, refunds]
   rule:
     key: j
-    label: the list
+    label: policy for web
     restarts: true
     values:
-      all: { label: everybody may do everything }
-      reads: { label: web may read, set: { service.policy: ["program:read", "program:get"] } }
+      all: { label: allow all }
+      reads: { label: read-only, set: { service.policy: ["program:read", "program:get"] } }
       least:
-        label: web may read orders
+        label: orders only
         set:
           orders.policy: ["program:read", "program:get"]
           payroll.policy: ["hr:read"]
           refunds.policy: ["support:write"]
+      blocked: { label: deny payroll, set: { payroll.policy: ["hr:read"] } }
   token:
     key: i
-    label: orders asks for
+    label: token
     restarts: true
     values:
-      "no": { label: no token }
-      "yes": { label: a token, set: { orders.tokensFrom: login } }
+      "no": { label: ignored }
+      "yes": { label: required, set: { orders.tokensFrom: login } }
 
 predictions:
   - id: three-doors
-    ask: Your program is inside, in web. web itself needs only orders. It asks orders, payroll and refunds. How many services obey you?
+    ask: Your program runs in the service web, behind the firewall. web needs only orders, but you call orders, payroll and refunds. Which of them obey?
     run:
       {
         knobs: { place: update },
@@ -128,11 +130,13 @@ predictions:
         untilMs: 1500,
       }
     options:
-      - say: None, the firewall stops it
+      - id: none-the-firewall-stops-it
+        say: None of them
         why: The firewall looks at what comes from the Internet. Your program is inside already.
         truth: measure ok of program = 0
         misconceptions: [inside-means-trusted]
-      - say: One, because web needs only orders
+      - id: one-because-web-needs-only-orders
+        say: Only orders
         why: The other two do not know what web needs. They answer everybody.
         truth: measure ok of program = 1
         misconceptions: [inside-means-trusted]
@@ -140,7 +144,7 @@ predictions:
         why: The services answer whoever can reach them, and inside everybody can.
         truth: measure ok of program = 3
   - id: badges
-    ask: Now each service has a certificate, and refuses callers without one. Your program is still in web. How many services obey you?
+    ask: All services use mutual TLS. Your program runs in web, which needs only orders. You call orders, payroll and refunds. Which of them obey?
     run:
       {
         knobs: { place: inside, certificates: "yes" },
@@ -148,19 +152,22 @@ predictions:
         untilMs: 1800,
       }
     options:
-      - say: None, because you are not web
+      - id: none-because-you-are-not-web
+        say: None of them
         why: web keeps its key in its container, and your program is in there, too.
         truth: measure ok of program = 0
         misconceptions: [encrypted-means-safe]
-      - say: One, because web needs only orders
+      - id: one-because-web-needs-only-orders
+        say: Only orders
         why: A certificate says who is asking. It does not say what web may do.
         truth: measure ok of program = 1
         misconceptions: [encrypted-means-safe]
-      - say: All three, as before
+      - id: all-three-as-before
+        say: All three
         why: They know now that web is asking. Nobody has told them to refuse web.
         truth: measure ok of program = 3
   - id: whose
-    ask: web may only read orders now. Only Alice is logged in, not Bob and Carol. Whose orders can you read?
+    ask: You control the service web, whose policy lets it read orders. Alice is logged in, Bob and Carol are not. Whose orders can you read?
     run:
       {
         knobs: { place: inside, certificates: "yes", rule: least },
@@ -168,20 +175,33 @@ predictions:
         untilMs: 1800,
       }
     options:
-      - say: nobody's
+      - say: Nobody's
         why: web has to read orders, or it could not show them to customers.
         truth: measure ok of program = 0
-      - say: only Alice's
-        why: The rule does not know who is logged in. It only knows web.
+      - say: Only Alice's
+        why: The policy does not know who is logged in. It only knows web.
         truth: measure ok of program = 1
         misconceptions: [inside-means-trusted]
-      - say: everybody's
-        why: The rule says that web may read orders. It does not say whose.
+      - say: Everybody's
+        why: The policy says that web may read orders. It does not say whose.
+        truth: measure ok of program = 3
+  - id: segmented
+    ask: You hold the key of the service web, and the policy allows everything. Firewalls separate two segments, one with web and orders, one with payroll and refunds. Which services obey you?
+    run: { knobs: { place: inside, certificates: "yes" }, do: "g@0 read(program orders)@200 read(program payroll)@700 write(program refunds 500)@1200", untilMs: 2400 }
+    options:
+      - say: None of them
+        why: orders is in the same segment, because web needs it.
+        truth: measure ok of program = 0
+      - say: Only orders
+        why: Your requests never reach the other segment.
+        truth: measure ok of program = 1
+      - say: All three
+        why: A valid key is of no use where your packets do not arrive.
         truth: measure ok of program = 3
 
 goals:
   - id: own-room
-    say: web gets what it needs, no more
+    say: Contain the intruder
     knobs: { place: inside }
     steps:
       - { say: web still gets the orders, when: program.read ok key orders }
@@ -189,8 +209,8 @@ goals:
       - { say: refunds refuses web, when: program.write fail }
     tips:
       - A certificate says who web is. Somebody has to say what web may do.
-      - There are two rules to choose from. One of them allows too much.
-      - Press j until it says "web may read orders". Then r and space.
+      - Allow what web needs, instead of forbidding what looks dangerous.
+      - Press j until it says "orders only". Then r and space.
     solution: { knobs: { place: inside, certificates: "yes", rule: least }, do: r@200 }
     wrong:
       - {
@@ -211,7 +231,7 @@ goals:
       - { say: "but not Bob's or Carol's", when: program.get fail key bob and program.get fail key carol }
     tips:
       - orders has to ask for more than the certificate of web.
-      - Let orders want a token, with i. Only Alice has one, once she has logged in.
+      - Make orders demand a token. Only Alice has one, once she has logged in.
       - Press i, b and space. When she is logged in, press e.
     solution: { knobs: { place: shopping, certificates: "yes", rule: least, token: "yes" }, do: b@200 e@200 }
     wrong:
@@ -251,12 +271,12 @@ claims:
     seeds: 5
     expect: measure ok of you = 3
   - id: inside
-    say: A program in the captured container gets everything, with and without mutual TLS.
+    say: A program in the compromised container gets everything, with and without mutual TLS.
     run: { knobs: { place: inside }, over: { certificates: ["no", "yes"] }, do: r@200 }
     seeds: 5
     expect: measure ok of program = 3
   - id: least
-    say: With a list of what web needs it gets only the orders.
+    say: With a policy of what web needs it gets only the orders.
     run: { knobs: { place: inside, certificates: "yes", rule: least }, do: r@200 }
     seeds: 5
     expect: measure ok of program = 1 and measure fail of program = 2

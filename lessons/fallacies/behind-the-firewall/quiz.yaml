@@ -1,46 +1,46 @@
 items:
   - id: which-line
     kind: line
-    stem: Somebody has captured the website's container. Which line gives away the salaries?
+    stem: Somebody has compromised the website's container. Which line gives away the salaries?
     language: yaml
     misconceptions: [inside-means-trusted, encrypted-means-safe]
     code: |
       service: payroll
+      otherwise: refuse
       tls: mutual
+      log: refused
       rules:
         - from: hr
           may: [read, write]
         - from: "*.shop.internal"
           may: [read]
-      otherwise: refuse
-      log: refused
     options:
-      - line: 2
+      - line: 3
         why: With mutual TLS payroll knows who is calling. That is right, but it refuses nobody who has a certificate.
         misconception: encrypted-means-safe
-      - line: 5
+      - line: 7
         why: This rule is for hr alone, and hr needs it.
-      - line: 6
-        right: true
-        why: The rule lets in everybody who is inside, and the captured container is inside.
-        misconception: inside-means-trusted
       - line: 8
+        right: true
+        why: The rule lets in everybody who is inside, and the compromised container is inside.
+        misconception: inside-means-trusted
+      - line: 2
         why: What no rule allows is refused. That is right, but one rule allows too much.
   - id: captured
     kind: single
-    stem: All your services use mutual TLS. What can an attacker do who captures one?
+    stem: All your services use mutual TLS. What can an attacker do who compromises one?
     misconceptions: [inside-means-trusted, encrypted-means-safe]
     options:
-      - say: nothing, without a certificate
+      - say: nothing that needs a key
         why: The attacker has the certificate and the key of that service.
         misconception: encrypted-means-safe
-      - say: all that this service is allowed to do
+      - say: all that this service is allowed
         right: true
         why: The others see no difference. So allow each service only what it needs.
-      - say: listen to all other services
+      - say: read all internal traffic
         why: Their connections are encrypted with other keys.
         misconception: inside-means-trusted
-      - say: nothing, as long as the firewall holds
+      - say: nothing behind the firewall
         why: The attacker is behind it already.
         misconception: inside-means-trusted
   - id: words
@@ -55,24 +55,24 @@ items:
         right: true
         why: It was issued for calls to this service, and says for whom they are made.
       - say: a name that the caller writes into the request
-        why: Anybody can write a name. In the café you wrote Alice's.
+        why: Anybody can write a name.
         misconception: encrypted-means-safe
       - say: an address inside the company's network
         why: It says at best where the message comes from. An attacker can be inside, too.
         misconception: inside-means-trusted
   - id: token-for-another
     kind: single
-    stem: refunds gets an access token for Alice. The signature is right, but it was issued for orders. What now?
+    stem: The refunds service gets a correctly signed access token that was issued for the orders service. What should it do?
     misconceptions: [encrypted-means-safe]
     options:
-      - say: refuse it
+      - say: refuse the request
         right: true
         why: Otherwise whoever gets a token for one service could use it at all others.
-      - say: accept it, because the signature is right
+      - say: accept it as it is
         why: The signature says who issued the token. The token itself says that it is for orders.
         misconception: encrypted-means-safe
-      - say: accept it if the call comes from inside
-        why: A captured container calls from inside, too.
+      - say: accept it from inside
+        why: A compromised container calls from inside, too.
         misconception: inside-means-trusted
       - say: accept it until it expires
         why: It is valid at orders. At refunds it never was.
@@ -88,15 +88,29 @@ items:
     high: There are fewer. Each of the 25 services may call 24 others, and needs 4 of them.
   - id: only-outside
     kind: single
-    stem: '"Between our own services we need neither TLS nor rules." What do you say?'
+    stem: One of your services is compromised. What keeps it from reading the data of all the others?
     misconceptions: [inside-means-trusted, encrypted-means-safe]
     options:
-      - say: Right, the firewall keeps attackers out.
+      - say: A firewall around them
         why: One bad library is enough, and then the attacker is behind the firewall.
         misconception: inside-means-trusted
-      - say: With TLS alone we are safe.
-        why: A captured service has a certificate. Without rules it gets everything.
+      - say: Mutual TLS between them
+        why: A compromised service has a certificate. Without rules it gets everything.
         misconception: encrypted-means-safe
-      - say: We need both, as if every call came from outside.
+      - say: Mutual TLS with a policy
         right: true
-        why: Then one captured service gets only what it needed anyway.
+        why: Then one compromised service gets only what it needed anyway.
+  - id: odd-traffic
+    kind: single
+    stem: A compromised service makes only calls that it is allowed to make, but 100 times as many as usual. What can reveal that?
+    misconceptions: [inside-means-trusted]
+    options:
+      - say: Intrusion detection
+        right: true
+        why: It looks for unusual behaviour, whether or not that is allowed.
+      - say: Network segmentation
+        why: The service only calls what it has to be able to reach.
+      - say: Authentication
+        why: The service is who it claims to be.
+      - say: Authorisation
+        why: Every one of these calls is allowed.

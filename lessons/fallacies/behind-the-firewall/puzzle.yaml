@@ -1,0 +1,57 @@
+# An expiry is only as trustworthy as the clock that wrote it. A check of the issue time would catch this token.
+nodes:
+  alice: { role: customer }
+  login: { role: login }
+  web: { role: attacker }
+  orders: { role: service }
+roles:
+  customer: { protocol: secure-client, kind: client, config: { server: login, trusts: web, encryption: box, signs: true } }
+  login: { protocol: secure-server, config: { issuesFor: orders, encryption: box, signatures: true } }
+  attacker: { protocol: secure-client, kind: client, config: { server: orders, encryption: box, signs: true } }
+  service:
+    protocol: secure-server
+    config: { holds: [alice=tea], encryption: box, signatures: true, policy: ["web:get"], tokensFrom: login }
+network: { latencyMs: 80, fifo: true }
+untilMs: 610000
+map:
+  - "alice      login "
+  - "web        orders"
+cards:
+  attacker: ["{holds}"]
+  login: [issues]
+  service: [checks]
+called: { orders: orders, web: web, login: login }
+words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token }
+story:
+  asks append: Alice logs in
+  answered append: ""
+  gets a token: You steal her token in web
+  asks get: 10 minutes later, you use it
+  answered get: "You read her orders: {value}"
+  refused: "{node} says: token expired"
+  refused get: ""
+  refused-at-live-node: ""
+  dirty-read: ""
+keys:
+  b: { do: append(alice login) get(web alice)@600000, label: Alice logs in }
+  c: { do: clock(web stepMs=-3600000), label: web -1h, tells: You set web's clock back }
+  e: { do: clock(web stepMs=3600000), label: web +1h, tells: You set web's clock ahead }
+  d: { do: clock(login stepMs=-3600000), label: login -1h, tells: You set login's clock back }
+  f: { do: clock(login stepMs=3600000), label: login +1h, tells: You set login's clock ahead }
+
+puzzle:
+  say: Outlast the expiry
+  steps:
+    - { say: Alice logs in once, when: measure operations of alice = 1 }
+    - { say: her token works 10 min on, when: web.get ok }
+  lost:
+    - { when: web.get fail, because: "By the clock of orders, the token has expired." }
+  tips:
+    - Whose clock writes the expiry into the token, and whose clock reads it?
+    - login adds 5 minutes to its own time, at the moment of the login.
+    - Press f, b and space.
+  solution: f@0 b@0
+  wrong:
+    - { do: c@0 b@0, because: "web only carries the token, so its clock does not matter." }
+    - { do: d@0 b@0, because: A clock that is behind writes an expiry that has already passed. }
+    - { do: b@0 f@2000, because: The expiry was already written and signed. }
