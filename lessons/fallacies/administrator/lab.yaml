@@ -28,13 +28,15 @@ map:
 cards:
   owner: ["{time}", "{role}"]
   team: ["{alarm}"]
+cardSets:
+  outage: { owner: ["{time}", "{dashboard}"] }
 words:
   {
     nothing: "",
-    old: "",
-    ready: both,
-    moved: both,
-    new: new cert,
+    old: old cert,
+    ready: trusts 2,
+    moved: shows new,
+    new: only new,
     answered: paid ✓,
     refused: no ✗,
     quiet: no alarm,
@@ -49,7 +51,7 @@ story:
   refused add: "A purchase fails // {times} purchases fail"
   unanswered add: "A purchase fails // {times} purchases fail"
   refused-at-live-node: ""
-  now ready: "{node} {accepts|accept} both certs"
+  now ready: "{node} {trusts|trust} both certs"
   now moved: "{node} {shows|show} the new cert"
   now new: "{node} {drops|drop} the old cert"
   calls: "{node} {calls|call} {owner}"
@@ -58,7 +60,7 @@ story:
 workloads:
   day: { clients: [customers], ratePerS: 1, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
 charts:
-  - title: today
+  - title: so far
     bars:
       - { say: purchases that worked, measure: ok of customers }
       - { say: purchases that failed, measure: fail of customers }
@@ -72,13 +74,13 @@ knobs:
       setting: { label: a setting of the CDN, without: [alice] }
   plan:
     key: m
-    label: plan
+    label: cert plan
     restarts: true
     values:
-      stay: { label: nobody changes }
-      local: { label: "Sunday, 2 am", set: { owner.plan: moment, owner.localTime: true } }
-      utc: { label: "Sunday, 2 am UTC", set: { owner.plan: moment } }
-      overlap: { label: old and new side by side, set: { owner.plan: dates } }
+      stay: { label: none }
+      local: { label: 2 am local, set: { owner.plan: moment, owner.localTime: true } }
+      utc: { label: 2 am UTC, set: { owner.plan: moment } }
+      overlap: { label: side by side, set: { owner.plan: dates } }
   agreed:
     label: "Sunday, 2 am"
     values:
@@ -96,21 +98,30 @@ knobs:
       new: { label: refuses purchases, set: { cdn.newDefaultH: 0 } }
   probe:
     key: o
-    label: test purchases
+    label: probe
     restarts: true
     values:
-      inside: { label: at the shop }
-      outside: { label: through the CDN, set: { team.probes: cdn } }
+      inside: { label: shop }
+      outside: { label: CDN, set: { team.probes: cdn } }
   book:
-    label: whom to call
+    key: b
+    label: escalation path
+    restarts: true
     values:
-      unknown: { label: has to be found out }
-      written: { label: is written down, set: { team.findH: 0 } }
+      unknown: { label: none }
+      written: { label: written, set: { team.findH: 0 } }
   contract:
-    label: the contract
+    key: c
+    label: penalty
+    restarts: true
     values:
-      none: { label: says nothing }
-      penalty: { label: "$1,000 an hour", set: { team.penaltyUsd: 1000 } }
+      none: { label: none }
+      penalty: { label: "$1,000/h", set: { team.penaltyUsd: 1000 } }
+  delay:
+    label: the bank starts
+    values:
+      none: { label: on time }
+      late: { label: "two days late, and all wait for their neighbours", set: { owner.plan: evidence, bank.expandH: 54 } }
 keys:
   w: { do: put(alice book 1), label: Alice buys a book }
   a: { do: set(agreed=yes), label: "agree on Sunday, 2 am", tells: "All agree on Sunday, 2 am" }
@@ -118,57 +129,79 @@ keys:
 
 predictions:
   - id: moment
-    ask: All four agree to change on Sunday at 2 am, and all four do. For how long do purchases fail?
+    ask: Four companies swap certificates on Sunday at 2 am, each by its own clock (UTC, UTC+1, UTC+1, UTC-8). For how long do purchases fail?
     run: { knobs: { scene: certificate, office: ready }, do: a@9000, untilMs: 38000 }
     options:
-      - say: Not at all
+      - id: not-at-all
+        say: They never fail
         why: They all changed at 2 am, but each by the clock in its own office.
         truth: measure fail of customers = 0
         misconceptions: [all-can-switch-at-once]
-      - say: For about an hour
+      - id: for-about-an-hour
+        say: About one hour
         why: The shop is one hour ahead of the CDN. The bank is nine hours behind the shop.
         truth: measure fail of customers >= 1 and measure fail of customers <= 3
         misconceptions: [all-can-switch-at-once]
-      - say: For about nine hours
+      - id: for-about-nine-hours
+        say: About nine hours
         why: At the shop it is 2 am first, and at the bank nine hours later.
         truth: measure fail of customers >= 7 and measure fail of customers <= 12
   - id: noon
-    ask: The CDN changes a setting, and now it refuses all purchases. What does the shop's dashboard show twelve hours later?
+    ask: The CDN in front of a shop starts refusing all purchases. The shop's dashboard turns red when its own servers return errors. How does it look twelve hours later?
     run: { knobs: { scene: setting }, do: e@12000, untilMs: 24000 }
     options:
-      - say: Red, because purchases fail
+      - id: red-because-purchases-fail
+        say: Red, with no sales
         why: They fail before they reach the shop. The shop never hears of them.
         truth: shop shows dashboard="red"
         misconceptions: [green-means-users-are-fine]
-      - say: Green. There are no errors.
+      - id: green-there-are-no-errors
+        say: Green, with no sales
         why: The shop answered every request that reached it. The lost ones never did.
         truth: shop shows dashboard="green" and measure fail of customers >= 8
-      - say: Green, because the CDN repaired it
+      - id: green-because-the-cdn-repaired-it
+        say: Green, with normal sales
         why: The CDN does not know that anything is wrong. It does what its setting says.
         truth: measure fail of customers <= 7
         misconceptions: [green-means-users-are-fine]
   - id: contract
-    ask: At noon the CDN refuses purchases again. The team needs six hours to find out whom to call. The CDN's support works from 9 am to 5 pm, and a repair takes three hours. For each hour the CDN pays $1,000. When can customers buy again?
+    ask: An alarm rings at 2 pm, and finding whom to call takes 6 hours. The provider's support works 9 to 5, needs 3 hours, and pays $1,000 per hour of outage. When is it fixed?
     run: { knobs: { scene: setting, probe: outside, contract: penalty }, do: e@12000, untilMs: 40000 }
     options:
-      - say: At 3 pm, because it costs the CDN money
+      - id: at-3-pm-because-it-costs-the-cdn-money
+        say: Today at 3 pm
         why: Nobody at the CDN knows of the problem before the team calls. Money does not change that.
         truth: measure fact "outage h" of team >= 1 and measure fact "outage h" of team <= 5
         misconceptions: [contracts-repair-faults]
-      - say: At about 10 pm
+      - id: at-about-10-pm
+        say: Tonight at 11 pm
         why: The team calls in the evening, when the support has gone home.
         truth: measure fact "outage h" of team >= 6 and measure fact "outage h" of team <= 14
         misconceptions: [contracts-repair-faults]
-      - say: The next day at noon
+      - id: the-next-day-at-noon
+        say: Tomorrow at noon
         why: The team calls in the evening. The support begins at 9 am and needs three hours.
         truth: measure fact "outage h" of team >= 20
+  - id: late-bank
+    ask: Four companies rotate certificates by expand and contract, each waiting for its neighbours. The bank starts two days late, before the old ones expire. For how long do purchases fail?
+    run: { knobs: { scene: certificate, plan: overlap, delay: late }, untilMs: 84000 }
+    options:
+      - say: They never fail
+        why: The depot keeps showing the old certificate until the bank is ready.
+        truth: measure fail = 0 and owners shows shows="new"
+      - say: About nine hours
+        why: No step depends on a shared moment, so time zones do not matter.
+        truth: measure fail >= 1 and measure fail <= 20
+      - say: About two days
+        why: Being late delays the rotation, but the old certificates still work.
+        truth: measure fail >= 21
 
 goals:
   - id: rotated
-    say: All change, and no purchase fails
+    say: Rotate without an outage
     knobs: { scene: certificate, office: strict }
     steps:
-      - { say: only new certificates are used, when: owners shows trusts="new" }
+      - { say: all trust only the new one, when: owners shows trusts="new" }
       - { say: no purchase has failed, when: measure fail = 0, now: "failed so far: {fail}" }
     tips:
       - While some have changed and others have not, each must accept what the other shows.
@@ -193,17 +226,34 @@ goals:
       - { say: the CDN refuses purchases, when: knob setting=new }
       - { say: the alarm rings, when: team shows alarm="ringing" }
     tips:
-      - The test purchases go straight to the shop. Which way do customers go?
-      - Let the test purchases go through the CDN, with o.
+      - The probe goes straight to the shop. Which way do customers go?
+      - Send the probe through the CDN.
       - Press o, then e, then space.
     solution: { knobs: { scene: setting, probe: outside }, do: e@12000, untilMs: 20000 }
     wrong:
       - {
-          because: "Test purchases at the shop do not pass the CDN.",
+          because: "A probe at the shop does not pass the CDN.",
           knobs: { scene: setting },
           do: e@12000,
           untilMs: 24000,
         }
+  - id: same-day
+    say: Recover the same day
+    knobs: { scene: setting }
+    steps:
+      - { say: it is fixed within 6 hours, when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 }
+    lost:
+      - { when: measure fail of customers >= 7, because: "Support has gone home, and the team has not called yet." }
+    tips:
+      - An outage is the time to notice, to reach the owner, and to repair. Which can you shorten?
+      - The probe must take the customers' path, and the team must know whom to call.
+      - Press o, b and space.
+    solution: { knobs: { scene: setting, probe: outside, book: written }, do: e@12000, untilMs: 20000 }
+    wrong:
+      - because: Nobody calls while the probe sees no failure.
+        knobs: { scene: setting, book: written }
+        do: e@12000
+        untilMs: 20000
 
 claims:
   - id: local

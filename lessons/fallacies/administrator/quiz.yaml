@@ -7,7 +7,7 @@ items:
       - say: Both switch on Sunday at 2 am UTC.
         why: One of them will be early or late, or has to go back. Until both agree again, nothing works.
         misconception: all-can-switch-at-once
-      - say: Offer both versions until nobody uses the old one.
+      - say: Serve both until the old is unused.
         right: true
         why: Each company changes when it suits them, and the traffic shows when the old version can go.
       - say: Switch when our dashboard is green.
@@ -25,18 +25,18 @@ items:
       partner:
         address: api.pay.example:443
         tls:
-          min_version: "1.2"
-          our_certificate: shop-2026.pem
           accepted_issuers:
             - pay-issuer-2021.pem
+          min_version: "1.2"
+          our_certificate: shop-2026.pem
           verify: true
         timeout: 2s
     options:
-      - line: 4
+      - line: 6
         why: The new certificate does not change the version of TLS.
-      - line: 5
-        why: This is your own certificate. The partner checks it, and it does not change.
       - line: 7
+        why: This is your own certificate. The partner checks it, and it does not change.
+      - line: 5
         right: true
         why: Only the old issuer is accepted. Add the new one now, and remove the old one when nobody uses it.
         misconception: all-can-switch-at-once
@@ -59,46 +59,61 @@ items:
         why: This comes last, because before that somebody may still show the old one.
   - id: rollback
     kind: single
-    stem: Old and new are accepted side by side. The depot has trouble and goes back to the old one. What happens?
+    stem: During expand and contract, everybody accepts old and new. One company rolls back to the old. What happens?
     misconceptions: [all-can-switch-at-once]
     options:
-      - say: Nothing fails.
+      - say: Nothing fails, but the last step must wait.
         right: true
         why: All neighbours still accept the old one. They only have to wait before they drop it.
-      - say: Purchases fail until the others go back, too.
+      - say: Calls fail until the others roll back, too.
         why: That happens when all switch at one moment. Here everybody accepts both.
         misconception: all-can-switch-at-once
-      - say: Nothing fails, and the others drop the old one as planned.
+      - say: Nothing fails, and the old can go as planned.
         why: Then they would refuse the depot. They have to look first who still uses the old one.
         misconception: all-can-switch-at-once
   - id: green
     kind: multiple
-    stem: Nobody has been able to buy since noon. The shop's dashboard shows no errors. What would have told the team?
+    stem: A CDN refuses all purchases, and the shop behind it sees no errors. What would reveal the outage?
     misconceptions: [green-means-users-are-fine]
     options:
-      - say: a test purchase from outside
+      - say: a probe from outside
         right: true
         why: It takes the customers' path and fails as they do.
-      - say: an alarm for too few purchases
+      - say: an alarm for low sales
         right: true
         why: The shop sees no failures, but it sees that purchases are missing.
-      - say: error rates by the minute
+      - say: finer error rates
         why: No failing request reached the shop, in any minute.
         misconception: green-means-users-are-fine
-      - say: a check that the shop's servers are up
+      - say: a server health check
         why: They are up. The purchases fail before they get there.
         misconception: green-means-users-are-fine
+      - say: the CDN's own metrics
+        right: true
+        why: Monitoring a dependency shows what never reaches you.
   - id: credit
     kind: single
-    stem: A contract promises 99.9 % and pays back a tenth of the fee below that. The service fails for a day. What do you get?
+    stem: An SLA promises 99.9 % uptime, or a 10 % refund. The service fails for a day. What can you count on?
     misconceptions: [contracts-repair-faults]
     options:
-      - say: A quick repair, because every hour costs them
+      - say: A faster repair
         why: A tenth of the fee is the same after an hour and after a day. Nobody hurries for it.
         misconception: contracts-repair-faults
-      - say: A tenth of the fee, and a lost day
+      - say: A tenth of the fee
         right: true
         why: The money comes afterwards. What helps on that day is a phone number where somebody answers.
-      - say: Another day of service for free
+      - say: A free day of service
         why: Only if the contract says so. This one pays money.
         misconception: contracts-repair-faults
+  - id: own-switch
+    kind: single
+    stem: You move to a partner's new API. The partner deploys only on Thursdays. How do you limit the harm of a bug in it?
+    misconceptions: [all-can-switch-at-once]
+    options:
+      - say: Start with 1 % of users, behind a feature flag.
+        right: true
+        why: Few users meet the bug, and you can go back without the partner.
+      - say: Move in the partner's maintenance window.
+        why: A bug that shows on Friday then hurts everybody for a week.
+      - say: Raise the penalty in the SLA first.
+        why: A penalty is paid after the harm is done.

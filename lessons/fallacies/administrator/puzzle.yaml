@@ -1,0 +1,70 @@
+# The shop must fit its own steps between those of two owners who do not keep their dates. A second is an hour, counted from Saturday.
+nodes:
+  customers: { role: client }
+  cdn: { role: owner, config: { next: shop, expandH: 20, presentH: 44, retireH: 116 } }
+  shop: { role: owner, config: { next: bank, expandH: 0 } }
+  bank: { role: owner, config: { expandH: 44, presentH: 92, retireH: 164 } }
+roles:
+  client: { protocol: client, config: { servers: [cdn], retries: 0, timeoutMs: 700 } }
+  owner: { protocol: domain, config: { plan: dates } }
+network: { latencyMs: 12, fifo: true }
+model: counter
+initial: 0
+openAtMs: 2000
+untilMs: 140000
+paceMsPerS: 14000
+workloads:
+  purchases: { clients: [customers], ratePerS: 0.2, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
+map:
+  - "customers  cdn "
+  - "bank       shop"
+cards:
+  owner: ["shows {shows}", "trusts {trusts}", "{time}"]
+words: { old+new: both, answered: paid ✓, refused: no ✗ }
+called: { cdn: the CDN }
+story:
+  asks: ""
+  answered: ""
+  refused: A purchase fails
+  refused-at-live-node: ""
+  refused a certificate: "{node} refuses the {root} cert"
+  now ready: "{node} {trusts|trust} both certs"
+  now moved: "{node} {shows|show} the new cert"
+  now new: "{node} {drops|drop} the old cert"
+knobs:
+  show:
+    key: s
+    label: show new on
+    values:
+      sun: { label: Sun, set: { shop.presentH: 30 } }
+      mon: { label: Mon, set: { shop.presentH: 54 } }
+      tue: { label: Tue, set: { shop.presentH: 78 } }
+      wed: { label: Wed, set: { shop.presentH: 102 } }
+  drop:
+    key: d
+    label: drop old on
+    values:
+      wed: { label: Wed, set: { shop.retireH: 102 } }
+      thu: { label: Thu, set: { shop.retireH: 126 } }
+  slip:
+    values:
+      none: {}
+      late: { set: { bank.expandH: 68, bank.presentH: 116, bank.retireH: 188 } }
+      early: { set: { cdn.retireH: 92 } }
+
+puzzle:
+  say: Pick the shop's dates
+  days:
+    late: { say: the bank is a day late, knobs: { slip: late } }
+    early: { say: CDN drops a day early, knobs: { slip: early } }
+  steps:
+    - { say: no purchase fails, when: measure fail <= 0, now: "{fail}" }
+  tips:
+    - When does the last neighbour trust the new cert, and when does the first drop the old?
+    - Show the new cert between those two moments. Drop the old after the last neighbour shows the new.
+    - Choose Tue with s and Thu with d, then press space.
+  solution: { knobs: { show: tue, drop: thu } }
+  wrong:
+    - { knobs: { show: mon }, because: The late bank does not trust the new cert until Monday night. }
+    - { knobs: { show: tue }, because: The late bank shows the old cert until Wednesday night. }
+    - { knobs: { show: wed, drop: thu }, because: "Waiting is not always safe: the CDN drops the old cert on Tuesday." }
