@@ -30,7 +30,7 @@ map:
   - "                   "
   - "orders api2  editor"
 cards:
-  profiles: ["{queue} wait"]
+  profiles: ["queue {queue}"]
 words: { nothing: "0", answered: done }
 story: { asks: "", answered: "" }
 charts:
@@ -76,19 +76,19 @@ knobs:
       edited: { label: "an app, and profiles change", without: [orders, api2] }
   fields:
     key: c
-    label: the app asks for
+    label: fields
     restarts: true
     values:
-      all: { label: the whole profile }
+      all: { label: all }
       face: { label: name and picture, set: { asker.fields: [name, picture] } }
-      name: { label: only the name, set: { asker.fields: [name] } }
+      name: { label: name, set: { asker.fields: [name] } }
   asks:
     key: o
-    label: orders ask
+    label: orders calls
     restarts: true
     values:
-      far: { label: the API in the other zone }
-      near: { label: the API in their own zone, set: { orders.servers: [api2] } }
+      far: { label: api }
+      near: { label: api2, set: { orders.servers: [api2] } }
   gzip:
     key: z
     label: compress
@@ -96,61 +96,91 @@ knobs:
     values:
       "no": { label: "no" }
       each: { label: each answer, set: { asker.gzip: true } }
-      once: { label: each profile once, set: { asker.gzip: true, profiles.keepEncoded: true } }
+      once: { label: once per edit, set: { asker.gzip: true, profiles.keepEncoded: true } }
   copies:
     key: i
-    label: copies in the app
+    label: cache
     restarts: true
     values:
       none: { label: none }
-      used: { label: used for a minute, set: { asker.cacheMs: 60000 } }
-      asked: { label: "used if unchanged", set: { asker.conditional: true } }
+      used: { label: 60 s TTL, set: { asker.cacheMs: 60000 } }
+      asked: { label: ETag, set: { asker.conditional: true } }
+  format:
+    key: f
+    label: format
+    restarts: true
+    values:
+      json: { label: JSON }
+      binary: { set: { asker.format: binary } }
+  updates:
+    label: a changed profile is sent
+    values:
+      whole: {}
+      delta: { label: as a delta, set: { asker.delta: true } }
 
 predictions:
   - id: bill
-    ask: An app shows a name of 20 letters under each comment. To get it, the app asks for the writer's profile, 25 million times a month. A GB costs 9 cents. What is the month's bill for traffic?
+    ask: An app fetches a 351 kB profile to show its 20-byte name, 25 million times a month. A GB costs 9 cents. What is the bill?
     run: { untilMs: 400 }
     options:
-      - say: 5 cents
+      - id: 5-cents
+        say: About 5 cents
         why: That would pay for the names alone. 25 million names are half a GB.
         truth: measure cost <= 0.1
         misconceptions: [only-what-is-used-is-sent]
-      - say: about $2
+      - say: About $2
         why: That would pay for the names and the headers. The API sends much more.
         truth: measure cost >= 1 and measure cost <= 5
         misconceptions: [only-what-is-used-is-sent]
-      - say: about $800
+      - say: About $800
         why: The API sends the whole profile each time, with the picture and all posts.
         truth: measure cost >= 700
   - id: next-door
-    ask: The orders service asks for whole profiles, too. It runs in the same cloud, in the data centre next door. What does that traffic cost in a month?
+    ask: Sending profiles to the Internet costs $792 a month at AWS. What does the same traffic cost between two zones of one region?
     run: { knobs: { who: zone }, untilMs: 400 }
     options:
-      - say: nothing, because it stays inside
-        why: Between two data centres the cloud charges for each GB, on both sides.
+      - id: nothing-because-it-stays-inside
+        say: Nothing at all
+        why: Between two zones the cloud charges for each GB, on both sides.
         truth: measure cost = 0
         misconceptions: [traffic-inside-the-cloud-is-free]
-      - say: about $180
-        why: A GB costs a cent when it leaves one data centre, and another cent when it enters the next.
+      - say: About $180
+        why: A GB costs a cent when it leaves one zone, and another cent when it enters the next.
         truth: measure cost >= 150 and measure cost <= 200
-      - say: about $800, as on the Internet
-        why: A GB to the Internet costs 9 cents. To the next data centre it is 2.
+      - id: about-800-as-on-the-internet
+        say: About $800
+        why: A GB to the Internet costs 9 cents. To the next zone it is 2.
         truth: measure cost >= 700
   - id: squeezed
-    ask: Another page needs whole profiles. You compress each answer to a third. That takes a processor 6 ms. The API has two, and gets 1,000 requests a second. How long do people wait?
+    ask: Another page needs whole profiles. You compress each answer to a third. That takes a core 6 ms. The API has two, and gets 1,000 requests a second. How long do people wait?
     run: { knobs: { gzip: each }, untilMs: 800 }
     options:
-      - say: less than before, because less is sent
-        why: On a slow line that would be so. This line is fast, and the processors are busy compressing.
+      - id: less-than-before-because-less-is-sent
+        say: Less than before
+        why: On a slow link that would be so. This link is fast, and the cores are busy compressing.
         truth: measure latency p99 <= 23
         misconceptions: [packing-data-is-free]
-      - say: about as long as before
-        why: Two processors compress 333 profiles a second, and 1,000 are wanted.
+      - say: About as long as before
+        why: Two cores compress 333 profiles a second, and 1,000 are wanted.
         truth: measure latency p99 >= 23.1 and measure latency p99 <= 100
         misconceptions: [packing-data-is-free]
-      - say: more than ten times as long
-        why: The requests wait until a processor has time to compress.
+      - id: more-than-ten-times-as-long
+        say: Over ten times as long
+        why: The requests wait until a core has time to compress.
         truth: measure latency p99 >= 240
+  - id: deltas
+    ask: An app names its cached version in each request, and gets only what has changed since. Profiles are edited all the time. How many reads are stale?
+    run: { knobs: { who: edited, gzip: once, copies: asked, updates: delta }, untilMs: 400 }
+    options:
+      - say: None of them
+        why: The app asks every time, and the delta brings its version up to date.
+        truth: measure ok of app >= 200 and measure stale-reads = 0
+      - say: One per edit
+        why: The app waits for the answer before it shows the profile.
+        truth: measure stale-reads >= 1 and measure stale-reads <= 20
+      - say: About half
+        why: That takes a cache that answers without asking, as with a TTL.
+        truth: measure stale-reads >= 21
 
 goals:
   - id: only-the-name
@@ -168,7 +198,7 @@ goals:
       - { untilMs: 400, because: The whole profile is sent for each name. }
       - { knobs: { fields: face }, untilMs: 400, because: The picture alone costs more than $200. }
   - id: squeezed-once
-    say: Within the budget, and no waiting
+    say: Cheap and fast
     steps:
       - { say: the bill is at most $300, when: measure ok >= 200 and measure cost <= 300, now: "so far: ${cost}" }
       - {
@@ -179,31 +209,32 @@ goals:
     tips:
       - People ask for the same ten profiles again and again.
       - A profile need not be compressed anew for each of them.
-      - Press z until it says "each profile once". Then space.
+      - Press z until it says "once per edit". Then space.
     solution: { knobs: { gzip: once }, untilMs: 400 }
     wrong:
-      - { knobs: { gzip: each }, because: The processors cannot compress so much. }
+      - { knobs: { gzip: each }, because: The cores cannot compress so much. }
       - { untilMs: 400, because: Without compression it costs $792. }
+      - { knobs: { format: binary }, untilMs: 400, because: "The binary format is quick, but saves too little." }
   - id: short-way
-    say: Orders get their profiles for nothing
+    say: Profiles at no charge
     knobs: { who: zone }
     steps:
-      - { say: orders have 200 profiles, when: measure ok of orders >= 200, now: "so far: {ok of orders}" }
+      - { say: orders has 200 profiles, when: measure ok of orders >= 200, now: "so far: {ok of orders}" }
       - { say: the bill is $0, when: measure ok of orders >= 200 and measure cost = 0, now: "so far: ${cost}" }
     tips:
-      - Only what goes from one data centre to another is billed.
-      - There is an API in the data centre of the orders, too.
+      - Only what goes from one zone to another is billed.
+      - Fewer bytes still cost something. Keep them inside the zone.
       - Press o, then space.
     solution: { knobs: { who: zone, asks: near }, untilMs: 400 }
     wrong:
-      - { knobs: { who: zone }, untilMs: 400, because: Each profile comes from the other data centre. }
+      - { knobs: { who: zone }, untilMs: 400, because: Each profile comes from the other zone. }
   - id: whole
-    say: No old profile, for $100
+    say: Fresh profiles for $100
     steps:
       - {
-          say: none of 200 profiles is old,
+          say: no profile is stale,
           when: measure ok of app >= 200 and not see stale-read,
-          now: "old ones: {stale-reads}",
+          now: "stale: {stale-reads}",
         }
       - {
           say: the bill is at most $100,
@@ -212,19 +243,19 @@ goals:
         }
     tips:
       - The app has most profiles already. It needs to know whether they have changed.
-      - A copy that is used for a minute can be old. So the app has to ask.
-      - Press i until it says "used if unchanged". Then space.
+      - The app has to ask each time, and what has changed has to be small.
+      - Choose ETag with i and "once per edit" with z. Then press space.
     solution: { knobs: { who: edited, copies: asked, gzip: once }, untilMs: 400 }
     wrong:
       - {
           knobs: { who: edited, copies: used, gzip: once },
           untilMs: 400,
-          because: The app shows copies that have changed since.,
+          because: The app shows cached profiles that have changed since.,
         }
       - { knobs: { who: edited, copies: asked }, untilMs: 400, because: What has changed is sent without compression. }
       - {
           knobs: { who: edited, copies: asked, gzip: each },
-          because: "The first copies arrive late, and until then whole profiles are sent again and again.",
+          because: "The first answers arrive late, and until then whole profiles are sent again and again.",
         }
 
 claims:
@@ -248,7 +279,7 @@ claims:
     atLeast: 263
     atMost: 268
   - id: gzip-work
-    say: Compressing and writing a profile takes 6 ms of a processor, without compression it takes 1 ms.
+    say: Compressing and writing a profile takes 6 ms of a core, without compression it takes 1 ms.
     run: { knobs: { gzip: each } }
     measure: fact cpu of api
     atLeast: 1200
@@ -258,7 +289,7 @@ claims:
     run: { knobs: { who: zone }, untilMs: 400 }
     expect: measure cost of zone-out >= 87.5 and measure cost of zone-in >= 87.5 and measure cost <= 177
   - id: blind
-    say: An app that uses its copies for a minute shows old profiles.
+    say: An app that caches for a minute shows old profiles.
     run: { knobs: { who: edited, copies: used }, untilMs: 400 }
     seeds: 2
     expect: see stale-read by app

@@ -1,7 +1,7 @@
 items:
   - id: which-line
     kind: line
-    stem: 2,000 requests a second ask for the same ten profiles, and all processors are busy. Which line is the reason?
+    stem: 2,000 requests a second ask for the same ten profiles, and all cores are busy. Which line is the reason?
     language: go
     misconceptions: [packing-data-is-free]
     code: |
@@ -30,13 +30,13 @@ items:
     stem: An API sends 351 kB where 20 bytes would do. What does that cost?
     misconceptions: [packing-data-is-free, traffic-inside-the-cloud-is-free]
     options:
-      - say: money for the transfer, nothing else
-        why: Both sides also pack and unpack 351 kB. You saw people wait for busy processors.
+      - say: just the egress fee
+        why: Both sides also spend CPU time on serialising and parsing 351 kB.
         misconception: packing-data-is-free
-      - say: money, work and time
+      - say: fees, CPU and time
         right: true
-        why: The bytes are paid for, both processors work on them, and the user waits.
-      - say: nothing, inside your own cloud
+        why: The bytes are paid for, both sides work on them, and the user waits.
+      - say: nothing within one cloud
         why: Between two zones both sides are billed, and the work is the same everywhere.
         misconception: traffic-inside-the-cloud-is-free
   - id: zone-bill
@@ -51,28 +51,31 @@ items:
     high: It is less. 50 TB are 50,000 GB, at two cents each.
   - id: cheaper-and-fresh
     kind: multiple
-    stem: An app shows profiles that people edit. What makes the bill smaller and never shows an old profile?
+    stem: An app shows profiles that people edit. What makes the bill smaller and never shows a stale profile?
     misconceptions: [packing-data-is-free]
     options:
-      - say: ask only for what is shown
+      - say: projection
         right: true
         why: What nobody sees need not be sent.
-      - say: compress a profile once, when it changes
+      - say: compression
         right: true
         why: Less is sent, and the work is done only once.
-      - say: use copies for a minute
+      - say: a cache with a 60 s TTL
         why: Somebody can edit the profile within that minute.
-      - say: ask whether the copy is still right
+      - say: a cache with ETags
         right: true
         why: A profile is sent only if it has changed.
+      - say: deltas
+        right: true
+        why: Only the changes are sent, and the app still asks every time.
   - id: not-modified
     kind: single
-    stem: A browser has a copy of a picture and asks whether it has changed. It has not. What was sent?
+    stem: A browser asks for a cached picture with its ETag. The picture has not changed. What does the server send?
     misconceptions: [only-the-content-is-sent]
     options:
       - say: the picture, compressed
-        why: The copy is still right, so the picture is not sent again.
-      - say: headers, but no picture
+        why: The cached picture is current, so the picture is not sent again.
+      - say: only the headers
         right: true
         why: The question and the answer still have their headers. Only the content is saved.
       - say: nothing at all
@@ -80,14 +83,26 @@ items:
         misconception: only-the-content-is-sent
   - id: fresh-and-small
     kind: single
-    stem: A screen loads a report of 2 MB every second. It changes twice an hour and must never be old. What helps?
+    stem: A screen loads a report of 2 MB every second. It changes twice an hour and must never be stale. What helps?
     misconceptions: [packing-data-is-free]
     options:
-      - say: use a copy for half an hour
-        why: Then the screen can show an old report for half an hour.
-      - say: ask first whether it has changed
+      - say: a TTL of half an hour
+        why: Then the screen can show a stale report for half an hour.
+      - say: polling with an ETag
         right: true
         why: A short question every second, and the report only twice an hour.
-      - say: compress every answer
+      - say: compressing it
         why: The same report would be compressed and sent 3,600 times an hour.
         misconception: packing-data-is-free
+  - id: debug-logs
+    kind: single
+    stem: Your API answers with 1 kB, at 9 cents a GB. It also logs 20 kB per request to another zone, at 2 cents a GB. What saves most?
+    misconceptions: [traffic-inside-the-cloud-is-free]
+    options:
+      - say: Halving the size of the logs
+        right: true
+        why: Per million requests, the logs cost 40 cents and the answers 9.
+      - say: Halving the answers
+        why: That saves 4.5 cents per million requests. The logs cost 40.
+      - say: A CDN at half the price
+        why: That halves the 9 cents per million requests. The logs cost 40.

@@ -1,0 +1,70 @@
+# A list of edits can be larger than the document. One client stands for ten million fans, at 9 cents a GB.
+nodes:
+  fans: { role: reader }
+  api: { role: scores }
+  editor: { role: writer }
+roles:
+  reader: { protocol: api-client, kind: client, config: { servers: [api] } }
+  writer: { protocol: api-client, kind: client, config: { servers: [api] } }
+  scores: { protocol: api, config: { fields: [scores json 4000], headBytes: 200 } }
+network: { latencyMs: 10, fifo: true }
+untilMs: 5000
+prices:
+  egress: { usd: 900000, per: GB, links: [api>fans] }
+workloads:
+  polls: { clients: [fans], ratePerS: 1, every: even, mix: { read: 1 }, keys: [board], count: 5 }
+  edits: { clients: [editor], ratePerS: 20, every: even, mix: { write: 1 }, keys: [board] }
+map:
+  - "fans    api    editor"
+cards:
+  reader: ["{calls} polls"]
+  writer: [" "]
+  scores: ["edit {board}"]
+words: { nothing: "0" }
+story:
+  asks read: ""
+  asks write: ""
+  answered write: ""
+  answered read: The fans get the scores
+  stale-read: Those scores are stale
+  refused-at-live-node: ""
+knobs:
+  cache:
+    key: i
+    label: cache
+    initial: delta
+    values:
+      none: {}
+      ttl: { label: 60 s TTL, set: { reader.cacheMs: 60000 } }
+      etag: { label: ETag, set: { reader.conditional: true } }
+      delta: { set: { reader.delta: true } }
+  format:
+    key: f
+    label: format
+    values:
+      json: { label: JSON }
+      binary: { set: { reader.format: binary } }
+      gzip: { set: { reader.gzip: true } }
+  match:
+    values:
+      "on": {}
+      "off": { without: [editor] }
+
+puzzle:
+  say: Live scores on a budget
+  days:
+    quiet: { say: no edits, knobs: { match: "off" } }
+    busy: { say: 20 edits between polls }
+  steps:
+    - { say: up to $3, when: measure cost <= 3, now: "${cost}", on: [quiet] }
+    - { say: up to $6, when: measure cost <= 6, now: "${cost}", on: [busy] }
+    - { say: no stale score, when: measure stale-reads <= 0, now: "{stale-reads}" }
+  tips:
+    - How large are 20 edits, and how large is the whole scoreboard?
+    - Send nothing while it is unchanged, and the smallest whole scoreboard when it has changed.
+    - Choose ETag with i and gzip with f, then press space.
+  solution: { knobs: { cache: etag, format: gzip } }
+  wrong:
+    - { knobs: { format: gzip }, because: "A delta of 20 edits has 6 kB, more than the whole scoreboard." }
+    - { knobs: { cache: none, format: gzip }, because: The unchanged scoreboard is sent again for every poll. }
+    - { knobs: { cache: ttl, format: gzip }, because: The fans miss every edit until the TTL runs out. }
