@@ -28,17 +28,20 @@ map:
   - "          firewall balancer"
   - "bob                      s2"
 cards:
-  tunnel: ["{dropped} lost"]
+  tunnel: [MTU 1400, "{dropped} lost"]
   firewall: ["{knows}"]
   balancer: [" "]
   server: ["{version}"]
   older: [old]
+cardSets:
+  name: { server: ["{name}"] }
+  gifts: { server: ["gifts {gifts}"], older: ["gifts {gifts}"] }
 words:
   {
     nothing: "",
     v1: "",
     v2: new,
-    "0 flows": "",
+    "0 flows": 0 open,
     "1 flow": 1 open,
     "2 flows": 2 open,
     "3 flows": 3 open,
@@ -56,6 +59,7 @@ story:
   answered get: "{client} reads {value}"
   asks write: "{client} orders a {value} as a gift"
   answered write: The order is taken
+  refused put: The server refuses UTF-8
   refused write: s2 refuses the order
   unanswered: "{client} gives up waiting"
   lost answer: A packet is too big for the tunnel
@@ -81,81 +85,117 @@ knobs:
         set: { alice.via: [balancer], alice.keepAliveMs: 0, alice.newField: true, s1.version: 2 }
   words:
     key: i
-    label: the message "too big"
+    label: '"too big"'
     values:
       dropped: { label: dropped }
       passed: { label: passed on, set: { firewall.filtersTooBig: false } }
   packets:
     key: g
-    label: packets
+    label: server MTU
     values:
-      usual: { label: "1,500 bytes" }
-      small: { label: "1,280 bytes", set: { server.mtu: 1280 } }
+      usual: { label: "1,500" }
+      small: { label: "1,280", set: { server.mtu: 1280 } }
   keep:
     key: m
-    label: connections are kept
+    label: keep idle
     restarts: true
     values:
       long: { label: for 5 min }
       short: { label: for 50 s, set: { alice.keepAliveMs: 50000 } }
   unknown:
     key: c
-    label: an unknown field
+    label: unknown fields
     values:
-      refused: { label: is refused }
-      ignored: { label: is ignored, set: { server.unknownFields: ignored, older.unknownFields: ignored } }
+      refused: { label: refused }
+      ignored: { label: ignored, set: { server.unknownFields: ignored, older.unknownFields: ignored } }
+  app:
+    key: a
+    label: her app
+    restarts: true
+    values:
+      silent: { label: just sends }
+      declares: { set: { alice.declares: true } }
+      negotiates: { set: { alice.declares: true, alice.negotiates: true } }
+  encoding:
+    key: e
+    label: server
+    restarts: true
+    values:
+      old: { label: Latin-1 }
+      new: { label: UTF-8, set: { s1.charset: utf-8, s1.reads: [utf-8] } }
 keys:
   s: { do: append(alice ping), label: Alice pings }
   b: { do: read(bob report), label: Bob opens the report }
   r: { do: read(alice report), label: Alice opens it }
   w: { do: write(alice order book), label: Alice orders }
+  n: { do: 'put(alice name "Müller") get(bob name)@1000', label: send the name }
 
 predictions:
   - id: large
-    ask: Alice's ping was answered. Now she opens the report, which has 9,000 bytes. What happens?
+    ask: Alice's VPN takes packets of up to 1,400 bytes, and her ping works. A report comes in packets of 1,500, and the firewall drops the network's error messages. What happens?
     run: { do: r@500, untilMs: 3700 }
     options:
-      - say: It comes, because the ping came back.
+      - id: it-comes-because-the-ping-came-back
+        say: The report arrives
         why: The ping showed that a packet of 84 bytes gets through. The report travels in packets of 1,500.
         truth: alice.read ok
         misconceptions: [ping-proves-the-path]
-      - say: Nothing comes. She waits and gives up.
+      - id: nothing-comes-she-waits-and-gives-up
+        say: The request times out
         why: The tunnel takes 1,400 bytes at most. The full packets of the report are lost there, each time they are sent.
         truth: alice.read unknown
-      - say: The server refuses her old program.
+      - id: the-server-refuses-her-old-program
+        say: The server refuses it
         why: A refusal is small and would get through. Nothing at all comes back.
         truth: alice.read fail
         misconceptions: [both-ends-have-the-same-version]
   - id: quiet
-    ask: Alice opens two reports. Then she has a coffee for 70 s and opens a third over the same connection. What happens?
+    ask: A firewall tracks connections until they have been idle for 60 s. Alice reuses one after 70 s to ask for a report. What happens?
     run: { knobs: { scene: quiet }, do: "r@500 r@2000 r@72000", untilMs: 75500 }
     options:
-      - say: It comes. Nobody closed the connection.
+      - id: it-comes-nobody-closed-the-connection
+        say: The report arrives
         why: Nobody closed it, but the firewall between them forgets it after 60 s.
         truth: alice.read#3 ok
         misconceptions: [same-protocol-same-behaviour]
-      - say: She gets an error at once.
+      - say: She gets an error at once
         why: For that somebody would have to tell her. The firewall drops her packets without a word.
         truth: alice.read#3 fail
         misconceptions: [same-protocol-same-behaviour]
-      - say: Nothing comes.
+      - id: nothing-comes
+        say: The request times out
         why: The firewall has forgotten the connection and drops what belongs to it.
         truth: alice.read#3 unknown
   - id: letters
-    ask: Alice stores the name Müller. Bob opens it with a program from 1998. What does he see?
+    ask: Alice's app stores Müller in UTF-8. The server and Bob's old program assume Latin-1. What does Bob see?
     run: { knobs: { scene: letters }, do: 'put(alice name "Müller")@500 get(bob name)@1500', untilMs: 3000 }
     options:
-      - say: Müller
+      - id: m-ller
+        say: Müller
         why: Bob gets the bytes that Alice sent, but his program reads other letters.
         truth: bob.get ok ="Müller"
         misconceptions: [same-protocol-same-behaviour]
-      - say: MÃ¼ller, garbled
+      - id: m-ller-garbled
+        say: MÃ¼ller
         why: Alice's program writes ü as two bytes. Bob's program reads each byte as a letter.
         truth: bob.get ok ="MÃ¼ller"
       - say: An error
         why: His program does not notice. It takes every byte for a letter, and nobody told it otherwise.
         truth: bob.get fail
         misconceptions: [same-protocol-same-behaviour]
+  - id: steady
+    ask: A firewall has an idle timeout of 60 s. Alice loads a report every 45 s over one connection. What happens to the third, at 90 s?
+    run: { knobs: { scene: quiet }, do: r@500 r@45500 r@90500, untilMs: 94000 }
+    options:
+      - say: The report arrives
+        why: Each packet restarts the timer.
+        truth: alice.read#3 ok
+      - say: She gets an error
+        why: The firewall still knows the connection, so nobody objects.
+        truth: alice.read#3 fail
+      - say: The request times out
+        why: The timeout counts silence, not the age of the connection.
+        truth: alice.read#3 unknown
 
 goals:
   - id: arrives
@@ -178,8 +218,8 @@ goals:
       - { say: s1 has taken one, when: measure fact stored of s1 >= 1 }
       - { say: s2 has taken one, when: measure fact stored of s2 >= 1 }
     tips:
-      - s2 is still the old version. It refuses an order because of one word that it does not know.
-      - Let the servers ignore a field that they do not know, with c.
+      - s2 is still the old version. It refuses an order because of one field that it does not know.
+      - Let the servers ignore a field that they do not know.
       - Press c, then w twice, and space.
     solution: { knobs: { scene: deploy, unknown: ignored }, do: w@500 w@1000, untilMs: 3000 }
     wrong:
@@ -189,6 +229,23 @@ goals:
           do: w@500 w@1000 w@1500 w@2000,
           untilMs: 4000,
         }
+  - id: readable
+    say: Get the name across
+    knobs: { scene: letters }
+    steps:
+      - { say: Bob reads Müller, when: bob.get ok ="Müller" }
+    tips:
+      - Bob reads Latin-1, whatever he is sent. Who can convert the name?
+      - Leave the server alone, and let Alice's app find out what it accepts.
+      - With the server on Latin-1, press a twice, then n and space.
+    solution: { knobs: { scene: letters, app: negotiates }, do: n@500, untilMs: 3000 }
+    wrong:
+      - because: The server now knows that it cannot read the name, and refuses it.
+        knobs: { scene: letters, app: declares }
+        do: n@500
+      - because: The server stores the right name, but sends Bob UTF-8.
+        knobs: { scene: letters, app: negotiates, encoding: new }
+        do: n@500
 
 claims:
   - id: hangs

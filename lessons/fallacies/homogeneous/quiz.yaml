@@ -4,21 +4,21 @@ items:
     stem: In one office, small requests work and large answers never arrive. What do you suspect first?
     misconceptions: [same-protocol-same-behaviour, both-ends-have-the-same-version, ping-proves-the-path]
     options:
-      - say: Our client and our server have different versions.
+      - say: A version mismatch
         why: That would fail in every office, and with an error.
         misconception: both-ends-have-the-same-version
-      - say: Something on the way there takes only smaller packets.
+      - say: A smaller MTU on that path
         right: true
         why: Small packets pass and full ones are lost. The message that says so is often dropped, too.
-      - say: The server has too much to do.
+      - say: An overloaded server
         why: Then small requests would suffer as well, and in every office.
         misconception: same-protocol-same-behaviour
-      - say: Not the network, because a ping comes back.
+      - say: Anything but the network
         why: A ping is a small packet. It says nothing about large ones.
         misconception: ping-proves-the-path
   - id: which-line
     kind: line
-    stem: The first call after a pause fails. The firewall forgets connections after 60 s. Which line does it?
+    stem: The first call after a pause fails. The firewall forgets connections after 60 s. Which line is to blame?
     language: py
     misconceptions: [same-protocol-same-behaviour]
     code: |
@@ -61,13 +61,13 @@ items:
     stem: Your new app sends a new field. Old servers refuse fields that they do not know. What do you update first?
     misconceptions: [both-ends-have-the-same-version]
     options:
-      - say: It does not matter, because both are ours.
+      - say: Either one
         why: During the update old and new run side by side, and the new app also meets old servers.
         misconception: both-ends-have-the-same-version
-      - say: All servers, and then the app
+      - say: The servers
         right: true
         why: Then no old server ever sees the new field.
-      - say: The app, because the field is optional
+      - say: The mobile app
         why: It is optional for new servers. Old ones do not know it and refuse the request.
         misconception: both-ends-have-the-same-version
   - id: tolerant-price
@@ -75,13 +75,13 @@ items:
     stem: Old servers now ignore fields that they do not know. What is true?
     misconceptions: [both-ends-have-the-same-version]
     options:
-      - say: Requests with the new field succeed everywhere.
+      - say: New requests succeed.
         right: true
         why: That is what ignoring is good for.
       - say: Every server does what the new field says.
         why: Old servers drop the field and still answer OK.
         misconception: both-ends-have-the-same-version
-      - say: A misspelt field is ignored, too.
+      - say: A misspelt field goes unnoticed.
         right: true
         why: For the server it is one more field that it does not know.
       - say: The app gets a warning.
@@ -91,12 +91,38 @@ items:
     stem: A balancer forgets connections after 60 s. How long should a client keep an unused one?
     misconceptions: [same-protocol-same-behaviour]
     options:
-      - say: 300 s, if the server allows 600 s
-        why: Client and server agree, but the balancer between them forgets earlier.
+      - say: Up to 300 s
+        why: Even if the server allows that, the balancer forgets earlier.
         misconception: same-protocol-same-behaviour
-      - say: 50 s
+      - say: Up to 50 s
         right: true
         why: The client lets go first, and opens a new connection after a pause.
-      - say: For ever, with the newest version of HTTP
+      - say: For ever
         why: The balancer forgets unused connections in any version of HTTP.
         misconception: same-protocol-same-behaviour
+  - id: legacy-partner
+    kind: multiple
+    stem: Twelve services speak only JSON. A new partner speaks only XML, and will not change. What lets them work together?
+    misconceptions: [same-protocol-same-behaviour]
+    options:
+      - say: An adapter between them
+        right: true
+        why: It translates in one place, and neither side has to change.
+      - say: Content negotiation
+        why: Negotiation picks a format that both support, and here there is none.
+      - say: Tolerant readers
+        why: They skip unknown fields, but cannot parse another format.
+      - say: Declaring the charset
+        why: The characters are not the problem. The format is.
+  - id: blocked-udp
+    kind: single
+    stem: Your app uses HTTP/3, which some office networks block. How do you serve everybody as well as their network allows?
+    misconceptions: [same-protocol-same-behaviour]
+    options:
+      - say: Try it, and fall back to HTTP/2.
+        right: true
+        why: The app detects what this path can do, and degrades gracefully.
+      - say: Use HTTP/1.1 for everybody.
+        why: The lowest common denominator works, but holds everybody else back.
+      - say: Use it wherever a ping succeeds.
+        why: A ping says nothing about other kinds of packets.

@@ -1,0 +1,49 @@
+# Two wrong conversions cancel out. Correcting the server exposes the text that it has stored wrongly all along.
+nodes:
+  alice: { role: user }
+  proxy: { role: proxy }
+  server: { role: web }
+roles:
+  user: { protocol: web-client, kind: client, config: { via: [proxy] } }
+  proxy: { protocol: middlebox, config: { servers: [server] } }
+  web: { protocol: web-server, config: { charset: latin-1, reads: [latin-1] } }
+network: { latencyMs: 10, fifo: true }
+model: kv
+untilMs: 2000
+map:
+  - "alice   proxy   server"
+cards:
+  proxy: [" "]
+  web: ["{name}"]
+words: { nothing: no name }
+story:
+  asks put: "{client} saves {value}"
+  answered put: The server has stored it
+  asks get: ""
+  answered get: "{client} reads {value}"
+  dirty-read: ""
+keys:
+  e: { do: set(encoding=new), label: move the server to UTF-8, tells: The server now uses UTF-8 }
+  w: { do: put(alice name "Müller"), label: Alice saves her name }
+  r: { do: get(alice name), label: she reads it }
+knobs:
+  encoding:
+    values:
+      old: {}
+      new: { set: { web.charset: utf-8, web.reads: [utf-8] } }
+
+puzzle:
+  say: Prove the vendor wrong
+  steps:
+    - { say: Alice reads Müller, when: alice.get ok ="Müller" }
+    - { say: Alice reads MÃ¼ller, when: alice.get ok ="MÃ¼ller" }
+  lost:
+    - when: knob encoding=new and measure applied = 0
+      because: Both ends now agree, so whatever is saved from here on is right.
+  tips:
+    - What does the server store today, and why does Alice not notice?
+    - The wrong encoding undoes the wrong decoding. Stored data outlives that arrangement.
+    - Press w and space. Once it is stored, press r. When she has read it, press e and r.
+  solution: w@0 r@1000 e@2000 r@2000
+  wrong:
+    - { do: e@0 w@0 r@1000, because: "Both ends now agree, so whatever is saved from here on is right." }
