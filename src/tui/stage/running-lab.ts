@@ -148,7 +148,10 @@ const WAITING_MS = 2 * RESTING_MS
  * needs to watch heartbeats.
  */
 const isResting = ({ session, quietMs }: Playing): boolean => {
-  const isWaiting = session.log.some(({ state }) => state === 'waiting')
+  const waiting = session.log.filter(({ state }) => state === 'waiting')
+  // What a key has scheduled for a fixed time comes by itself, however long it takes.
+  if (waiting.some(({ isPartOfKey, command }) => isPartOfKey && command.when.type === 'at')) return false
+  const isWaiting = waiting.length > 0
   // A frozen client waits for the learner, and not for an answer.
   const isAsking = (op: Operation): boolean => isOpen(op) && session.status(op.client) !== 'paused'
   return session.isIdle || (quietMs > (isWaiting ? WAITING_MS : RESTING_MS) && !session.history.some(isAsking))

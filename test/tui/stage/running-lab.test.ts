@@ -59,3 +59,9 @@ test('time waits for the learner while the only client that has asked is frozen'
   expect(trial.lesson.running.session.history).toMatchObject([{ client: 'alice', gaveUpUs: null }])
   expect(trial.rows.join()).toContain('frozen')
 })
+
+test('a run plays on to what a key has scheduled for three minutes later', () => {
+  const trial = new Trial(course).openLesson('fallacies/secure')
+  while (trial.lesson.task.goals?.[0].id !== 'copies') trial.press('enter')
+  expect(watch(trial.press('f f f w s space'), 20).lesson.task.reached).toEqual(['copies'])
+})
