@@ -22,9 +22,9 @@ const percent = (share: number): string => quantity(Number(share.toFixed(2)), 's
 
 const wait = (ms: number): string => `${Math.round(ms)} ms`
 
-/** `2 copies: 50 % old, 42 ms`. */
+/** `2 copies: 50 % stale, 42 ms`. */
 export const pointText = ({ label, stale, waitMs }: TradeoffPoint): string =>
-  `${label}: ${percent(stale)} old, ${wait(waitMs)}`
+  `${label}: ${percent(stale)} stale, ${wait(waitMs)}`
 
 /** The columns before the axis, for `100 %`. */
 const SCALE = 5
@@ -105,5 +105,5 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
     }
     canvas.text(mark.x, mark.y, isChosen ? glyph.event : glyph.open, isChosen ? ['accent', 'strong'] : 'plain')
   }
-  return [ruleLine('how many answers are old', '', width, theme), ...canvas.lines()]
+  return [ruleLine('share of stale reads', '', width, theme), ...canvas.lines()]
 }

@@ -25,6 +25,6 @@ describe('the picture of waiting against old reads', () => {
   ])('names every point, and says what the chosen one costs', (...points) => {
     const picture = draw(points)
     for (const { label } of points) expect(picture).toContain(label)
-    expect(picture).toMatch(/\d cop(y|ies): \d+ % old, \d+ ms/)
+    expect(picture).toMatch(/\d cop(y|ies): \d+ % stale, \d+ ms/)
   })
 })
