@@ -1,4 +1,4 @@
-# Alice takes bets on a football match. Three machines keep the odds, at three distances. Nothing fails in this lab.
+# Alice takes bets on a football match. Three replicas keep the odds, at three distances. Nothing fails in this lab.
 nodes:
   n1..n3: { role: store }
   alice: { role: person, at: n1 }
@@ -35,7 +35,7 @@ story:
   answered write: "{client} has an OK"
   asks read: "{client} bets $1"
   answered read: "{client}'s bet pays ${value}"
-  stale-read: That is the old payout
+  stale-read: That read is stale
   new-then-old: The new payout, then the old one
   diverged: ""
   converged: ""
@@ -47,28 +47,29 @@ keys:
 knobs:
   write:
     key: c
-    label: an OK waits for
+    label: W
     restarts: true
     values:
-      one: { label: 1 copy }
-      two: { label: 2 copies, set: { store.w: 2 } }
-      three: { label: 3 copies, set: { store.w: 3 } }
+      one: { label: 1 replica }
+      two: { label: 2 replicas, set: { store.w: 2 } }
+      three: { label: 3 replicas, set: { store.w: 3 } }
   read:
     key: a
-    label: a bet asks
+    label: R
     restarts: true
     values:
-      one: { label: 1 copy }
-      two: { label: 2 copies, set: { store.r: 2 } }
-      three: { label: 3 copies, set: { store.r: 3 } }
+      one: { label: 1 replica }
+      two: { label: 2 replicas, set: { store.r: 2 } }
+      three: { label: 3 replicas, set: { store.r: 3 } }
 tradeoff: { knob: write, writer: alice, readers: [bob, carol], afterMs: 15, key: odds }
 
 predictions:
   - id: wait-for-all
-    ask: A message goes to Lisbon and back in about 40 ms, and to Chicago in about 120 ms. Nothing fails. Alice in Berlin changes a value on three machines, one in each city, and her OK waits until all three have it. How long does she wait?
+    ask: A round trip from Berlin takes about 40 ms to Lisbon and 120 ms to Chicago. A write in Berlin waits for the replicas in all three cities. How long does it take?
     run: { knobs: { write: three }, do: w@600, seed: 4, untilMs: 1200 }
     options:
-      - say: About 1 ms. Nothing has failed.
+      - id: about-1-ms-nothing-has-failed
+        say: About 1 ms
         why: The messages have to travel all the same, and she waits for the last answer.
         truth: measure latency of alice max <= 5
         misconceptions: [consistency-costs-nothing-without-a-cut]
@@ -76,42 +77,45 @@ predictions:
         why: By then Lisbon has answered. Chicago has not.
         truth: measure latency of alice max >= 6 and measure latency of alice max <= 60
       - say: About 120 ms
-        why: All machines are asked at the same time, and Chicago answers last.
+        why: All replicas are asked in parallel, and Chicago answers last.
         truth: measure latency of alice max >= 100 and measure latency of alice max <= 140
       - say: About 160 ms
         why: That would be one after the other. n1 asks both at the same time.
         truth: measure latency of alice max >= 141
   - id: ask-all
-    ask: Three machines keep a value. Alice gets an OK as soon as one of them has the new one. But whoever reads asks all three, and takes the newest answer. Bob and Carol read a moment after Alice's OK. Who gets the old value?
+    ask: A write waits for one of three replicas. A read waits for all three, and takes the newest value. Bob and Carol read just after Alice's OK. Who gets a stale value?
     run: { knobs: { read: three }, do: w@600, untilMs: 1200 }
     options:
-      - say: Nobody
-        why: One of the three machines is the one that Alice told.
+      - id: nobody
+        say: Neither of them
+        why: One of the three replicas is the one that acknowledged the write.
         truth: bob.read ok =2 and carol.read ok =2
-      - say: Only Carol, who is the farthest away
-        why: She waits longest, but n1 is among the machines that she asks.
+      - id: only-carol-who-is-the-farthest-away
+        say: Only Carol
+        why: She waits longest, but n1 is among the replicas that she asks.
         truth: bob.read ok =2 and carol.read ok =5
-      - say: Both. Only one machine knows.
+      - id: both-only-one-machine-knows
+        say: Both of them
         why: One is enough, because they ask all three and take the newest answer.
         truth: bob.read ok =5 and carol.read ok =5
 
 goals:
   - id: in-between
-    say: Quick, and mostly up to date
+    say: Fast, and mostly fresh
     steps:
       - { say: an OK takes 60 ms at most, when: alice.write#2 ok and measure latency of alice max <= 60 }
-      - { say: "in the picture, most answers are up to date", when: knob write=two or knob write=three }
+      - { say: "in the chart, most reads are fresh", when: knob write=two or knob write=three }
       - { say: Bob and Carol have bet, when: bob.read ok and carol.read ok }
     tips:
-      - In the picture, left is quick, and low is up to date.
-      - One copy leaves too many old answers, and three take too long.
-      - Press c until it says "2 copies". Then press w and space.
+      - In the chart, left is fast, and low is fresh.
+      - One replica leaves too many stale answers, and three take too long.
+      - Press c until it says "2 replicas". Then press w and space.
     solution: { knobs: { write: two }, do: w@600, untilMs: 1200 }
     wrong:
-      - { do: w@600, untilMs: 1200, because: "With one copy most bets are old." }
+      - { do: w@600, untilMs: 1200, because: "With one replica most bets are stale." }
       - { knobs: { write: three }, do: w@600, untilMs: 1200, because: "Chicago is too far away for 60 ms." }
   - id: quick-bets
-    say: Quick bets, and none is old
+    say: Fast reads, none stale
     steps:
       - { say: both bets pay $2, when: bob.read ok =2 and carol.read ok =2 }
       - {
@@ -120,38 +124,38 @@ goals:
           now: "the slowest: {latency of bob,carol max} ms",
         }
     tips:
-      - Somebody has to wait. If it is not those who bet, who is left?
-      - Let a bet ask one copy. Then Alice's OK has to wait until all copies know.
-      - Press a and c until a bet asks 1 copy, and an OK waits for 3. Then press w and space.
+      - Somebody has to wait. If it is not the readers, who is left?
+      - Let a bet ask one replica. Then Alice's OK has to wait until all replicas know.
+      - Press a and c until R is 1 and W is 3. Then press w and space.
     solution: { knobs: { write: three }, do: w@600, untilMs: 1200 }
     wrong:
       - {
           knobs: { read: three },
           do: w@600,
           untilMs: 1200,
-          because: "None is old, but every bet waits for Chicago or Berlin.",
+          because: "None is stale, but every bet waits for Chicago or Berlin.",
         }
       - {
           knobs: { read: two, write: two },
           do: w@600,
           untilMs: 1200,
-          because: "Two copies each are up to date as well, but bets still wait.",
+          because: "Two replicas each are fresh as well, but bets still wait.",
         }
-      - { do: w@600, untilMs: 1200, because: "The bets are quick, and old." }
+      - { do: w@600, untilMs: 1200, because: "The bets are fast, and stale." }
 
 claims:
   - id: one-copy
-    say: With one copy Alice has her OK at once, and most bets are old.
+    say: With one replica Alice has her OK at once, and most bets are stale.
     run: { do: w@600, untilMs: 1200 }
     seeds: 50
     expect: measure latency of alice max <= 2 and carol.read ok =5
   - id: two-copies
-    say: With two copies she waits 40 ms, and Bob is up to date.
+    say: With two replicas she waits 40 ms, and Bob is fresh.
     run: { knobs: { write: two }, do: w@600, untilMs: 1200 }
     seeds: 50
     expect: measure latency of alice max <= 62 and bob.read ok =2
   - id: three-copies
-    say: With three copies nobody is late, and she waits for Chicago.
+    say: With three replicas nobody is late, and she waits for Chicago.
     run: { knobs: { write: three }, do: w@600, untilMs: 1200 }
     seeds: 50
     expect: measure latency of alice max >= 80 and bob.read ok =2 and carol.read ok =2

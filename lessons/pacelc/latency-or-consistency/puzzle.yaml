@@ -1,0 +1,73 @@
+# A write and a read have to meet at some replica. Where that replica stands decides how they share the round trip.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: person, at: n1 }
+  carol: { role: person, at: n3 }
+roles:
+  person: { protocol: client, kind: client, config: { stick: true, timeoutMs: 1500 } }
+  store:
+    protocol: quorum
+    config: { n: 3, r: 1, w: 3, readRepair: off, antiEntropyMs: 0, replicaTimeoutMs: 1000 }
+network: { latencyMs: 60 }
+openAtMs: 100
+untilMs: 1500
+map:
+  - "alice             carol"
+  - " n1                 n3 "
+  - "          n2           "
+titles: [Berlin, Chicago]
+cards:
+  store: ["pays {odds}"]
+words: { nothing: $5, "2": $2, reads: gets }
+story:
+  asks write: "{client} sets the payout to ${value}"
+  asks read: "{client} bets $1"
+  answered read: "{client}'s bet is placed"
+  stale-read: Her read was stale
+  diverged: ""
+  converged: ""
+keys:
+  s: { do: write(alice odds 2) read(carol odds)@when(alice ok)+1, label: Berlin scores }
+  j: { do: link(n1|n3 latencyMs=200), label: congestion, tells: The link from n1 to n3 slows down }
+knobs:
+  write:
+    key: c
+    label: W
+    initial: three
+    values:
+      one: { label: "1", set: { store.w: 1 } }
+      two: { label: "2", set: { store.w: 2 } }
+      three: { label: "3" }
+  read:
+    key: a
+    label: R
+    values:
+      one: { label: "1" }
+      two: { label: "2", set: { store.r: 2 } }
+      three: { label: "3", set: { store.r: 3 } }
+  city:
+    key: m
+    label: n2 is in
+    values:
+      lisbon: { label: Lisbon, links: { n1|n2: { latencyMs: 20 }, n2|n3: { latencyMs: 50 } } }
+      toronto: { label: Toronto, links: { n1|n2: { latencyMs: 55 }, n2|n3: { latencyMs: 10 } } }
+      boston: { label: Boston, links: { n1|n2: { latencyMs: 45 }, n2|n3: { latencyMs: 15 } } }
+
+puzzle:
+  say: Share the wait
+  days:
+    normal: { say: a normal day, do: s@200 }
+    congested: { say: n1 to n3 is congested, do: j@150 s@200 }
+  steps:
+    - { say: write within 100 ms, when: measure latency of alice max <= 100, now: "{latency of alice max} ms" }
+    - { say: read within 50 ms, when: measure latency of carol max <= 50, now: "{latency of carol max} ms" }
+    - { say: no stale read, when: not see stale-read, now: "{stale-reads of carol}" }
+  tips:
+    - Neither can afford to wait for the other's city. Where else could the write and the read meet?
+    - Let both wait for n2, and put it where it fits both budgets.
+    - Press c twice, a once and m twice, then space.
+  solution: { knobs: { write: two, read: two, city: boston } }
+  wrong:
+    - { knobs: { write: two, read: two }, because: "They meet at n2, but Lisbon is 100 ms from Carol." }
+    - knobs: { write: two, city: boston }
+      because: The write never waited for n3. Day 1 was luck.
