@@ -1,4 +1,4 @@
-# A shop keeps four kinds of things in one store, and each request says how many copies it needs. Every day the cable to Chicago is cut.
+# A shop keeps four kinds of things in one database, and each request says how many replicas it needs. Every day the cable to Chicago is cut.
 nodes:
   n1..n3: { role: store }
   # In Berlin people change things: they like (1), log in (2), fill a cart (3), pay (4).
@@ -70,8 +70,8 @@ charts:
     table:
       columns:
         - { say: slowest, measure: latency of * max, unit: ms }
-        - { say: refused, measure: unserved of * }
-        - { say: old, measure: stale-reads of * }
+        - { say: failed, measure: unserved of * }
+        - { say: stale, measure: stale-reads of * }
       rows:
         eu1: like a photo
         us1: see the likes
@@ -82,8 +82,8 @@ charts:
         eu4: pay
         pia: see the balance
 keys:
-  p: { do: "cut(n1,n2|n3)", label: cut the cable, tells: The cable to Chicago is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Chicago }
+  h: { do: heal, label: heal, tells: The partition heals }
   e: { do: set(day=over), label: end the day, tells: The day is over }
 knobs:
   # Nobody turns it. It tells the goals that the day is over.
@@ -128,33 +128,38 @@ knobs:
 
 predictions:
   - id: logins
-    ask: A store has three copies. A login is checked at every click, but seldom changes. So a change waits for all three copies, and a check asks only the nearest one. The cable to Chicago is cut. What happens to the checks in Chicago?
+    ask: "A login is written to all three replicas, and checked at the nearest one: W3 R1. A partition isolates Chicago. What happens to the checks there?"
     run: { knobs: { logins: all-one } }
     options:
-      - say: They are refused.
-        why: A check needs one copy, and Chicago has one.
+      - id: they-are-refused
+        say: They fail for want of replicas
+        why: A check needs one replica, and Chicago has one.
         truth: measure unserved of us2 >= 1
-      - say: They work, but some are out of date.
-        why: During the cut no change gets an OK, because that takes all three copies. So no check misses a confirmed one.
+      - id: they-work-but-some-are-out-of-date
+        say: They miss confirmed writes
+        why: During the partition no write is confirmed, because that takes all three replicas.
         truth: measure unserved of us2 = 0 and see stale-read by us2
-      - say: They work, and all are right.
-        why: Every change with an OK is on all three copies, and during the cut none gets one.
+      - id: they-work-and-all-are-right
+        say: They see all confirmed writes
+        why: A confirmed write is on all three replicas, and none is confirmed during the partition.
         truth: measure unserved of us2 = 0 and not see stale-read by us2
   - id: balances
-    ask: A store has three copies, in Berlin, Lisbon and Chicago. A payment waits for one copy, and whoever looks at the balance asks all three. The cable to Chicago is cut. What can customers in Berlin and Lisbon do?
+    ask: Berlin, Lisbon and Chicago each have a replica. A payment waits for one, and reading the balance for all three. While Chicago is isolated, what can customers elsewhere do?
     run: { knobs: { balances: one-all } }
     options:
       - say: Pay, and see the balance
-        why: To see it they need all three copies, and Chicago cannot be reached.
+        why: To see it they need all three replicas, and Chicago cannot be reached.
         truth: measure unserved of eu4 = 0 and measure unserved of pia = 0
-      - say: Pay, but not see the balance
-        why: A payment needs one copy. The balance needs all three, and Chicago cannot be reached.
+      - id: pay-but-not-see-the-balance
+        say: Only pay
+        why: A payment needs one replica. The balance needs all three, and Chicago cannot be reached.
         truth: measure unserved of eu4 = 0 and measure unserved of pia >= 1
-      - say: See the balance, but not pay
-        why: It is the other way round. Here a payment needs one copy, and the balance needs three.
+      - id: see-the-balance-but-not-pay
+        say: Only see the balance
+        why: It is the other way round. Here a payment needs one replica, and the balance needs three.
         truth: measure unserved of eu4 >= 1 and measure unserved of pia = 0
       - say: Neither
-        why: A payment needs only one copy, so it goes on.
+        why: A payment needs only one replica, so it goes on.
         truth: measure unserved of eu4 >= 1 and measure unserved of pia >= 1
 
 goals:
@@ -163,31 +168,31 @@ goals:
     steps:
       - { say: the day is over, when: knob day=over }
       - { say: no answer took over 10 ms, when: measure latency of likes max <= 10 }
-      - { say: nobody was refused, when: measure operations of likes >= 1 and measure unserved of likes = 0 }
+      - { say: no request failed, when: measure operations of likes >= 1 and measure unserved of likes = 0 }
     tips:
-      - Whoever needs only one copy never has to wait for another city.
-      - One copy is enough for a like, and one is enough to see the likes.
+      - A request that needs only one replica never has to wait for another city.
+      - One replica is enough for a like, and one is enough to see the likes.
       - Press l until it says W1 R1, then space, and wait for the end of the day.
     solution: { knobs: { likes: one-one } }
     wrong:
-      - { because: "Two copies are never in one city." }
-      - { knobs: { likes: all-one }, because: "Then nobody can like anything during the cut." }
-      - { knobs: { likes: one-all }, because: "Then nobody sees the likes during the cut." }
+      - { because: "Two replicas are never in one city." }
+      - { knobs: { likes: all-one }, because: "Then nobody can like anything during the partition." }
+      - { knobs: { likes: one-all }, because: "Then nobody sees the likes during the partition." }
   - id: carts
-    say: A cart that always takes more
+    say: Always accept an item
     steps:
       - { say: the day is over, when: knob day=over }
-      - { say: "it is filled in 10 ms, always", when: measure latency of eu3 max <= 10 and measure unserved of eu3 = 0 }
-      - { say: no old cart at the checkout, when: measure operations of us3 >= 1 and not see stale-read by us3 }
+      - { say: "every add is OK in 10 ms", when: measure latency of eu3 max <= 10 and measure unserved of eu3 = 0 }
+      - { say: no stale cart at checkout, when: measure operations of us3 >= 1 and not see stale-read by us3 }
     tips:
-      - Filling must not wait for another city. How many copies may it need?
-      - With W1 only one copy is sure to have the latest cart. How many must the checkout ask, so that this one is among them?
+      - Filling must not wait for another city. How many replicas may it need?
+      - With W1 only one replica is sure to have the latest cart. How many must the checkout ask, so that this one is among them?
       - Press c until it says W1 R3, then space, and wait for the end of the day.
     solution: { knobs: { carts: one-all } }
     wrong:
       - { because: "With W2 filling waits for Lisbon." }
-      - { knobs: { carts: one-one }, because: "Some carts at the checkout are old." }
-      - { knobs: { carts: all-one }, because: "Then nobody can fill a cart during the cut." }
+      - { knobs: { carts: one-one }, because: "Some carts at the checkout are stale." }
+      - { knobs: { carts: all-one }, because: "Then nobody can fill a cart during the partition." }
   - id: all-four
     say: Everybody gets what they need
     steps:
@@ -196,36 +201,36 @@ goals:
           when: knob day=over and measure latency of likes max <= 10 and measure unserved of likes = 0,
         }
       - {
-          say: "checks: at once, never old",
+          say: "login checks: fast, never stale",
           when: knob day=over and measure latency of us2 max <= 10 and measure unserved of us2 = 0 and not see stale-read by us2,
         }
       - {
-          say: "carts: filled at once, not old",
+          say: "carts: fast adds, not stale",
           when: knob day=over and measure latency of eu3 max <= 10 and measure unserved of eu3 = 0 and not see stale-read by us3,
         }
       - {
-          say: "balance: never refused or old",
+          say: "balance in Europe: always served, never stale",
           when: knob day=over and measure unserved of balances = 0 and not see stale-read by pia,
         }
     tips:
       - Ask of each one who must not wait, and who can.
-      - You have found three of them already. The balance can stay as it is.
+      - You have found three already. The balance must get by without Chicago.
       - Choose W1 R1 for likes, W3 R1 for logins, W1 R3 for carts and W2 R2 for balances. Then press space.
     solution: { knobs: { likes: one-one, logins: all-one, carts: one-all } }
     wrong:
       - { because: "One setting for all is right for the balance only." }
       - {
           knobs: { likes: one-one, logins: one-one, carts: one-one, balances: one-one },
-          because: "All are quick, and only the likes may be old.",
+          because: "All are fast, and only the likes may be stale.",
         }
       - {
           knobs: { likes: one-one, logins: all-one, carts: one-all, balances: one-all },
-          because: "During the cut nobody sees the balance.",
+          because: "During the partition nobody sees the balance.",
         }
 
 claims:
   - id: one-setting
-    say: With W2 R2 for all, Chicago waits 100 ms for the likes, and sees none during the cut.
+    say: With W2 R2 for all, Chicago waits 100 ms for the likes, and sees none during the partition.
     run: {}
     seeds: 3
     expect: measure latency of us1 max >= 90 and measure unserved of us1 >= 3 and measure unserved of balances = 0 and not see stale-read
@@ -239,3 +244,14 @@ claims:
     run: { knobs: { logins: all-one } }
     seeds: 3
     expect: measure unserved of eu2 >= 3
+  - id: unconfirmed-logout
+    say: With W3 R1, a logout without an OK shows in Berlin and then not in Chicago.
+    run:
+      knobs: { logins: all-one }
+      do: write(eu2 s in)@500 write(eu2 s out)@1510 read(eu2 s)@2400 read(us2 s)@2600
+      untilMs: 3000
+    expect: see new-then-old key s
+  - id: balance-in-chicago
+    say: With W2 R2, nobody in Chicago can read a balance during the partition.
+    run: { do: read(us1 balances)@2000, untilMs: 3000 }
+    expect: us1.read fail key balances

@@ -1,73 +1,73 @@
 items:
   - id: sensors
     kind: single
-    stem: Sensors write all the time and must never be stopped. A report at night needs every value. No disk fails. Which setting?
+    stem: Sensors write to three replicas and must never be blocked. A nightly report needs every value. No disk fails. Which setting fits?
     misconceptions: [products-have-one-class]
     options:
       - say: W1 R3
         right: true
-        why: A sensor needs one copy, so it goes on during a cut. The report asks all copies, and it can wait.
+        why: A sensor needs one replica, so it goes on during a partition. The report asks all replicas, and it can wait.
       - say: W3 R1
-        why: Then the sensors are stopped as soon as one copy is away.
-      - say: W2 R2, because that is right for the database
-        why: A sensor that reaches only one copy would be stopped. The database does not decide that, the request does.
+        why: Then the sensors are stopped as soon as one replica is away.
+      - say: W2 R2
+        why: A sensor that reaches only one replica would be blocked.
         misconception: products-have-one-class
-      - say: W1 R1, because the copies soon agree
-        why: A value that has not reached the other copies yet would be missing from the report.
+      - say: W1 R1
+        why: A value that has not reached the other replicas yet would be missing from the report.
         misconception: copies-soon-agree
   - id: one-dies
     kind: single
-    stem: Prices are kept with W3 R1 on three machines. One of them burns down. What works until it is replaced?
+    stem: Prices use W3 R1 on three replicas. One burns down. What works until it is replaced?
     options:
-      - say: Everything. Two machines are a majority.
-        why: A majority would be enough for W2. Here a change waits for all three.
-      - say: Reading prices, but not changing them
+      - say: Reads and writes
+        why: A majority would be enough for W2. Here a write waits for all three.
+      - say: Only reads
         right: true
-        why: One copy is enough to read. A change needs all three, and one is gone.
-      - say: Changing prices, but not reading them
-        why: It is the other way round. Reading needs one copy, and changing needs three.
-      - say: Nothing
+        why: One replica is enough to read. A write needs all three, and one is gone.
+      - say: Only writes
+        why: It is the other way round. Reading needs one replica, and changing needs three.
+      - say: Neither
         why: The two machines that are left still answer reads.
         misconception: consistent-stores-stop
   - id: which-line
     kind: line
-    stem: Nothing is cut. A customer pays, and then sees the old balance. Which line do you change?
+    stem: The network is healthy. A customer pays, and then sees the stale balance. Which line do you change?
     language: yaml
     misconceptions: [copies-soon-agree]
     code: |
-      copies: 3
+      replicas: 3
       likes:
-        change: 1
+        write: 1
         read: 1
       balance:
-        change: 2
+        write: 2
         read: 1
       retries: 2
       timeout: 1s
     options:
       - line: 3
-        why: This is about likes. Nobody minds if these are old.
+        why: This only affects how likes are written.
       - line: 4
-        why: This is about likes. Nobody minds if these are old.
+        why: This only affects likes, which may be stale.
       - line: 7
         right: true
-        why: Two copies have the new balance, and the read asked the third. With 2 it asks at least one that knows.
+        why: Two replicas had the new balance, and the read asked the third. Any two include one that has it.
       - line: 8
         why: The read got an answer at once, so nothing was repeated.
       - line: 9
-        why: The answer came in time. It was only old.
+        why: The answer came in time. It was only stale.
   - id: boss
     kind: single
-    stem: '"Cuts are rare. So we choose the strictest setting for everything." What does that cost on a day without a cut?'
+    stem: "\"Partitions are rare, so let every request wait for all replicas.\" What does that cost while every node and link is healthy?"
     misconceptions: [consistency-costs-nothing-without-a-cut]
     options:
-      - say: Nothing
-        why: Each request waits for other cities, with or without a cut.
+      - say: Nothing at all
+        why: Each request waits for other cities, with or without a partition.
         misconception: consistency-costs-nothing-without-a-cut
-      - say: Time, on every request
+      - say: Higher latency
         right: true
-        why: Each request waits for other cities, even for a like that may be old.
-      - say: Some refused requests
-        why: Without a cut all copies can be reached, so nobody is refused.
-      - say: Some old answers
+        why: Each request waits for other cities, even for a like that may be stale.
+      - say: Failed requests
+        why: While all replicas are up and reachable, every request gets its answers.
+      - say: Stale reads
         why: The strictest setting has none. It pays with time.

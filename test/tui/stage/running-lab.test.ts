@@ -49,7 +49,7 @@ test('before a prediction the story also says what the lab itself is going to do
   const trial = new Trial(course).openLesson('pacelc/why-it-matters').press('enter enter enter enter enter')
   const shown = trial.rows.join('\n')
   expect(shown).toContain('what will happen')
-  expect(shown).toContain('1.50 The cable to Chicago is cut')
+  expect(shown).toContain('1.50 A partition isolates Chicago')
 })
 
 test('time waits for the learner while the only client that has asked is frozen', () => {
