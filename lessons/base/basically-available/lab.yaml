@@ -1,4 +1,4 @@
-# A shop whose page has two parts: the customer's cart, and adverts. Three machines keep the carts, a third each.
+# A shop whose page has two parts: the customer's cart, and ads. Three machines keep the carts, a third each.
 nodes:
   ann: { role: customer }
   jo: { role: customer }
@@ -36,12 +36,12 @@ words:
   no cartC: ""
   no left out: ""
   no hint for n2: ""
-  server: adverts
+  server: ads
   'cartB="ink"': ink
   ink+pen: both
   refused: no page
   unanswered: no answer
-called: { shop: the shop, ads: the adverts }
+called: { shop: the shop, ads: the ad server }
 story:
   asks read: "{client} opens the shop"
   answered read: "{client} sees the cart: {value}"
@@ -50,47 +50,52 @@ story:
   refused: ""
   unanswered: ""
   refused-at-live-node: "{by} {gets|get} nothing"
-  asks again: The shop asks another machine
-  leaves out: "The shop sends no adverts"
-  suspect: "{node} takes {whom} for dead"
-  handed over: "{from} {gives|give} {node} what it kept"
+  asks again: The shop asks another node
+  leaves out: "The shop leaves out the ads"
+  suspect: "{node} suspects that {whom} is dead"
+  handed over: "{from} {hands|hand} the hint to {node}"
+  acked-write-lost: "{by} {has|have} lost a confirmed write"
 keys:
   r: { do: read(ann cartA) read(jo cartB) read(mia cartC), label: all open the shop }
   w: { do: write(jo cartB ink), label: Jo adds ink }
-  x: { do: crash(ads), label: kill the adverts, tells: The machine with the adverts dies }
+  x: { do: crash(ads), label: kill the ads, tells: The ad server dies }
   k: { do: crash(n2), label: kill n2, tells: n2 dies }
-  K: { do: restart(n2), label: start n2 again, tells: n2 starts again }
+  K: { do: restart(n2), label: restart n2, tells: n2 restarts }
+  d: { do: crash(n3) restart(n3 disk-lost)@1, label: wipe n3, tells: n3 loses its disk }
 knobs:
   extras:
     key: m
-    label: the adverts are
+    label: ads
     values:
-      needed: { label: needed }
+      needed: { label: required }
       optional: { label: optional, set: { shop.partialAnswers: true } }
   sloppy:
     key: o
-    label: if a cart machine is dead
+    label: quorum
     values:
-      strict: { label: its carts wait }
-      sloppy: { label: another stands in, set: { carts.sloppy: true, shop.retries: 1 } }
+      strict: { label: strict }
+      sloppy: { label: sloppy, set: { carts.sloppy: true, shop.retries: 1 } }
 
 predictions:
   - id: without-adverts
-    ask: A shop's page has two parts, the cart and adverts. The shop asks for both and puts them together. The machine with the adverts dies. Who sees a cart?
+    ask: A shop fetches the cart and the ads, and renders its page once it has both. The ad server dies. Which of three customers see a cart?
     run: { do: x@1100 r@1500, untilMs: 3500 }
     options:
-      - say: All three, without adverts
+      - id: all-three-without-adverts
+        say: All three
         why: The shop could send the carts alone. But it was built to wait for both parts.
         truth: ann.read ok and jo.read ok and mia.read ok
         misconceptions: [unimportant-parts-do-no-harm]
-      - say: Only one or two of them
-        why: The adverts are on every page, so without them everybody has the same trouble.
+      - id: only-one-or-two-of-them
+        say: One or two
+        why: The ads are on every page, so without them everybody has the same trouble.
         truth: (ann.read ok or jo.read ok or mia.read ok) and not (ann.read ok and jo.read ok and mia.read ok)
-      - say: Nobody
+      - id: nobody
+        say: None of them
         why: The shop waits for both parts, and one of them never comes.
         truth: not ann.read ok and not jo.read ok and not mia.read ok
   - id: half-a-cart
-    ask: Jo had a pen in her cart before its machine died. Then she added ink, and another machine keeps it for her. Now she opens the shop. What is in her cart?
+    ask: Jo had a pen in her cart when its only node, n2, died. Then she added ink, and n3 stood in. What does she see when she opens the shop?
     run: { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@160 read(jo cartB)@1500, untilMs: 3500 }
     options:
       - say: The pen and the ink
@@ -99,35 +104,49 @@ predictions:
       - say: Only the ink
         why: n3 has the ink. It never had the pen.
         truth: jo.read ok =ink
-      - say: She gets no page, because n2 is dead
+      - id: she-gets-no-page-because-n2-is-dead
+        say: An error
         why: n3 stands in for n2 and answers. That is what it is for.
         truth: not jo.read ok
+  - id: two-failures
+    ask: Ads are optional. n1 holds Ann's cart. The ad server dies, and so do the shards n2 and n3. What does Ann get?
+    run: { knobs: { extras: optional }, do: "x@1100 k@1100 crash(n3)@1100 read(ann cartA)@1500", untilMs: 2500 }
+    options:
+      - say: Her whole cart
+        why: Shards are independent. Ann only needs n1, and the shop leaves out the ads.
+        truth: ann.read ok =tea
+      - say: An empty cart
+        why: That can happen at a stand-in, but her own shard is up.
+        truth: ann.read ok and not ann.read ok =tea
+      - say: An error message
+        why: Shards hold different data, so n1 needs no majority.
+        truth: not ann.read ok
 
 goals:
   - id: page-without-adverts
-    say: All see their carts without adverts
+    say: Sell without ads
     steps:
-      - { say: the adverts are dead, when: ads is down }
+      - { say: the ad server is dead, when: ads is down }
       - {
           say: all three see their carts,
           when: ann.read ok after crash and jo.read ok after crash and mia.read ok after crash,
         }
     tips:
-      - The shop waits for the adverts. Must it?
-      - With m it can do without them.
-      - Press m until the adverts are optional, then x, r and space.
+      - The shop waits for the ads. Must it?
+      - An optional part can be left out.
+      - Press m until the ads are optional, then x, r and space.
     solution: { knobs: { extras: optional }, do: x@1100 r@1200 }
     wrong:
-      - { do: x@1100 r@1200, because: The shop sends no page without the adverts. }
-      - { knobs: { extras: optional }, do: r@1100, because: The adverts are alive. }
+      - { do: x@1100 r@1200, because: The shop sends no page without the ads. }
+      - { knobs: { extras: optional }, do: r@1100, because: The ads are alive. }
   - id: stand-in
-    say: Jo's ink is in her cart, and n2 is dead
+    say: Accept the write
     steps:
       - { say: n2 is dead, when: n2 is down }
       - { say: the ink is in Jo's cart, when: jo.write ok after crash }
     tips:
-      - As long as only n2 may take things for Jo's cart, she has to wait for it.
-      - With o another machine takes them.
+      - As long as only n2 may accept writes for Jo's cart, she has to wait for it.
+      - A sloppy quorum lets another node accept them.
       - Press o, then w, then space.
     solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@1100 }
     wrong:
@@ -137,7 +156,7 @@ goals:
     steps:
       - { say: n2 runs again, when: did restart and n2 is up }
       - { say: n2 has the pen and the ink, when: n2 has cartB=pen and n2 has cartB=ink }
-      - { say: n3 no longer keeps the ink, when: 'not n3 shows "hint for n2"="cartB=\"ink\""' }
+      - { say: n3 has dropped the hint, when: 'not n3 shows "hint for n2"="cartB=\"ink\""' }
     tips:
       - n3 has the ink and waits for n2.
       - Start n2 again, and let time pass.
@@ -145,10 +164,26 @@ goals:
     solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@160 K@1200 }
     wrong:
       - { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@160, because: n2 is still dead. }
+  - id: hint-lost
+    say: Lose Jo's ink
+    steps:
+      - { say: Jo gets an OK, when: jo.write#2 ok }
+      - { say: n2 is up, when: n2 is up }
+      - say: no node has the ink
+        when: 'jo.write#2 ok and n2,n3 is up and not n2 has cartB=ink and not n3 shows "hint for n2"="cartB=\"ink\""'
+    lost:
+      - { when: n2 has cartB=ink, because: "The ink has reached n2's disk, where it is safe." }
+    tips:
+      - When does Jo get an OK for a write that n2 has never seen?
+      - Until the handoff, the ink exists only on the stand-in.
+      - Press k, w and space. After Jo's OK, press d and K.
+    solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@1100 w@1100 d@2500 K@2500 }
+    wrong:
+      - { knobs: { extras: optional, sloppy: sloppy }, do: w@1100 d@2500, because: "n2 was up, so it stored the ink itself." }
 
 claims:
   - id: adverts-close-the-shop
-    say: If a page needs the adverts, nobody gets one without them.
+    say: If a page needs the ads, nobody gets one without them.
     run: { do: x@1100 r@1500, untilMs: 3500 }
     seeds: 20
     expect: not ann.read ok and not jo.read ok and not mia.read ok
@@ -163,7 +198,7 @@ claims:
     seeds: 20
     expect: n2 has cartB=pen and n2 has cartB=ink and not see acked-write-lost
   - id: late-pages
-    say: A page without adverts comes after the shop has waited 0.3 s for them.
+    say: A page without ads comes after the shop has waited 0.3 s for them.
     run: { knobs: { extras: optional }, do: x@1100 r@1500, untilMs: 3500 }
     seeds: 20
     measure: latency of ann max

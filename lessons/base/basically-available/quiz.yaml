@@ -1,41 +1,41 @@
 items:
   - id: which-line
     kind: line
-    stem: The adverts are down, and nobody can see a cart. Which line has to change?
+    stem: The ads are down, and nobody can see a cart. Which line has to change?
     language: python
     misconceptions: [unimportant-parts-do-no-harm]
     code: |
       def page(user):
-          cart = carts.get(user, timeout=1)
-          ads = adverts.get(user, timeout=1)
-          if cart is None:
-              raise NoPage("no cart")
+          ads = get_ads(user, timeout=1)
           if ads is None:
-              raise NoPage("no adverts")
+              raise NoPage()
+          cart = get_cart(user, timeout=1)
+          if cart is None:
+              raise NoPage()
           return render(cart, ads)
     options:
-      - line: 3
-        why: After a second it goes on without the adverts. It is a later line that gives up the page.
-      - line: 5
-        why: Without the cart there is nothing to show. But the carts work.
+      - line: 2
+        why: After a second it goes on without the ads. It is a later line that gives up the page.
       - line: 7
+        why: Without the cart there is nothing to show. But the carts work.
+      - line: 4
         right: true
-        why: It gives up a page that has a cart. It could set ads to an empty list and go on.
+        why: It fails the page over an optional part. It could set ads to an empty list and go on.
         misconception: unimportant-parts-do-no-harm
       - line: 8
-        why: This line is never reached while the adverts are down.
+        why: This line is never reached while the ads are down.
   - id: cap
     kind: single
-    stem: The shop runs, one of three cart machines is dead, and Jo gets no page. What would CAP say of the shop?
+    stem: A shop is up, but one of its three shards is dead, so Jo gets no page. Is the shop available in CAP's sense?
     misconceptions: [basically-available-is-available]
     options:
-      - say: "Available: two of three customers are served."
-        why: CAP does not count shares. One unanswered request to a running machine is enough.
+      - say: "Yes: most users are served"
+        why: CAP does not count shares. One unanswered request to a running node is enough.
         misconception: basically-available-is-available
-      - say: "Available: dead machines do not count."
+      - say: "Yes: dead nodes do not count against it"
         why: n2 is excused, because it is dead. But Jo asked the shop, and the shop runs.
         misconception: basically-available-is-available
-      - say: "Not available: Jo gets no answer."
+      - say: "No: a live node fails a request"
         right: true
         why: The shop runs and leaves a request without an answer. Basically available promises less than that.
   - id: too-many
@@ -43,22 +43,22 @@ items:
     stem: Twice as many customers come as the shop can serve. What does a basically available shop do?
     misconceptions: [basically-available-is-available]
     options:
-      - say: It accepts every request. That is its promise.
-        why: Then all wait, and most give up. It promises that a part goes on, not that nobody hears a no.
+      - say: It queues every request
+        why: Then everybody waits, and most give up. BASE does not promise to accept every request.
         misconception: basically-available-is-available
-      - say: It turns some away and serves the others.
+      - say: It rejects the excess
         right: true
-        why: Some customers are lost, but not all. Which ones is for its builders to decide.
-      - say: It closes until there are fewer.
+        why: "This is load shedding: the other half gets normal service."
+      - say: It pauses until the load drops
         why: Then everybody is lost. It could have served half of them.
   - id: stand-in
     kind: order
-    stem: n2 keeps Jo's cart and is dead. n3 stands in. Put the steps in order.
+    stem: Jo adds ink to her cart. Its shard, n2, is dead, so n3 stands in. Put the steps in order.
     misconceptions: [an-answer-is-complete]
     steps:
       - say: The shop hears nothing from n2.
         why: As long as n2 answers, nobody needs a stand-in.
-      - say: n3 writes the ink down, for n2.
+      - say: n3 stores the ink with a hint.
         why: n3 has to have the ink before anybody can promise it to Jo.
       - say: Jo hears that the ink is in her cart.
         why: Jo hears it as soon as n3 has the ink. She does not have to wait for n2.
@@ -66,14 +66,15 @@ items:
         why: n2 gets the ink only when it runs again, and that can be hours after Jo's OK.
   - id: which-cart
     kind: single
-    stem: A stand-in answers for a dead cart machine. A customer sees an empty cart. What happened to her things?
+    stem: A shard has crashed, with its disk intact. A stand-in shows a customer an empty cart. What follows about her earlier items?
     misconceptions: [an-answer-is-complete]
     options:
-      - say: They are lost.
-        why: They are on the disk of the dead machine, and come back with it. You saw it with the pen.
-      - say: She had none. The shop answered.
+      - say: The crash may have erased them
+        why: They are on the disk of the crashed shard, and return with it.
+      - say: She probably never had any
         why: The stand-in knows only what came after the failure. Its answer can lack everything older.
         misconception: an-answer-is-complete
-      - say: They are on a machine that is dead now.
+      - say: They may be on the shard
         right: true
-        why: The stand-in never had them. When the machine is back, the cart is whole again.
+        why: The stand-in never had them. When the node is back, the cart is whole again.
+  - { id: two-failures-run, kind: run, prediction: two-failures }

@@ -1,0 +1,86 @@
+# The timeout decides when a service degrades: too late and the page is slow, too early and it is stale for no reason.
+nodes:
+  ann: { role: customer, at: shop }
+  shop: { role: page }
+  ads: { role: advertising }
+  db: { role: prices }
+  jo: { role: manager, at: db }
+roles:
+  customer: { protocol: client, kind: client, config: { servers: [shop], timeoutMs: 2500 } }
+  manager: { protocol: client, kind: client, config: { servers: [db] } }
+  page: { protocol: service, config: { downstream: [db], extras: [ads], partialAnswers: true } }
+  advertising: { protocol: server }
+  prices: { protocol: server }
+network: { latencyMs: 10 }
+script: write(jo price 20)@0 read(ann price)@50 write(jo price 25)@150
+openAtMs: 300
+untilMs: 3200
+deadlineMs: 2500
+map:
+  - "ann  shop          db  jo"
+  - "            ads          "
+called: { shop: the shop, db: the database, ads: the ad server }
+cards:
+  page: ["no {left out}"]
+  prices: ["{price}"]
+words: { "20": $20, "25": $25, no left out: "", refused: no page, unanswered: no page }
+story:
+  asks read: ""
+  answered read: "{client} sees ${value}"
+  refused: "{client} gets no page"
+  unanswered: "{client} gets no page"
+  lost request: "{to} {does|do} not answer"
+  asks again: The shop retries
+  leaves out: The shop leaves out the ads
+  stale-read: That is the cached price
+  refused-at-live-node: ""
+  diverged: ""
+  converged: ""
+keys:
+  r: { do: read(ann price), label: Ann opens the shop }
+  k: { do: "crash(db,ads)", label: outage, tells: The database and the ad server die }
+  s: { do: link(shop|db latencyMs=90), label: slow down, tells: The database now takes 180 ms }
+  d: { do: drop(reply from db)@when(sent reply from db), label: lose a reply, tells: The next reply will be lost }
+knobs:
+  fallback:
+    key: f
+    label: fallback
+    values:
+      "off": {}
+      "on": { set: { shop.fallback: true } }
+  timeout:
+    key: o
+    label: timeout
+    initial: long
+    values:
+      tiny: { label: 50 ms, set: { shop.timeoutMs: 50 } }
+      short: { label: 200 ms, set: { shop.timeoutMs: 200 } }
+      medium: { label: 400 ms, set: { shop.timeoutMs: 400 } }
+      long: { label: 1 s, set: { shop.timeoutMs: 1000 } }
+  retries:
+    key: e
+    label: retries
+    values:
+      none: { label: "0" }
+      one: { label: "1", set: { shop.retries: 1 } }
+      two: { label: "2", set: { shop.retries: 2 } }
+
+puzzle:
+  say: Degrade only if you must
+  days:
+    outage: { say: db and ads are down, do: k@350 r@400 }
+    slow: { say: db takes 180 ms, do: s@350 r@400 }
+    lossy: { say: one reply from db is lost, do: d@350 r@400 }
+  steps:
+    - { say: Ann gets a page, when: ann.read#2 ok }
+    - { say: within 500 ms, when: measure latency of ann max <= 500, now: "{latency of ann max} ms" }
+    - { say: a fresh price, when: not see stale-read, now: "{stale-reads of ann} stale", on: [slow, lossy] }
+  tips:
+    - How long does the shop wait in total before it falls back?
+    - A lost reply needs a second attempt. Both attempts must fit into 500 ms.
+    - Press f, o twice and e, then space.
+  solution: { knobs: { fallback: "on", timeout: short, retries: one } }
+  wrong:
+    - { knobs: { fallback: "on" }, because: "The fallback only begins after the timeout of 1 s." }
+    - { knobs: { fallback: "on", timeout: medium }, because: "One lost reply made the shop give up on a healthy database." }
+    - { knobs: { fallback: "on", timeout: medium, retries: one }, because: "Two attempts of 400 ms come before the fallback." }
