@@ -87,11 +87,18 @@ knobs:
       keeps: { label: keeps the list for 30 s, set: { registry.ttlMs: 30000 } }
   news:
     key: m
-    label: t1 is there if
+    label: refresh on
     restarts: true
     values:
-      mention: { label: another office says so }
-      report: { label: it reports again, set: { registry.signOfLife: report } }
+      mention: { label: any mention }
+      report: { label: new number, set: { registry.signOfLife: report } }
+  expiry:
+    key: l
+    label: TTL
+    restarts: true
+    values:
+      long: { label: 15 s }
+      short: { label: 10 s, set: { registry.expireMs: 10000 } }
 keys:
   k: { do: crash(t3), label: t3 goes home, tells: t3 goes home and tells nobody }
   x: { do: crash(t1), label: t1 goes home, tells: t1 goes home and tells nobody }
@@ -108,44 +115,51 @@ keys:
 
 predictions:
   - id: new-computer
-    ask: Taxis report to an office every 5 s, and it forgets whoever is silent for 15 s. t3 has gone home, t1 and t2 drive. The office gets a new computer with an empty list. There is no backup. Who is on the list 10 s later?
+    ask: Taxis send an office a heartbeat every 5 s. t3 has gone home; t1 and t2 drive. The office loses its list, and has no backup. Who is listed 10 s later?
     run: { do: k@200 e@22000, untilMs: 34000 }
     options:
-      - say: Nobody. The list is lost.
-        why: The office lost it, but the taxis still know that they are there, and they say so every 5 s.
+      - id: nobody-the-list-is-lost
+        say: Nobody
+        why: The list was lost, but the heartbeats keep coming.
         truth: not office shows taxi="t1 t2" and not office shows taxi="t1 t2 t3"
         misconceptions: [lost-state-needs-a-backup]
       - say: t1 and t2
-        why: They reported again, as they always do. t3 did not, because it has gone home.
+        why: Their next heartbeats put them back. t3 sends none.
         truth: office shows taxi="t1 t2"
-      - say: t1, t2 and t3, as before
-        why: The office had forgotten t3 before its computer broke, and t3 does not report any more.
+      - id: t1-t2-and-t3-as-before
+        say: t1, t2 and t3
+        why: t3 sends no heartbeats, so nothing brings it back.
         truth: office shows taxi="t1 t2 t3"
   - id: closed-office
-    ask: Alice calls a taxi every 10 s. Her phone gets a list of taxis from an office and may keep it for 30 s. It has just got one when the office's computer dies for good. The taxis drive on. Can Alice still get a taxi?
+    ask: Alice calls a taxi every 10 s. Her phone caches the list with a TTL of 30 s. Soon after a fetch, the office goes down for good. Can she still get a taxi?
     run: { knobs: { phone: keeps }, do: d@22000, untilMs: 66000 }
     options:
       - say: Yes, as long as taxis drive
-        why: The taxis are there, but after 30 s the phone no longer trusts its list, and nobody gives it a new one.
+        why: After 30 s the cache expires, and nobody refreshes it.
         truth: measure ok of alice >= 6
-      - say: Yes, but only for a while
-        why: As long as it may keep its list, the phone does not need the office.
+      - id: yes-but-only-for-a-while
+        say: Yes, for about 30 s
+        why: The phone needs the office only once its cache has expired.
         truth: measure ok of alice >= 3 and measure ok of alice <= 5
-      - say: No. The office is dead.
+      - id: no-the-office-is-dead
+        say: No, from now on
         why: The phone does not need the office for each call. It has a list.
         truth: measure ok of alice <= 2
   - id: rumour
-    ask: Five offices tell each other who is on their lists. Each forgets a taxi if it has heard nothing of it for 15 s. t1 goes home. When have all five forgotten it?
+    ask: Five offices gossip their lists of taxis. Any mention of a taxi restarts its TTL of 15 s. t1 goes home. How many still list it a minute later?
     run: { knobs: { scene: five }, do: x@22000, untilMs: 100000 }
     options:
-      - say: After 15 s, as with one office
-        why: An office waits until it has heard nothing of t1 for 15 s. But the other offices keep mentioning it.
+      - id: after-15-s-as-with-one-office
+        say: None of them
+        why: The entry expires after 15 s without a mention, and the other offices keep mentioning it.
         truth: offices shows taxi=t2
         misconceptions: [deletions-spread-by-themselves]
-      - say: One of them forgets it, and the others do not
-        why: The others tell that office of t1, too, so it does not forget it either.
+      - id: one-of-them-forgets-it-and-the-others-do-not
+        say: Four of them
+        why: The office that heard the heartbeats also hears the gossip.
         truth: office shows taxi=t2 and north,east,south,west shows taxi="t1 t2"
-      - say: Never
+      - id: never
+        say: All five of them
         why: Each office hears of t1 from the others, again and again, and tells them in turn.
         truth: offices shows taxi="t1 t2"
 
@@ -157,13 +171,13 @@ goals:
       - { say: the office lists only t1 and t2, when: 'office shows taxi="t1 t2"' }
     tips:
       - Nobody will tell the office. What does it notice?
-      - t3 no longer reports. Give the office time to notice.
+      - The heartbeats stop, and then the TTL has to run out.
       - Press k, then space, and wait.
     solution: { do: k@20700, untilMs: 50000 }
     wrong:
-      - { do: k@20700, untilMs: 30000, because: The office waits 15 s for a report. }
+      - { do: k@20700, untilMs: 30000, because: The office waits 15 s for a heartbeat. }
   - id: said-once
-    say: One of the two comes back
+    say: Lose only the hard state
     knobs: { scene: diary }
     steps:
       - { say: Bob's booking was confirmed, when: bob ok }
@@ -183,12 +197,14 @@ goals:
       - { say: t1 has gone home, when: did crash and t1 is down }
       - { say: no office lists t1, when: did crash and offices shows taxi=t2 }
     tips:
-      - The offices take the words of others for a sign of life.
-      - With m only a new report of t1 itself counts.
+      - Gossip comes every 2 s. What can only a live t1 produce?
+      - Only t1 can raise its heartbeat number.
       - Press m, then x, then space.
     solution: { knobs: { scene: five, news: report }, do: x@21000, untilMs: 70000 }
     wrong:
       - { knobs: { scene: five }, do: x@21000, because: The offices go on telling each other of t1. }
+      - { knobs: { scene: five, expiry: short }, do: x@21000, because: Gossip comes far more often than every 10 s. }
+      - { knobs: { scene: five }, do: x@21000 e@21000, because: The other offices put t1 back on the empty list. }
 
 claims:
   - id: forgets

@@ -1,7 +1,7 @@
 items:
   - id: which-line
     kind: line
-    stem: A registry keeps an entry for 30 s. Half of the time this service is missing from it. Which line is wrong?
+    stem: A registry has a TTL of 30 s. Half of the time, this service is missing from it. Which line is wrong?
     language: python
     misconceptions: [registries-know-who-is-alive]
     code: |
@@ -15,51 +15,54 @@ items:
       - line: 2
         why: The service answers. It is only missing from the list.
       - line: 4
-        why: This puts it on the list, for 30 s. It comes too rarely.
+        why: This heartbeat works, and registers the service for 30 s.
       - line: 5
         right: true
-        why: It repeats itself every 60 s, and its entry lasts for 30 s. It should do so every 10 s, so that one report may get lost.
+        why: The heartbeat comes every 60 s, but lasts for 30 s. Every 10 s would leave room for a lost one.
       - line: 6
         why: This line is reached only when the service stops. It is polite, and the entry would expire without it.
   - id: no-backup
     kind: multiple
-    stem: Which of these may a machine lose, because it comes back by itself?
+    stem: Which of these are soft state, which a server can afford to lose?
     misconceptions: [lost-state-needs-a-backup]
     options:
-      - say: the list of players who are online
+      - say: the list of online players
         right: true
-        why: Their programs report again in a few seconds.
-      - say: copies of pictures from another server
+        why: Their clients send another heartbeat within seconds.
+      - say: images fetched from an origin server
         right: true
         why: That is a cache. Whoever needs a picture fetches it again.
-      - say: the orders of this morning
+      - say: this morning's orders
         why: The customers have ordered once, and will not do it again.
       - say: new passwords
         why: Nobody types a new password a second time, unless asked.
+      - say: the current position of each bus
+        right: true
+        why: Every bus sends its position again in a moment.
   - id: deleted
     kind: single
-    stem: Servers gossip about who is there, and believe every mention. You delete a dead machine on one of them. What happens?
+    stem: Servers gossip their member lists, and believe every mention. You delete a dead member on one server. Who lists it a minute later?
     misconceptions: [deletions-spread-by-themselves]
     options:
-      - say: The others delete it, too, after a few rounds.
+      - say: No server
         why: Gossip spreads what somebody has. It does not tell anybody that something is missing.
         misconception: deletions-spread-by-themselves
-      - say: It comes back.
+      - say: Every server
         right: true
-        why: The others still list it and tell this server about it, as they did with t1.
-      - say: It is gone on this server and stays on the others.
+        why: The others still list it, and gossip it back to this server.
+      - say: Only the other servers
         why: The others tell this server about it again in the next round.
         misconception: deletions-spread-by-themselves
   - id: confirmed
     kind: single
-    stem: A database confirms a booking and copies it to two others later. Right after the OK its disk dies. Where is the booking?
+    stem: A database confirms a booking, and replicates it a second later. Its disk dies within that second. What becomes of the booking?
     misconceptions: [one-ok-means-safe-everywhere, lost-state-needs-a-backup]
     options:
-      - say: On the other two, because it was confirmed
-        why: The OK did not wait for them. They may never have got the booking.
+      - say: A replica has it
+        why: The OK did not wait for the replicas, and they never got the booking.
         misconception: one-ok-means-safe-everywhere
-      - say: Perhaps nowhere
+      - say: It is lost
         right: true
-        why: Only the first one had it for certain. The customer will not book again, because she has an OK.
-      - say: It comes back by itself, like the list of taxis.
-        why: The taxis reported again and again. The customer booked once.
+        why: Only that disk had it. The customer has an OK, so she will not send it again.
+      - say: A refresh brings it back
+        why: Only soft state is refreshed. The customer booked once.

@@ -1,0 +1,78 @@
+# Two layers of soft state: each TTL has to outlast an outage, but a dead entry lives for the sum of both.
+nodes:
+  alice: { role: caller, at: phone }
+  phone: { role: phone }
+  office: { role: registry }
+  t1..t2: { role: taxi }
+roles:
+  caller: { protocol: locator, kind: client, config: { name: taxi, addresses: [phone], timeoutMs: 3000 } }
+  phone: { protocol: locator, config: { name: taxi, discovery: lookup, directory: office, timeoutMs: 500, retries: 1 } }
+  registry: { protocol: name-registry, config: { keptBy: heartbeats } }
+  taxi: { protocol: instance, config: { name: taxi, registers: office } }
+network: { latencyMs: 50 }
+openAtMs: 500
+untilMs: 26000
+deadlineMs: 3000
+map:
+  - "alice     office     t1"
+  - "phone                t2"
+cards:
+  registry: ["{taxi}"]
+  taxi: ["{role}"]
+  phone: ["{knows}"]
+words:
+  { nothing: nobody, nothing yet: no list, server: free, down: silent, answered: taxi ✓, refused: no taxi, unanswered: no taxi }
+called: { office: the office, phone: the phone }
+story:
+  answered: "{client} calls, and gets a taxi"
+  refused: "{client} gets no taxi"
+  unanswered: "{client} gets no taxi"
+  hears: "{node} now lists {addresses}"
+  lost request: "{to} does not answer {from}"
+  registered: "{node} {lists|list} {address}"
+  expired: "{node} {forgets|forget} {address}"
+  asks: ""
+  refused-at-live-node: ""
+  diverged: ""
+  converged: ""
+keys:
+  r: { do: add(alice rides 1), label: Alice calls a taxi }
+  p: { do: "cut(office|t1,t2)", label: lose heartbeats, tells: Heartbeats stop getting through }
+  h: { do: heal, label: heal, tells: Heartbeats get through again }
+  k: { do: crash(office), label: crash, tells: The office goes down }
+  x: { do: crash(t1), label: t1 goes home }
+knobs:
+  office:
+    key: o
+    label: office TTL
+    values:
+      six: { label: 6 s, set: { registry.expireMs: 6000 } }
+      eleven: { label: 11 s, set: { registry.expireMs: 11000 } }
+      twenty: { label: 20 s, set: { registry.expireMs: 20000 } }
+      fifty: { label: 50 s, set: { registry.expireMs: 50000 } }
+  phone:
+    key: c
+    label: phone TTL
+    values:
+      ten: { label: 10 s, set: { registry.ttlMs: 10000 } }
+      thirty: { label: 30 s, set: { registry.ttlMs: 30000 } }
+      fifty: { label: 50 s, set: { registry.ttlMs: 50000 } }
+
+puzzle:
+  say: Choose both TTLs
+  days:
+    radio: { say: 2 heartbeats in a row lost, do: p@1000 h@11000 r@13000, untilMs: 17000 }
+    outage: { say: a 20 s office outage, do: r@1000 k@2000 r@21000 }
+    home: { say: t1 goes home, do: x@1000 r@15000 r@47000 r@60000, untilMs: 61000 }
+  steps:
+    - { say: Alice always gets a taxi, when: measure unserved of alice = 0, now: "{unserved of alice} missed" }
+    - { say: the phone drops t1 in 60 s, when: phone shows knows=t2, on: [home] }
+  tips:
+    - What if the phone fetches the list just before the office forgets t1?
+    - Two lost heartbeats mean 15 s of silence. And a dead entry lives for the sum of both TTLs.
+    - Press o twice and c once, then space.
+  solution: { knobs: { office: twenty, phone: thirty } }
+  wrong:
+    - { knobs: { office: eleven, phone: thirty }, because: "Two lost heartbeats leave a gap of 15 s, not 10." }
+    - { knobs: { office: fifty, phone: thirty }, because: "The phone cached t1 just before it expired. The TTLs add up." }
+    - { knobs: { office: twenty, phone: fifty }, because: "The phone cached t1 just before it expired. The TTLs add up." }
