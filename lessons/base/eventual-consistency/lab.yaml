@@ -1,4 +1,4 @@
-# Five machines tell visitors when a concert begins. Each compares its copy with one other machine every second, and that is all.
+# Five machines tell visitors when a concert begins. Each syncs with one other every second, and that is all.
 nodes:
   n1..n5: { role: store }
   alice: { role: person, at: n1 }
@@ -26,73 +26,91 @@ story:
   answered write: "{client} gets an OK"
   asks read: "{client} asks {at}"
   answered read: "{client} is told {value}"
-  refused read: "{client} is told: no idea"
+  refused read: "{client} is refused"
   applied: "{node} {has|have} {value}"
   diverged: ""
   lost-update: ""
   false-suspicion: ""
   refused-at-live-node: ""
-  stale-read: "{by} is told an old time"
-  converged: All machines say the same again
-  acked-write-lost: "{by}'s confirmed change is gone"
+  stale-read: "{by}'s read is stale"
+  converged: The replicas have converged
+  acked-write-lost: "{by}'s confirmed write is gone"
 keys:
   w: { do: 'write(alice begins "8pm")', label: Alice moves it to 8 }
   # Alice has her OK by then, also when both keys are pressed at once.
   r: { do: read(bob begins)@2, label: Bob asks, tells: "" }
-  p: { do: cut(n5), label: cut n5 off, tells: n5 is cut off }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: cut(n5), label: isolate n5, tells: A partition isolates n5 }
+  h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: n1's disk breaks, tells: n1's disk breaks }
   K: { do: restart(n1 disk-lost), label: a new disk, tells: n1 starts with a new disk }
 knobs:
   pace:
     key: c
-    label: compare copies
+    label: sync
     restarts: true
     values:
       second: { label: every second }
       tenth: { label: every 0.1 s, set: { store.antiEntropyMs: 100 } }
   bound:
     key: l
-    label: refuse to answer
+    label: bound
     restarts: true
     values:
-      never: { label: never }
-      late: { label: after 30 s without news, set: { store.boundMs: 30000 } }
-      soon: { label: after 6 s without news, set: { store.boundMs: 6000 } }
+      never: { label: none }
+      late: { label: 30 s, set: { store.boundMs: 30000 } }
+      soon: { label: 6 s, set: { store.boundMs: 6000 } }
+      tight: { label: 1 s, set: { store.boundMs: 1000 } }
 
 predictions:
   - id: how-late
-    ask: Five machines compare their copies every second. n5 is cut off, and Alice moves the concert from 7 to 8. For how long can n5 say 7?
+    ask: Five replicas sync every second. A partition isolates n5, and Alice moves a concert from 7pm to 8pm. For how long can n5 say 7pm?
     run: { do: "p@3200 w@4000 r@64000", untilMs: 65000 }
     options:
       - say: For a few seconds
-        why: The machines compare their copies every second, but n5 reaches none of them.
+        why: n5 tries to sync every second, but reaches nobody.
         truth: bob.read ok ="8pm"
-      - say: Until it notices, and stops answering
-        why: n5 has a copy, so it answers. Nobody told it to stop.
+      - id: until-it-notices-and-stops-answering
+        say: Until it notices the silence
+        why: n5 has a value, and no rule tells it to stop answering.
         truth: bob.read fail or bob.read unknown
-      - say: As long as the cable is cut
+      - id: as-long-as-the-cable-is-cut
+        say: Until the partition heals
         why: After a minute n5 still says 7, and it would after ten hours.
         truth: bob.read ok ="7pm"
   - id: on-what
-    ask: Alice moves the concert to 8, and n1 says OK. Before it tells the others, its disk breaks, and it gets a new one. On what do the five machines agree?
+    ask: Alice moves a concert from 7pm to 8pm, and n1 confirms. Before it syncs, its disk is replaced by an empty one. What do the five replicas converge on?
     run: { do: "w@3500 k@3600 K@5000", untilMs: 10000 }
     options:
-      - say: On 8pm, because it was confirmed
+      - id: on-8pm-because-it-was-confirmed
+        say: On 8pm
         why: Only n1 knew of 8pm, and its disk is gone.
         truth: servers has begins="8pm"
       - say: On 7pm
         why: Only n1 knew of 8pm. The others gave it what they had.
         truth: servers has begins="7pm"
-      - say: On nothing. n1 stays empty.
-        why: n1 compares its copy with the others, as always, and gets what they have.
+      - id: on-nothing-n1-stays-empty
+        say: They never converge
+        why: n1 syncs as usual, and gets what the others have.
         truth: not n1 has begins="7pm" and not n1 has begins="8pm"
+  - id: second-hand
+    ask: While n5 is isolated, Alice writes 8pm to n1, and it spreads to n2, n3 and n4. Then n1 dies for good, and the partition heals. What does n5 end up with?
+    run: { do: p@3100 w@3500 k@9000 h@9500, untilMs: 14000 }
+    options:
+      - say: The old time, 7pm
+        why: n5 does not need n1. Anti-entropy works with any replica.
+        truth: n5 has begins="7pm"
+      - say: No time at all
+        why: A replica keeps its value until it meets a newer one.
+        truth: not n5 has begins="7pm" and not n5 has begins="8pm"
+      - say: The new time, 8pm
+        why: Every replica passes on what it has, wherever it was written.
+        truth: n5 has begins="8pm"
 
 goals:
   - id: old-answer
-    say: Bob is told 7 although it is 8
+    say: Cause a stale read
     steps:
-      - { say: Alice's change is confirmed, when: alice.write ok min 2 }
+      - { say: Alice's write is confirmed, when: alice.write ok min 2 }
       - { say: "then Bob asks, and is told 7", when: see stale-read by bob }
     tips:
       - Bob has to ask after Alice's OK, and not before.
@@ -101,30 +119,49 @@ goals:
     solution: w@3500 r@3600
     wrong:
       - { do: r@3500 w@3600, because: "When Bob asked it still was 7." }
-      - { do: w@3500 r@9000, because: "By then n5 had heard of the change." }
+      - { do: w@3500 r@9000, because: "By then n5 had heard of the write." }
   - id: never-old
     say: Bob is not told the old time
     steps:
       - { say: Bob has asked, when: bob.read returned }
       - { say: he was not told 7, when: bob.read fail }
+    lost:
+      - { when: bob.read ok, because: "n5 reaches nobody, and no bound kept it from saying 7pm." }
     tips:
       - n5 reaches nobody, so it cannot know the new time. What else could it say?
       - When Bob asks, n5 has been cut off for 11 seconds. By then it has to refuse.
-      - Press l until it says "after 6 s without news", then space.
+      - Press l until it says "6 s", then space.
     solution: { knobs: { bound: soon }, do: "p@3000 w@4000 r@14000" }
     wrong:
       - { do: "p@3000 w@4000 r@14000", because: "n5 answers with what it has, and that is 7pm." }
       - { knobs: { pace: tenth }, do: "p@3000 w@4000 r@14000", because: "However often n5 tries, it reaches nobody." }
       - { knobs: { bound: late }, do: "p@3000 w@4000 r@14000", because: "Bob asks before the 30 s are over." }
+  - id: tight-bound
+    say: Refuse only when needed
+    steps:
+      - { say: the first read is served, when: bob.read#1 ok }
+      - { say: the second is not stale, when: bob.read#2 fail }
+    lost:
+      - { when: bob.read#1 fail, because: "Nothing has failed, but a round of syncs takes longer than the bound." }
+      - { when: bob.read#2 ok, because: "2.5 s is within the bound, so n5 still said 7pm." }
+    tips:
+      - How long does a healthy replica need to hear from all four peers?
+      - The bound must be below 2.5 s, and a full round of syncs must fit into it.
+      - Press l until the bound is 1 s, and c for a sync every 0.1 s. Then press space.
+    solution: { knobs: { bound: tight, pace: tenth }, do: r@3100 p@3500 w@3600 r@6000, untilMs: 6500 }
+    wrong:
+      - knobs: { bound: tight }
+        do: r@3100 p@3500 w@3600 r@6000
+        because: Nothing has failed, but a round of syncs takes longer than the bound.
 
 claims:
   - id: few-seconds
-    say: Without a fault a change is everywhere within five seconds.
+    say: Without a fault a write is everywhere within five seconds.
     run: { do: w@3500, untilMs: 8500 }
     seeds: 50
     expect: servers has begins="8pm"
   - id: after-the-repair
-    say: However long it was cut off, n5 has the news within five seconds after the repair.
+    say: However long it was cut off, n5 has the news within five seconds after the partition heals.
     run: { do: "p@3000 w@4000 h@$ms", over: { ms: ["10000", "60000"] }, untilMs: 66000 }
     seeds: 10
     expect: servers has begins="8pm"
@@ -134,7 +171,12 @@ claims:
     seeds: 50
     expect: bob.read fail
   - id: one-of-two
-    say: Two changes on two sides of a cut end in one value everywhere, and one of them is gone.
+    say: Two changes on two sides of a partition end in one value everywhere, and one of them is gone.
     run: { do: 'p@3000 w@4000 write(bob begins "9pm")@4500 h@6000', untilMs: 16000 }
     seeds: 30
     expect: servers has begins="9pm" and see acked-write-lost by alice
+  - id: both-sides
+    say: Within the bound Bob still reads the old time. After it, n1 on the large side refuses too.
+    run: { knobs: { bound: soon }, do: "p@3000 w@4000 r@4500 read(alice begins)@14000", untilMs: 14500 }
+    seeds: 5
+    expect: see stale-read by bob and alice.read fail

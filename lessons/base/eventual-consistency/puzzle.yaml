@@ -1,0 +1,51 @@
+# Sticking to one replica gives monotonic reads only for as long as that replica lives.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: organiser, at: n1 }
+  bob: { role: visitor }
+roles:
+  organiser: { protocol: client, kind: client, config: { stick: true } }
+  visitor: { protocol: client, kind: client, config: { servers: [n2, n3], timeoutMs: 200, retries: 1 } }
+  store: { protocol: crdt, config: { type: register, antiEntropyMs: 300 } }
+network: { latencyMs: 20 }
+script: write(alice begins "7pm")@0
+openAtMs: 300
+untilMs: 2000
+map:
+  - "alice  n1        n2     "
+  - "            n3       bob"
+cards:
+  store: ["{begins}"]
+words: { nothing: "?" }
+story:
+  asks write: "{client} moves it to {value}"
+  asks read: "{client} asks for the time"
+  asks again: Bob tries the other replica
+  applied: "{node} {has|have} {value}"
+  stale-read: "{by}'s read is stale"
+  diverged: ""
+  converged: ""
+  false-suspicion: ""
+  refused-at-live-node: ""
+  cannot reach: ""
+keys:
+  w: { do: 'write(alice begins "8pm")', label: Alice writes 8pm }
+  r: { do: read(bob begins)@2, label: Bob reads, tells: "" }
+  k: { do: crash(n2), label: kill n2, tells: n2 dies }
+  p: { do: cut(n3), label: isolate n3, tells: n3 is cut off from n1 and n2 }
+
+puzzle:
+  say: Turn back Bob's time
+  steps:
+    - { say: Bob reads 8pm, when: bob.read ok ="8pm" }
+    - { say: then he reads 7pm, when: see new-then-old by bob }
+  lost:
+    - { when: n3 has begins="8pm", because: "n3 has 8pm now, and a replica never goes back." }
+  tips:
+    - n2 never goes back. When does Bob ask anybody else?
+    - Keep the write from n3. Let Bob read it from n2, then make him switch.
+    - Press p, w, r and space. When Bob has read 8pm, press k and r.
+  solution: p@300 w@300 r@300 k@1300 r@1300
+  wrong:
+    - { do: w@300 r@300 k@1300 r@1300, because: "n3 had caught up before Bob switched to it." }
+    - { do: p@300 w@300 r@300 r@1300, because: "n3 is stale, but Bob sticks to n2 as long as it answers." }
