@@ -1,4 +1,4 @@
-# A bank with a database in the city and a copy at the airport. Alice and Bob share an account.
+# A bank with a database in the city and a replica at the airport. Alice and Bob share an account.
 nodes:
   city: { role: site }
   airport: { role: site }
@@ -41,9 +41,9 @@ story:
   asks txn: "{client} asks for $60"
   reads: "{client} {sees|see} {found} left"
   writes: "{client} {writes|write}: {left} left"
-  begins again: "Too late: {client} starts again"
+  begins again: "Aborted: {client} retries"
   answered txn: "{client} gets $60"
-  refused txn: "{client} gets a no: not enough"
+  refused txn: "{client} is not paid"
   asks add: "{client} orders the book"
   answered add: "{client}'s order is confirmed"
   asks read: "{client} asks for the balance"
@@ -51,7 +51,7 @@ story:
   apologises: "{node} sends {client} a voucher"
   lost-update: One withdrawal is lost
   invariant-broken: The account is below zero
-  stale-read: "{by} sees an old balance"
+  stale-read: "{by} sees a stale balance"
   diverged: ""
   converged: ""
 keys:
@@ -59,14 +59,14 @@ keys:
   b: { do: 'txn(bob [{"f":"add","key":"account","value":-60}])', label: Bob takes $60 }
   r: { do: read(bob account), label: Bob looks }
   a: { do: add(alice books -1) add(bob books -1), label: both order it }
-  p: { do: cut(city|airport), label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair, tells: The cable is repaired }
+  p: { do: cut(city|airport), label: partition, tells: The network is partitioned }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   scene:
     label: what is kept
     values:
       bank: { label: an account, without: [airport] }
-      copied: { label: an account with a copy }
+      copied: { label: an account with a replica }
       shop: { label: the last book, set: { site.start: [books=1] } }
   isolation:
     key: i
@@ -77,66 +77,86 @@ knobs:
       serializable: { label: serializable, set: { site.isolation: serializable } }
   decides:
     key: m
-    label: who decides
+    label: commit in
     restarts: true
     values:
       city: { label: the city }
       each: { label: each site, set: { person.beside: everything } }
   oversold:
     key: c
-    label: sold twice
+    label: if oversold
     restarts: true
     values:
-      ignored: { label: do nothing }
-      voucher: { label: send a voucher, set: { site.apologise: true } }
+      ignored: { label: ignore }
+      voucher: { label: voucher, set: { site.apologise: true } }
 
 predictions:
   - id: serializable
     ask: Alice and Bob share an account with $100. The database is serializable, and both ask for $60 at the same moment. Who gets it?
     run: { knobs: { isolation: serializable }, do: "w@500 b@500", untilMs: 2000 }
     options:
-      - say: Both, and the account is at -$20
-        why: Then the second machine would have taken $60 out of $40. It looks first whether there is enough.
+      - id: both-and-the-account-is-at-20
+        say: Both of them
+        why: Run one at a time, the second transaction would find only $40 and refuse.
         truth: alice.txn ok and bob.txn ok
         misconceptions: [committed-means-undisturbed]
       - say: Only one of them
-        why: The database lets the second one start again, and then it sees what the first one has left.
+        why: The second transaction is aborted, and its retry finds only $40.
         truth: alice.txn ok and bob.txn fail
-      - say: Neither. They block each other.
-        why: Whoever writes first is done. Only the other one has to start again.
+      - id: neither-they-block-each-other
+        say: Neither of them
+        why: The first to commit succeeds. Only the other has to retry.
         truth: not alice.txn ok and not bob.txn ok
   - id: copy
-    ask: Alice takes $60 out of $100 in the city, and this is committed. Right afterwards Bob looks at the balance, at a copy at the airport. What does he see?
+    ask: Alice's withdrawal of $60 from $100 commits in the city. Right afterwards, Bob reads the balance from an asynchronous replica. What does he see?
     run: { knobs: { scene: copied, isolation: serializable }, do: "w@500 r@750", untilMs: 900 }
     options:
-      - say: $40, because it is committed
-        why: It is committed in the city. The copy at the airport has not heard of it yet.
+      - id: "40-because-it-is-committed"
+        say: $40
+        why: It is committed in the city. The replica at the airport has not heard of it yet.
         truth: bob.read ok =40
         misconceptions: [committed-means-everywhere]
       - say: $100
-        why: The airport answers from its own copy, and that is 0.3 s behind.
+        why: The airport answers from its own replica, and that is 0.3 s behind.
         truth: bob.read ok =100
-      - say: Nothing until the copies agree
+      - id: nothing-until-the-copies-agree
+        say: Nothing yet
         why: The airport does not ask anybody before it answers. That is what makes it quick.
         truth: not bob.read ok
         misconceptions: [committed-means-everywhere]
   - id: merged
-    ask: The cable between two sites of a bank is cut. Each pays from its own copy, and later they add up their changes. Alice and Bob take $60 each out of $100. What does the account say after the repair?
+    ask: During a partition, two sites of a bank each pay $60 from an account with $100. Later they exchange and apply the withdrawals. What is the final balance?
     run:
       knobs: { scene: copied, isolation: serializable, decides: each }
       do: "p@100 w@1000 b@1020 h@2000"
       untilMs: 3000
     options:
-      - say: $40, as both copies said
-        why: Each copy knew of one withdrawal only. Now both know of two.
+      - id: "40-as-both-copies-said"
+        say: $40, with one withdrawal lost
+        why: Each replica knew of one withdrawal only. Now both know of two.
         truth: servers has account=40
-      - say: -$20
+      - id: "20"
+        say: -$20, with both applied
         why: "$100 minus $60 minus $60. Nobody had looked whether there was enough for both."
         truth: servers has account=-20
-      - say: $40, and one of them has to pay back
+      - id: "40-and-one-of-them-has-to-pay-back"
+        say: $40, with one reversed
         why: The bank could ask for that, but nobody has told this database to look.
         truth: alice shows took="taken back" or bob shows took="taken back"
         misconceptions: [merging-keeps-the-rules]
+  - id: stale-but-safe
+    ask: Alice takes $60 of $100. Bob's replica still shows $100, so he asks for $60. Withdrawals run in the city, and are serializable. What is the result?
+    run: { knobs: { scene: copied, isolation: serializable }, do: w@500 r@750 b@760, untilMs: 1500 }
+    options:
+      - say: Bob is refused, $40 left
+        why: His transaction reads the balance again, in the city. The stale read decides nothing.
+        truth: bob.read ok =100 and bob.txn fail and city has account=40
+      - say: Bob is paid, $40 left
+        why: That would be a lost update, but his transaction does not use the stale $100.
+        truth: bob.txn ok and city has account=40
+      - say: Bob is paid, -$20 left
+        why: That takes two sites that commit on their own. Here the city checks both withdrawals.
+        truth: city has account=-20
 
 goals:
   - id: both-paid
@@ -153,18 +173,18 @@ goals:
       - { do: w@500 b@1500, because: "Bob's machine sees the $40 that Alice has left, and that is not enough." }
       - { do: w@500 w@1500, because: Alice finds too little the second time. }
   - id: apologised
-    say: Both sell it, and one apologises
+    say: Oversell, then compensate
     knobs: { scene: shop, decides: each }
     steps:
       - { say: both orders are confirmed, when: alice.add ok and bob.add ok }
-      - { say: the cable is repaired, when: did cut and calm }
+      - { say: a partition has healed, when: did cut and calm }
       - {
           say: Alice or Bob gets a voucher,
           when: (alice shows took="taken back" or bob shows took="taken back") and servers has books=0,
         }
     tips:
       - Two books are sold, and there is one. Somebody has to hear of it.
-      - With c the shop does something about it, as soon as the sites can talk again.
+      - The shop needs a rule for that, and can only apply it once the sites can talk again.
       - Press c, then p, then a, then space. When both orders are confirmed, press h.
     solution: { knobs: { scene: shop, decides: each, oversold: voucher }, do: p@500 a@1000 h@2000 }
     wrong:
@@ -173,6 +193,23 @@ goals:
           do: p@500 a@1000 h@2000,
           because: "One book too many is sold, and nobody does anything about it.",
         }
+  - id: turned-away
+    say: Find the catch
+    steps:
+      - { say: overdrafts are ruled out, when: knob decides=city and knob isolation=serializable }
+      - { say: the account holds $100, when: city has account=100 }
+      - { say: a withdrawal is not paid, when: bob.txn fail or bob.txn unknown }
+    lost:
+      - { when: alice.txn ok or bob.txn ok, because: "That withdrawal reached the database that commits it, and was paid." }
+    tips:
+      - One database has to check every withdrawal. Who might not reach it?
+      - Commit in the city, and separate the airport from it.
+      - Press m, p, b and space.
+    solution: { knobs: { scene: copied, isolation: serializable }, do: p@500 b@500 }
+    wrong:
+      - knobs: { scene: copied, isolation: serializable }
+        do: p@500 w@500
+        because: Alice is on the city's side of the partition, so she is paid.
 
 claims:
   - id: lost
@@ -191,7 +228,7 @@ claims:
       }
     expect: not see lost-update and city has account=40 and linearizable holds
   - id: late-copy
-    say: The copy at the airport is behind after a commit in the city, and follows.
+    say: The replica at the airport is behind after a commit in the city, and follows.
     run: { knobs: { scene: copied, isolation: serializable }, do: "w@500 r@750 r@1500", untilMs: 2000 }
     expect: see stale-read by bob and bob.read#2 ok =40
   - id: below-zero

@@ -3,14 +3,14 @@ items:
     kind: single
     stem: A customer has paid. The next page says that there is no such order. A minute later it is there. Why?
     options:
-      - say: The payment was not committed yet.
+      - say: The payment had not committed
         why: The shop says "paid" only after the commit. But that is a commit in one database.
         misconception: committed-means-everywhere
-      - say: The page was read from a copy.
+      - say: A replica served the page
         right: true
-        why: The order was committed in one database, and this copy had not heard of it yet.
-      - say: The isolation level was too low.
-        why: The level is about transactions in one database. It says nothing about copies that follow later.
+        why: The order was committed in one database, and this replica had not heard of it yet.
+      - say: The isolation level was low
+        why: The level is about transactions in one database. It says nothing about replicas that follow later.
         misconception: committed-means-undisturbed
   - id: last-ticket
     kind: line
@@ -30,7 +30,7 @@ items:
     options:
       - line: 3
         right: true
-        why: At this level both may read 1 and write 0. At serializable, one of them has to start again.
+        why: At this level both may read 1 and write 0. At serializable, one of them has to retry.
         misconception: committed-means-undisturbed
       - line: 4
         why: The timeout ends a transaction that takes too long. These two were quick.
@@ -40,19 +40,19 @@ items:
         why: Without a commit nobody gets a ticket. At a higher level this same line would have stopped one of them.
   - id: vaccines
     kind: single
-    stem: Two clinics share ten doses. During a cut both promise doses, and later they add up. What is certain?
+    stem: Two clinics share ten doses. During a partition both book doses, and later they merge the bookings. What is certain?
     options:
-      - say: At most ten doses are promised.
+      - say: At most ten are booked
         why: Each clinic knows only its own promises. Together they may have promised fourteen.
         misconception: merging-keeps-the-rules
-      - say: No promise is forgotten.
+      - say: No booking is lost
         right: true
         why: They add up all promises. Only then do they see whether there are enough doses.
-      - say: Whoever came first gets a dose.
+      - say: The first ten patients get a dose
         why: Both clinics said yes to everybody. Who has to wait is decided afterwards, by a rule that somebody has to write.
   - id: now-or-never
     kind: multiple
-    stem: The cable to the main database is cut. What can a site do now, and apologise if it was one too many?
+    stem: A site cannot reach the main database. Which of these can it do now, and compensate for later?
     misconceptions: [choose-acid-or-base]
     options:
       - say: sell the last book
@@ -60,6 +60,23 @@ items:
         why: The customer gets a voucher. That costs less than sending everybody away.
       - say: pay out $20
         right: true
-        why: The bank can ask for $20 later. Cash machines without a line do pay small sums.
+        why: The bank can ask for $20 later. Offline cash machines do pay small sums.
       - say: let a train onto the track
         why: If another site has let one onto it, no apology helps. This has to wait.
+      - say: accept a one-time coupon
+        right: true
+        why: At worst, the shop grants one discount too many.
+  - id: outgrown
+    kind: single
+    stem: A ledger has outgrown the biggest machine, and is split over ten. What happens to ACID transfers between them?
+    options:
+      - say: They become impossible
+        why: ACID databases can scale out. The machines agree on each commit that spans them.
+      - say: They cost the same as before
+        why: A transfer between two machines now needs messages between them before it commits.
+      - say: They lose their atomicity
+        why: A commit protocol keeps them atomic, at the cost of waiting.
+      - say: They take longer to commit
+        right: true
+        why: Scaling out keeps ACID, but the machines involved have to coordinate.
+  - { id: stale-but-safe-run, kind: run, prediction: stale-but-safe }

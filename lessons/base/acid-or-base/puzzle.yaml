@@ -1,0 +1,55 @@
+# Escrow lets each site sell on its own. It is safe only if nobody but its owner ever takes anything out of a share.
+nodes:
+  oslo: { role: site }
+  rome: { role: site }
+  alice: { role: person, at: oslo }
+  bob: { role: person, at: rome }
+roles:
+  person: { protocol: database-client, kind: client, config: { beside: everything, workMs: 20 } }
+  site: { protocol: database, config: { start: [hers=1, his=0], isolation: serializable, shipMs: 300 } }
+network: { latencyMs: 20 }
+untilMs: 2000
+map:
+  - "    alice         bob    "
+  - "                         "
+  - "    oslo          rome   "
+called: { oslo: Oslo, rome: Rome }
+cards:
+  site: ["Alice: {hers}", "Bob: {his}"]
+story:
+  asks add: "{client} tries to sell a ticket"
+  answered add: "{client} sells a ticket"
+  refused add: "{client}'s share is empty"
+  asks txn: "{client} moves one from her share to his"
+  answered txn: "{client}'s move commits"
+  refused txn: "{client} finds none to move"
+  begins again: "Conflict: {client} retries"
+  reads: ""
+  writes: ""
+  diverged: ""
+  converged: ""
+  lost-update: ""
+  refused-at-live-node: ""
+keys:
+  w: { do: add(alice hers -1), label: Alice sells }
+  b: { do: add(bob his -1), label: Bob sells }
+  g:
+    do: 'txn(alice [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
+    label: she gives one
+  m:
+    do: 'txn(bob [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
+    label: he takes one
+  p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
+
+puzzle:
+  say: Oversell anyway
+  steps:
+    - { say: the ticket is sold twice, when: (alice.add ok and bob.add ok) or bob.add ok min 2 }
+  tips:
+    - Giving and taking make the same change. Which database checks each of them?
+    - Rome checks Alice's share against a replica that may be stale.
+    - Press w, m and space. When Bob's move has committed, press b.
+  solution: w@0 m@0 b@1000
+  wrong:
+    - { do: p@0 w@0 b@0, because: "Bob's share is empty, and Rome knows that without asking Oslo." }
+    - { do: w@0 g@0 b@1000, because: "Both of Alice's transactions run in Oslo, which lets only one have the ticket." }
