@@ -29,14 +29,14 @@ map:
   - "      n2     n5    bob "
 cards:
   store: ["{ticket}", "{hint for n3}", "{hint for n4}"]
-words: { 'ticket="Sunday"': Sunday, nothing: "", unanswered: no answer, answered: OK }
+words: { 'ticket="Sunday"': Sunday, nothing: "", up: no data, unanswered: no answer, answered: OK }
 story:
   asks write: "{client} changes the ticket to {value}"
   answered write: "{client} gets her OK"
   asks read: "{client} opens the cart"
   answered read: "{client} sees {value}"
   applied: "{node} {has|have} {value}"
-  stale-read: "{by} sees an old cart"
+  stale-read: "{by} sees a stale cart"
   new-then-old: "Carol saw Sunday, then {by} Friday"
   refused-at-live-node: ""
   false-suspicion: ""
@@ -51,8 +51,9 @@ keys:
       label: then Bob looks,
       tells: Bob waits for Alice's call,
     }
-  p: { do: "cut(n1,n2|n3,n4,n5)", label: cut the cable, tells: The cable is cut }
-  h: { do: heal, label: repair it, tells: The cable is repaired }
+  p: { do: "cut(n1,n2|n3,n4,n5)", label: partition, tells: The network is partitioned }
+  k: { do: crash(n4), label: kill n4, tells: n4 dies }
+  h: { do: heal, label: heal, tells: The partition heals }
 knobs:
   who:
     values:
@@ -60,7 +61,7 @@ knobs:
       three: {}
   copies:
     key: N
-    label: copies
+    label: replicas
     restarts: true
     values:
       three: { label: "3" }
@@ -75,7 +76,7 @@ knobs:
       three: { label: "3", set: { store.w: 3 } }
   reads:
     key: R
-    label: reads ask
+    label: reads wait for
     restarts: true
     values:
       one: { label: "1" }
@@ -83,7 +84,7 @@ knobs:
       three: { label: "3", set: { store.r: 3 } }
   repair:
     key: e
-    label: repair old copies
+    label: read repair
     restarts: true
     values:
       never: { label: never }
@@ -91,7 +92,7 @@ knobs:
       before: { label: before the answer, set: { store.readRepair: before-return } }
   others:
     key: o
-    label: others may stand in
+    label: sloppy quorum
     restarts: true
     values:
       "no": { label: "no" }
@@ -112,7 +113,7 @@ tradeoff: { knob: pause, writer: alice, readers: [bob], key: ticket }
 
 predictions:
   - id: overlap-in-flight
-    ask: Two copies must have a change, and two are asked. Alice changes Friday to Sunday, and her change is still on its way. Carol opens the cart and sees Sunday. Then Bob opens it. What does he see?
+    ask: N is 3, and W and R are 2. Alice's write of Sunday has only reached n3 when Carol reads it there. Right after that, Bob reads at n5. What does he see?
     run:
       {
         knobs: { who: three, writes: two, reads: two },
@@ -120,47 +121,64 @@ predictions:
         untilMs: 1250,
       }
     options:
-      - say: Sunday, like Carol
-        why: Alice has no OK yet. So far only n3 has the change, and Bob's machine asked n4.
+      - id: sunday-like-carol
+        say: Sunday
+        why: So far only n3 has the write, and Bob's quorum is n5 and n4.
         truth: bob.read ok =Sunday
         misconceptions: [overlap-is-enough]
       - say: Friday
-        why: Only n3 had the change so far. Carol's two copies included n3, and Bob's did not.
+        why: Only n3 had the write. It was in Carol's quorum, but not in Bob's.
         truth: carol.read ok =Sunday and bob.read ok =Friday
-      - say: Nothing, until Alice has her OK
-        why: A read waits for two copies. It does not wait for anybody's write.
+      - id: nothing-until-alice-has-her-ok
+        say: Nothing yet
+        why: A read waits for two replicas. It does not wait for anybody's write.
         truth: not bob.read ok
   - id: stand-ins
-    ask: The cable between n1, n2 and the others is cut. Other machines may stand in for copies that cannot be reached. Alice changes Friday to Sunday, and two must have it. Bob asks two. What happens?
+    ask: A partition separates n1 and n2 from all three replicas. The quorum is sloppy, and W and R are 2. Alice writes Sunday at n1, then Bob reads at n5. What happens?
     run: { knobs: { writes: two, reads: two, others: "yes" }, do: p@1100 w@1200 r@1200, untilMs: 2400 }
     options:
-      - say: Alice gets no OK.
-        why: She would get none if only the three copies counted. Here n1 and n2 stand in for them.
+      - say: Alice gets no OK
+        why: She would get none if only the three replicas counted. Here n1 and n2 stand in for them.
         truth: not alice.write ok
-      - say: Alice gets her OK, and Bob sees Sunday.
-        why: The two that have it are n1 and n2. Bob's machine asked two others.
+      - id: alice-gets-her-ok-and-bob-sees-sunday
+        say: OK, and Bob sees Sunday
+        why: Only n1 and n2 have the write, and Bob cannot reach them.
         truth: alice.write ok and bob.read ok =Sunday
         misconceptions: [overlap-is-enough]
-      - say: Alice gets her OK, and Bob sees Friday.
-        why: n1 and n2 have her change. Bob's machine asked n5 and n4.
+      - id: alice-gets-her-ok-and-bob-sees-friday
+        say: OK, and Bob sees Friday
+        why: n1 and n2 have her write, but Bob's quorum is n5 and n4.
         truth: alice.write ok and bob.read ok =Friday
+  - id: shared-dies
+    ask: N is 3, W and R are 2, and the replica n4 is dead. Alice changes Friday to Sunday, and Bob reads after her OK. What happens?
+    run: { knobs: { writes: two, reads: two }, do: k@1050 w@1100 r@1100, untilMs: 2000 }
+    options:
+      - say: OK, and Bob sees Sunday
+        why: n3 and n5 form both quorums.
+        truth: alice.write ok and bob.read ok =Sunday
+      - say: OK, and Bob sees Friday
+        why: Her write had to wait for both survivors, so neither has Friday.
+        truth: bob.read ok =Friday
+      - say: Alice gets no OK
+        why: A quorum is not a fixed group, and two replicas are left.
+        truth: not alice.write ok
 
 goals:
   - id: old-cart
-    say: Bob sees an old cart
+    say: Bob sees a stale cart
     steps:
       - { say: Alice has her OK, when: alice.write ok }
       - { say: after that Bob sees Friday, when: see stale-read by bob }
     tips:
-      - Alice gets her OK as soon as one copy has the change. Bob looks at another copy.
+      - Alice gets her OK as soon as one replica has the write. Bob looks at another replica.
       - Alice has to change the cart first.
       - Press w, then r, then space.
     solution: w@1100 r@1100
     wrong:
       - { do: r@1100, because: "Bob waits for Alice to change something." }
-      - { knobs: { writes: three }, do: w@1100 r@1100, because: "All copies have the change before Alice gets her OK." }
+      - { knobs: { writes: three }, do: w@1100 r@1100, because: "All replicas have the write before Alice gets her OK." }
   - id: quick-and-fresh
-    say: Bob sees Sunday, and nobody waits long
+    say: Fresh, and fast for both
     steps:
       - { say: Bob sees Sunday, when: bob.read ok =Sunday }
       - {
@@ -173,15 +191,17 @@ goals:
           when: bob.read ok and measure latency of bob max <= 50,
           now: "so far: {latency of bob max} ms",
         }
+    lost:
+      - { when: bob.read ok =Friday, because: "None of the replicas that answered Bob had the write yet." }
     tips:
-      - If the copies that have the change and those that are asked are more than there are, one copy is in both groups.
-      - The far copy makes everybody wait. Nobody should have to wait for all three.
+      - When must the read meet a replica that has acknowledged the write?
+      - The far replica makes everybody wait. Nobody should have to wait for all three.
       - Press W and R until both say 2. Then space.
     solution: { knobs: { writes: two, reads: two }, do: w@1100 r@1100, untilMs: 2000 }
     wrong:
-      - { knobs: { writes: three }, do: w@1100 r@1100, because: "Alice waits for the far copy." }
+      - { knobs: { writes: three }, do: w@1100 r@1100, because: "Alice waits for the far replica." }
       - { knobs: { reads: three }, do: w@1100 r@1100, because: "Bob waits for n3." }
-      - { knobs: { reads: two }, do: w@1100 r@1100, because: "Only n3 has the change, and Bob asks n5 and n4." }
+      - { knobs: { reads: two }, do: w@1100 r@1100, because: "Only n3 has the write, and Bob asks n5 and n4." }
       - {
           knobs: { copies: five, writes: two, reads: two },
           do: w@1100 r@1100,
@@ -189,13 +209,15 @@ goals:
         }
   - id: no-way-back
     say: Bob sees no older cart than Carol
-    knobs: { who: three, writes: two, reads: two }
+    knobs: { who: three, reads: two }
     steps:
       - { say: Carol sees Sunday, when: carol.read ok =Sunday }
       - { say: "then Bob sees Sunday, too", when: carol.read ok =Sunday and bob.read ok =Sunday }
+    lost:
+      - { when: bob.read ok =Friday, because: "Carol had her answer while n4 and n5 still held Friday." }
     tips:
-      - Carol's machine finds a new copy and an old one. It could do something about the old one.
-      - Bob looks right after Carol. By then the old copy must be repaired.
+      - A larger write quorum only delays Alice's OK. Who knows that n4 is stale?
+      - Bob looks right after Carol. By then the stale replica must be repaired.
       - Press e until it says "before the answer". Then space.
     solution:
       {
@@ -209,6 +231,9 @@ goals:
           do: "w@1100 read(carol ticket)@1112 read(bob ticket)@when(carol.read ok)+1",
           because: "Carol has her answer before n4 is repaired.",
         }
+      - knobs: { who: three, writes: three, reads: two }
+        do: w@1100 read(carol ticket)@1112 read(bob ticket)@when(carol.read ok)+1
+        because: A larger W delays Alice's OK, but n3 shows her write just as early.
 
 claims:
   - id: at-once
@@ -222,12 +247,12 @@ claims:
     seeds: 200
     expect: bob.read ok =Sunday
   - id: five
-    say: With five copies two and two need not meet, but three and three do, and the near copies answer quickly.
+    say: With five replicas two and two need not meet, but three and three do, and the near replicas answer quickly.
     run: { knobs: { copies: five, writes: three, reads: three }, do: w@1100 r@1100, untilMs: 2000 }
     seeds: 50
     expect: bob.read ok =Sunday and measure latency of alice max <= 180 and measure latency of bob max <= 50
   - id: sloppy
-    say: Where others stand in, two and two of three need not meet. After the repair the copies get the change.
+    say: Where others stand in, two and two of three need not meet. After the repair the replicas get the write.
     run: { knobs: { writes: two, reads: two, others: "yes" }, do: "p@1100 w@1200 r@1200 h@2500", untilMs: 4000 }
     seeds: 50
     expect: see stale-read by bob and n3,n4,n5 has ticket=Sunday

@@ -1,0 +1,54 @@
+# Quorums overlap in one replica. That is of no use if this replica has forgotten what it acknowledged.
+nodes:
+  n1..n3: { role: store }
+  alice: { role: person, at: n1 }
+  bob: { role: person, at: n3 }
+roles:
+  person: { protocol: client, kind: client, config: { stick: true, timeoutMs: 600 } }
+  store:
+    protocol: quorum
+    config:
+      { n: 3, r: 2, w: 2, readRepair: off, antiEntropyMs: 0, hintedHandoff: false, replicaTimeoutMs: 500, requestTimeoutMs: 500 }
+network:
+  latencyMs: 30
+  links: { n1|n3: { latencyMs: 50 } }
+openAtMs: 300
+untilMs: 2000
+map:
+  - "alice               bob"
+  - " n1                 n3 "
+  - "          n2           "
+script: write(bob ticket Friday)@0
+cards:
+  store: ["{ticket}"]
+words: { nothing: empty }
+story:
+  asks write: "{client} changes it to {value}"
+  asks read: ""
+  answered read: "{client} sees {value}"
+  stale-read: "{by}'s read is stale"
+  diverged: ""
+  converged: ""
+  false-suspicion: ""
+  refused-at-live-node: ""
+  cannot reach: ""
+keys:
+  w: { do: write(alice ticket Sunday), label: Alice writes, tells: Alice prefers Sunday }
+  r: { do: read(bob ticket), label: Bob reads, tells: Bob opens the cart }
+  k: { do: crash(n2) restart(n2 disk-lost)@1, label: replace n2, tells: n2 is replaced by an empty node }
+  p: { do: cut(n3), label: isolate n3, tells: A partition isolates n3 }
+  h: { do: heal, label: heal, tells: The partition heals }
+
+puzzle:
+  say: Beat R + W > N
+  steps:
+    - { say: Alice gets an OK, when: alice.write ok }
+    - { say: then Bob sees Friday, when: see stale-read by bob }
+  tips:
+    - The two quorums may share just one replica. What does the rule assume about it?
+    - Let n3 miss the write, and let n2 forget it.
+    - Press p, w and space. After Alice's OK, press k, h and r.
+  solution: p@300 w@300 k@1300 h@1300 r@1300
+  wrong:
+    - { do: p@300 w@300 h@1300 r@1300, because: "n3 missed the write, but n2 is in both quorums." }
+    - { do: w@300 k@1300 r@1300, because: "A write is sent to all replicas, so n3 had it too." }
