@@ -46,31 +46,33 @@ pacelc/four-quadrants:
 pacelc/why-it-matters:
   Three questions: ["PACELC: why it matters", choosing a trade-off]
 base/basically-available:
-  Basically available: [basically available]
-  Basically available (More): [BASE]
-  n2 comes back (More): [hinted handoff]
+  Basically available: [basically available, BASE]
+  Hinted handoff: [hinted handoff]
 base/soft-state:
-  The taxis know it: [soft state]
-  What is said only once: [hard state]
-  Five offices: [gossip]
+  Soft state: [soft state]
+  Hard state: [hard state]
+  Gossip: [gossip]
 base/eventual-consistency:
+  The concert moves: [anti-entropy]
   No limit: [eventual consistency]
-  After the repair (More): [anti-entropy, convergence]
-  What a limit costs: [bounded staleness]
+  Convergence: [convergence]
+  Bounded staleness: [bounded staleness]
 base/conflict-resolution:
   Last write wins: [last write wins]
   Version vectors: [version vector]
   The application decides: [conflict resolution by the application]
   What a CRDT stores: [CRDT, tombstone]
 base/acid-or-base:
-  Bob starts again (More): [ACID, isolation level]
-  What does an apology cost? (More): ["ACID and BASE: what each suits", scaling up and out]
+  A lost update: [isolation level]
+  What ACID promises: [ACID]
+  What does an apology cost?: [scaling up and out]
+  To remember: ["ACID and BASE: what each suits"]
 base/tunable-consistency:
-  If he waits a little (More): [time to consistency]
-  They share a copy: [quorum]
-  Repair what you meet: [read repair]
-  Two and two do not meet: [sloppy quorum]
-  To remember (More): [tunable consistency]
+  N, W and R: [tunable consistency]
+  If he waits a little: [time to consistency]
+  Quorums overlap: [quorum]
+  No way back: [read repair]
+  A sloppy quorum: [sloppy quorum]
 challenges/unreliable-network:
   Three troubles, two results: ["messages: lost, duplicated, reordered"]
   No right time to wait: [timeout]
