@@ -68,6 +68,9 @@ entries:
     term: blockchain
     says: A log made of blocks, each of which contains the hash of the one before. Changing a block means replacing all that follow it.
     see: [proof-of-work, finality]
+  - id: blue-green
+    term: blue-green deployment
+    says: Two complete environments, of which one gets the traffic. A release goes to the idle one, and switching the traffic activates it or takes it back.
   - id: bounded-staleness
     term: bounded staleness
     says: An answer may be old, but not older than a limit. A machine that cannot tell has to refuse, so a limit costs availability.
@@ -90,6 +93,9 @@ entries:
     term: cache
     says: A place that keeps answers so that they can be reused without fetching them again. It saves time and traffic, but its answers can be stale.
     see: [ttl]
+  - id: canary
+    term: canary deployment
+    says: A new version gets a small share of real traffic for a while, and is compared with the old one before it gets more.
   - id: cap
     term: CAP theorem
     says: If messages between machines can be lost, no store can promise both linearizable reads and writes, and an answer from every running machine. The theorem says nothing about speed or about weaker promises.
@@ -275,6 +281,9 @@ entries:
     says: What a program shows when no answer comes, for instance the last value that it saw. It keeps a page alive, but may be out of date. A write has none, unless it can be kept and carried out later.
     see: [circuit-breaker]
     source: Beyer et al., Site Reliability Engineering, chapter 22
+  - id: feature-flag
+    term: feature flag
+    says: A setting that turns a code path on or off at run time, for some users or all, without a deployment.
   - id: fencing-token
     term: fencing token
     says: A number that comes with a lease and is higher than all before. The store refuses a number below one that it has seen. So an owner whose time is over can change nothing once the next one has read or written.
@@ -306,6 +315,9 @@ entries:
     term: graceful degradation
     says: Offering less when a part fails, instead of failing as a whole. A shop shows a page without its reviews.
     see: [circuit-breaker, fallback]
+  - id: gradual-rollout
+    term: gradual rollout
+    says: A release whose share of the traffic grows in steps. It stops or rolls back if errors or latency rise.
   - id: happened-before
     term: happened before
     says: The order that messages make. Within a node, earlier comes before later; a message is sent before it is received; and so on along every chain. Two events with no chain between them are concurrent.
@@ -686,6 +698,9 @@ entries:
     term: term
     says: Raft's counter of elections. Each term has at most one leader; a node that sees a higher term knows that its own is over.
     see: [election]
+  - id: thundering-herd
+    term: thundering herd
+    says: Many clients react to the same event at the same instant, and overload a server that could have served them one after another.
   - id: timeout
     term: timeout
     says: How long somebody waits for an answer. When the time is over, the work at the other end may be done, still going on, or never have begun.
