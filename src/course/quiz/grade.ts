@@ -40,7 +40,9 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
       return item.options.map(option => option.say)
     case 'line': {
       const lines = item.code.split('\n')
-      return item.options.map(option => `line ${option.line}: ${(lines[option.line - 1] ?? '').trim()}`)
+      // The screen numbers only the lines that can be chosen.
+      const numberOf = (line: number): number => item.options.filter(option => option.line <= line).length
+      return item.options.map(({ line }) => `line ${numberOf(line)}: ${(lines[line - 1] ?? '').trim()}`)
     }
     case 'order':
       return item.steps.map(step => step.say)
