@@ -23,16 +23,28 @@ import { reschedule } from '../tui/review/review.ts'
 import type { LabEntry } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
+import type { Role } from '../tui/workshop/workshop.ts'
 import type { ExerciseChoice } from './exercise-choice.ts'
 import { lookBack, questionOf } from './question-of.ts'
 import { quizAbout } from './quiz-about.ts'
-import type { TutorStart } from './tutor-start.ts'
 
 /** Where the app opens. A lab comes as it is: only the command line can read run codes and the files of labs. */
-export type AppStart =
+export type AppStart = {
+  /** Progress is neither read nor saved. */
+  readonly fresh?: boolean
+  readonly role?: Role
+} & (
+  | { readonly kind: 'home' }
+  /** `page` counts from 1, as the screen does. */
+  | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | ({ readonly kind: 'exercise' } & ExerciseChoice)
-  | Exclude<TutorStart, { readonly kind: 'lab' | 'run' }>
+  /** By its number in the game day, or by its date. */
+  | { readonly kind: 'incident'; readonly id: string }
   | { readonly kind: 'lab'; readonly opened: Extract<Message, { type: 'lab-opened' }> }
+  | { readonly kind: 'review' }
+  | { readonly kind: 'gallery'; readonly name: string | null }
+  | { readonly kind: 'quiz'; readonly topic: string | null }
+)
 
 /** Starts the app on the terminal, on the screen that was asked for. `follow` tells of changes to the course while the app runs. */
 export const startApp = async (
@@ -44,7 +56,7 @@ export const startApp = async (
   const directory = configDirectory(process.env)
   const notices: string[] = []
   const settings = await readSettings(directory, notice => notices.push(notice))
-  const isFresh = start.kind === 'lesson' && start.fresh === true
+  const isFresh = start.fresh === true
   const stored = readProgress(directory)
   if (isFresh) notices.push('With --fresh, nothing that you do is saved.')
   else if (stored.notice !== null) notices.push(stored.notice)
@@ -70,7 +82,7 @@ export const startApp = async (
     store ??= new ProgressStore({ directory, stored })
     return store
   }
-  const [shown, effects] = startOf(home, start)
+  const [shown, effects] = startOf(withRole(home, start.role ?? 'alone'), start)
   terminal.onClose(() => void finish(store))
   const copy = (text: string): void => {
     terminal.copy(text)
@@ -119,7 +131,7 @@ const finish = async (store: ProgressStore | undefined): Promise<void> => {
 const startOf = (home: Model, start: AppStart): Updated => {
   switch (start.kind) {
     case 'lesson':
-      return [withRole(home, start.role ?? 'alone'), [{ type: 'open-lesson', id: start.lesson, page: start.page }]]
+      return [home, [{ type: 'open-lesson', id: start.lesson, page: start.page }]]
     case 'incident':
       return [openIncident(home, start.id), []]
     case 'lab':

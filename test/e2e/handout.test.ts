@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
@@ -32,14 +32,14 @@ it('the handout says plain netsplit, and how to start it from a tarball or the o
   const text = teach(['start/one-click'])
   expect(joiningLine(text)).toBe('netsplit learn start/one-click --workshop')
   expect(text).not.toContain('npx')
-  expect(text).toMatch(/Handout:.*npm install -g \.\/netsplit-VERSION\.tgz.*netsplit-offline.*node\s+netsplit/s)
+  expect(text).toMatch(/Handout:.*npm install -g \.\/netsplit-\d+\.\d+\.\d+\.tgz.*netsplit-offline.*node\s+netsplit/s)
 })
 
 it('--launch begins every command line, and replaces the advice on installing', () => {
   const text = teach(['start/one-click', '--launch', 'npx ./tutor.tgz'])
   const commands = text.match(/(?<=^ {2}npx \.\/tutor\.tgz )\w+/gm)
-  expect(commands).toEqual(['learn', 'atlas', 'class', 'learn', 'progress', 'review'])
-  expect(text).not.toMatch(/netsplit (learn|atlas|class|progress|review)|npm install/)
+  expect(new Set(commands)).toEqual(new Set(['learn', 'atlas', 'incident', 'class', 'progress', 'review']))
+  expect(text).not.toMatch(/netsplit (learn|atlas|incident|class|progress|review)|npm install/)
 })
 
 it.each([' ', 'one\ntwo'])('--launch %j is refused', line => {
@@ -68,6 +68,22 @@ it('the line for a folder of lessons opens a copy of it', async () => {
   copyOf(original, join(cwd, 'our course'))
   const line = joiningLine(teach(['trial', '--lessons', original, ...LAUNCH]))
   await launch({ command: 'sh', args: ['-c', `exec ${line}`], cwd }).until('Two machines and a wire')
+})
+
+it('the place that the handout gives for an exercise opens it', async () => {
+  const cwd = temporary()
+  writeFileSync(join(cwd, 'monday.yaml'), `${WORKSHOP}  - exercise: register\n`)
+  const text = teach([join(cwd, 'monday.yaml'), '--minutes', '150', '--only', 'handout', ...LAUNCH])
+  const [, title, place] = /^Exercise: (.*) \(@ (\w+)\)$/m.exec(text)
+  const terminal = launch({ command: 'sh', args: ['-c', `exec ${joiningLine(text)}`], cwd })
+  await terminal.until('Alice')
+  terminal.send('@')
+  await terminal.until(`${place} Exercise: ${title}`)
+  terminal.send(place)
+  await terminal.until(`Go to: ${place}`)
+  terminal.send('\r')
+  await terminal.until('register.ts')
+  expect(existsSync(join(cwd, 'netsplit-exercises'))).toBe(true)
 })
 
 it('a lesson is handed out with its course, and a relative path stays private too', () => {

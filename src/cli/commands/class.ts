@@ -26,7 +26,7 @@ export const classCommand = defineCommand({
     const { reportHtml, reportText } = await import('./class/report-text.ts')
     const course = about === undefined ? whole : chosenCourse(about, whole)
     const found = classReport(course, await readGroup(files, context), names)
-    if (found.lessons.length === 0)
+    if (found.lessons.length + found.exercises.length + found.incidents.length === 0)
       throw new UsageError(
         'nobody in these exports has begun any of these lessons; name the ones that they used with --about',
       )

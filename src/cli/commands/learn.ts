@@ -1,7 +1,8 @@
 import { allLessons } from '../../course/catalogue/course.ts'
-import { findPage, pageChoices } from '../../course/lesson/lesson.ts'
+import { findPage, type Lesson, pageChoices } from '../../course/lesson/lesson.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { type Follow, watchLessons } from '../../course/loading/watch-lessons.ts'
+import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
 import type { AppStart } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { requireScreen } from '../context.ts'
@@ -18,8 +19,8 @@ export const learnCommand = defineCommand({
     ),
   },
   options: {
-    from: value('Begin with this lesson, by its number or name'),
-    page: value('Open at this page, by its number or id'),
+    from: value('Begin with this lesson or exercise, by its id, or a lesson by its number'),
+    page: value('Open at this page, by its id or permanent number'),
     fresh: flag('Start without progress, and save nothing'),
     workshop: flag('Vote twice on each prediction before its run starts'),
     projector: flag('For the leader of a workshop: one view at a time, and the next key; saves nothing'),
@@ -28,55 +29,66 @@ export const learnCommand = defineCommand({
   complete: ({ index }) => allLessons(index).map(({ id }) => id),
   handler: async ({ lesson, from, page, fresh, workshop, projector }, context) => {
     const course = await context.course()
-    const start: LessonStart = {
-      kind: 'lesson',
-      lesson: currentLessonId(lesson, course),
-      ...(from !== undefined && { from }),
-      ...(page !== undefined && { pageName: page }),
+    const name = currentLessonId(lesson, course)
+    requireLessons('lesson', name, course)
+    requireScreen('learn', context)
+    const chosen = await whatToLearn({ name, from, pageName: page, inGroup: workshop || projector }, course)
+    const start: AppStart = {
+      ...chosen.start,
       ...(fresh && { fresh }),
       ...(workshop && { role: 'participant' }),
       ...(projector && { role: 'leader', fresh: true }),
     }
-    requireLessons('lesson', start.lesson, course)
-    requireScreen('learn', context)
-    const chosen = await whatToLearn(start, course)
-    await context.showTutor(chosen.start, chosen)
+    await context.showTutor(start, chosen)
   },
 })
 
-type LessonStart = Extract<AppStart, { kind: 'lesson' }>
+interface Wanted {
+  /** A lesson, a track or a path. */
+  readonly name: string
+  readonly from?: string | undefined
+  readonly pageName?: string | undefined
+  readonly inGroup?: boolean | undefined
+}
 
 /** What `netsplit learn` opens. `follow` is there if the lessons are only a choice from the course, or come from elsewhere. */
 export const whatToLearn = async (
-  start: LessonStart,
+  wanted: Wanted,
   course: Course,
-): Promise<{ readonly course: Course; readonly start: LessonStart; readonly follow?: Follow }> => {
-  if (
-    start.role === undefined &&
-    (start.from ?? start.lesson) === start.lesson &&
-    allLessons(course.index).some(({ id }) => id === start.lesson)
-  )
-    return { course, start: checked(start, course) }
+): Promise<{ readonly course: Course; readonly start: AppStart; readonly follow?: Follow }> => {
+  const { name, from = name, pageName, inGroup } = wanted
+  if (!inGroup && from === name && allLessons(course.index).some(({ id }) => id === name))
+    return {
+      course,
+      start: pageName === undefined ? { kind: 'lesson', lesson: name } : atPage(course.lesson(name), pageName),
+    }
   const { chosenCourse, folderOf } = await import('../../course/workshop/chosen-course.ts')
-  const read = (): Course => chosenCourse(start.lesson, course)
+  const read = (): ChosenCourse => chosenCourse(name, course)
   const chosen = read()
-  const ids = allLessons(chosen.index).map(({ id }) => id)
-  const lesson = ids[Number(start.from ?? 1) - 1] ?? start.from ?? ''
-  if (!ids.includes(lesson))
-    throw new UsageError(`--from takes a number from 1 to ${ids.length}, or one of ${ids.join(', ')}`)
-  return {
-    course: chosen,
-    start: checked({ ...start, lesson }, chosen),
-    follow: watchLessons(folderOf(start.lesson), chosen, read),
-  }
+  return { course: chosen, start: startIn(chosen, wanted), follow: watchLessons(folderOf(name), chosen, read) }
 }
 
-/** The start with its page named by its position, which is how the screens count. */
-const checked = (start: LessonStart, course: Course): LessonStart => {
-  if (start.pageName === undefined) return start
-  const lesson = course.lesson(start.lesson)
-  const page = findPage(lesson, start.pageName)
-  if (page !== undefined && !page.skipped) return { ...start, page: lesson.pages.indexOf(page) + 1 }
+const startIn = (course: ChosenCourse, { from, pageName }: Wanted): AppStart => {
+  const { index, assigned = [] } = course
+  const lessons = allLessons(index).map(({ id }) => id)
+  const opener = assigned.find(({ after }) => after === '')
+  const id = from ?? opener?.id ?? '1'
+  const lesson = lessons[Number(id) - 1] ?? id
+  if (lessons.includes(lesson))
+    return pageName === undefined ? { kind: 'lesson', lesson } : atPage(course.lesson(lesson), pageName)
+  if (!index.exercises.some(one => one.id === id)) {
+    const numbers = lessons.length > 0 ? `a number from 1 to ${lessons.length}, or ` : ''
+    throw new UsageError(`--from takes ${numbers}one of ${[...lessons, ...assigned.map(one => one.id)].join(', ')}`)
+  }
+  if (pageName !== undefined)
+    throw new UsageError(`the exercise ${id} has no pages; leave out --page, or name a lesson with --from`)
+  return { kind: 'exercise', id }
+}
+
+const atPage = (lesson: Lesson, pageName: string): AppStart => {
+  const page = findPage(lesson, pageName)
+  if (page !== undefined && !page.skipped)
+    return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }
   const choices = pageChoices(lesson.pages.filter(({ skipped }) => !skipped))
-  throw new UsageError(`${start.lesson} has no page ${start.pageName}; --page takes one of ${choices}`)
+  throw new UsageError(`${lesson.id} has no page ${pageName}; --page takes one of ${choices}`)
 }

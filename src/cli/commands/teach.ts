@@ -1,10 +1,9 @@
-import { allLessons } from '../../course/catalogue/course.ts'
 import { defineCommand } from '../command.ts'
 import { requireLessons, trackAndLessonIds } from '../names.ts'
 import { choice, requiredWord, value, wholeNumber, words } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 import { printable } from '../workshop/paper.ts'
-import type { Teaching } from './teach/teach-text.ts'
+import type { Teaching } from './teach/teaching.ts'
 
 export const teachCommand = defineCommand({
   command: 'teach <track>',
@@ -32,22 +31,25 @@ export const teachCommand = defineCommand({
     requireLessons('track or lesson', track, whole)
     const { chosenCourse } = await import('../../course/workshop/chosen-course.ts')
     const { readGroup } = await import('../workshop/group.ts')
-    const { MINUTES, planWorkshop } = await import('../../course/workshop/plan.ts')
+    const { planWorkshop } = await import('../../course/workshop/plan.ts')
     const { materialsOf } = await import('./teach/materials.ts')
-    const { handoutText, notesText, planText } = await import('./teach/teach-text.ts')
+    const { MINUTES } = await import('../../course/workshop/times.ts')
+    const { planText } = await import('./teach/plan-text.ts')
+    const { notesText } = await import('./teach/notes-text.ts')
+    const { handoutText } = await import('./teach/handout-text.ts')
     const course = chosenCourse(track, whole)
     const group = await readGroup(times, context)
     const { tracks, misconceptions } = course.index
-    const lessons = allLessons(course.index).map(({ id }) => course.lesson(id))
     const plan = planWorkshop(
-      lessons,
+      course,
+      whole.index,
       minutes,
       group.map(({ events }) => events),
     )
-    if (plan.lessons.length === 0) {
+    if (plan.slots.length === 0) {
       const least = MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + MINUTES.closing
       throw new UsageError(
-        `the first lesson does not fit, with a welcome and a closing; give at least --minutes ${least}`,
+        `the first ${plan.leftOut[0]?.kind ?? 'lesson'} does not fit, with a welcome and a closing; give at least --minutes ${least}`,
       )
     }
     const teaching: Teaching = {

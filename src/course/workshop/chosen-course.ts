@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
 import { allLessons } from '../catalogue/course.ts'
+import type { ExerciseSummary } from '../exercises/exercise.ts'
 import { findPage, type Lesson, pageChoices } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
 import { parseLesson } from '../lesson/parse-lesson.ts'
@@ -15,12 +16,23 @@ import { shuffledOrder } from '../quiz/shuffle.ts'
 
 const pageNames = z.array(z.union([z.int().min(1), z.string().min(1)]))
 
-const workshopSchema = z.strictObject({
-  title: z.string().min(1).max(24),
-  lessons: z
-    .array(z.strictObject({ lesson: z.string(), pages: pageNames.min(1).optional(), locked: pageNames.optional() }))
-    .min(1),
+const entrySchema = z.strictObject({
+  lesson: z.string().optional(),
+  pages: pageNames.min(1).optional(),
+  locked: pageNames.optional(),
+  exercise: z.string().optional(),
+  minutes: z.int().min(1).max(180).optional(),
 })
+
+const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lessons: z.array(entrySchema).min(1) })
+
+type Entry = z.infer<typeof entrySchema>
+type Complaint = (key: string, sentence: string) => ContentError
+
+export interface ChosenCourse extends Course {
+  /** Only for a workshop file: the exercises that it names. `after` is the lesson above each, or empty if there is none. */
+  readonly assigned?: readonly ExerciseSummary[]
+}
 
 /** A course that lists only these lessons. The gallery and run codes still find the others. */
 const courseWith = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
@@ -38,14 +50,37 @@ const isChosen = ({ task }: Page, at: number, chosen: readonly number[]): boolea
   (task.kind === 'predict' && chosen.includes(at + 1)) ||
   (task.kind === 'answer' && chosen.includes(at - 1))
 
-const readWorkshop = (path: string, course: Course): Course => {
+const exerciseOf = (entry: Entry, above: readonly Entry[], { index }: Course, wrong: Complaint): ExerciseSummary => {
+  const stray = (['lesson', 'pages', 'locked'] as const).find(key => key in entry)
+  if (stray) throw wrong(stray, `"${stray}" does not go with an exercise; give the exercise an entry of its own`)
+  const exercise = index.exercises.find(({ id }) => id === entry.exercise)
+  if (exercise === undefined)
+    throw wrong('exercise', `there is no exercise "${entry.exercise}"; "netsplit exercise --list" shows what there is`)
+  if (above.some(other => other.exercise === exercise.id))
+    throw wrong('exercise', `${exercise.id} is listed twice; remove one entry`)
+  return {
+    ...exercise,
+    minutes: entry.minutes ?? exercise.minutes,
+    after: above.findLast(({ lesson }) => lesson)?.lesson ?? '',
+  }
+}
+
+const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const { file, text } = readText('', path)
   const yaml = readYaml(file, text)
   const { title, lessons } = validate(yaml, workshopSchema)
   // A lock also covers the pages after it, so that nobody can jump over it.
   let lock: Pick<Page, 'code'> = {}
-  const chosen = lessons.map((entry, index): Lesson => {
-    const wrong = (key: string, sentence: string) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
+  const assigned: ExerciseSummary[] = []
+  const chosen = lessons.flatMap((entry, index): Lesson | [] => {
+    const wrong: Complaint = (key, sentence) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
+    if (entry.exercise !== undefined) {
+      assigned.push(exerciseOf(entry, lessons.slice(0, index), course, wrong))
+      return []
+    }
+    if (entry.lesson === undefined) throw wrong('lesson', 'this entry names nothing; add "lesson" or "exercise"')
+    if (entry.minutes !== undefined)
+      throw wrong('minutes', 'only an exercise takes "minutes"; shorten a lesson with "pages"')
     if (!allLessons(course.index).some(({ id }) => id === entry.lesson))
       throw wrong('lesson', `there is no lesson "${entry.lesson}"; "netsplit list" shows what there is`)
     if (lessons.findIndex(other => other.lesson === entry.lesson) < index)
@@ -68,7 +103,8 @@ const readWorkshop = (path: string, course: Course): Course => {
     })
     return { ...lesson, pages }
   })
-  return courseWith(course, title, chosen)
+  const exercises = assigned.length > 0 ? assigned : course.index.exercises
+  return { ...courseWith({ ...course, index: { ...course.index, exercises } }, title, chosen), assigned }
 }
 
 /** A single lesson may lie anywhere, so its id comes from the file and not from the folder. */
@@ -88,7 +124,7 @@ export const folderOf = (path: string): string =>
   ['lesson.md', 'course.yaml'].includes(basename(path).toLowerCase()) ? dirname(path) : path
 
 /** The lessons behind a name: a track, a lesson, the file of a workshop, or the folder of a lesson or a course. */
-export const chosenCourse = (name: string, course: Course): Course => {
+export const chosenCourse = (name: string, course: Course): ChosenCourse => {
   const track = course.index.tracks.find(({ id }) => id === name)
   if (track !== undefined) return { ...course, index: { ...course.index, tracks: [track] } }
   const lesson = allLessons(course.index).find(({ id }) => id === name)

@@ -2,6 +2,19 @@ import { migrateEvent } from '../first-release/migrate-events.ts'
 import { earlier } from '../learner/progress.ts'
 import { isUnderstood, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
 
+/** What a plan allows for the parts that have no estimate of their own. */
+export const MINUTES = {
+  welcome: 5,
+  discussion: 2,
+  goal: 2,
+  puzzle: 6,
+  debrief: 5,
+  incident: 8,
+  break: 5,
+  longBreak: 10,
+  closing: 5,
+} as const
+
 /** Whoever does nothing for longer than this has taken a break. */
 export const BREAK_MINUTES = 10
 

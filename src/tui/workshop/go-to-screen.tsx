@@ -6,12 +6,17 @@ import type { ViewProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 
-/** Asks for the lesson and page that the group is on. */
+/** Asks for the page or exercise that the group is on. */
 export const GoToScreen = ({ context, state: typed }: ViewProps<string>): ReactNode => {
-  const chosen = Number.parseInt(typed, 10) || 0
-  const lessons = allLessons(context.course).map(
-    ({ title }, at): Line => [
-      { text: `${at + 1} `.padStart(3), style: 'key' },
+  const { course } = context
+  const places = [
+    ...(typed.startsWith('e') ? [] : allLessons(course).map(({ title }, at) => ({ place: `${at + 1}`, title }))),
+    ...course.exercises.map(({ title }, at) => ({ place: `e${at + 1}`, title: `Exercise: ${title}` })),
+  ]
+  const chosen = places.findIndex(({ place }) => place === typed.split('.')[0]) + 1
+  const rows = places.map(
+    ({ place, title }, at): Line => [
+      { text: `${place} `.padStart(4), style: 'key' },
       { text: sanitizeLine(title), style: at + 1 === chosen ? 'strong' : 'plain' },
     ],
   )
@@ -21,11 +26,15 @@ export const GoToScreen = ({ context, state: typed }: ViewProps<string>): ReactN
       context={context}
       title="Go to a lesson and page"
       whole={[
-        [{ text: 'For lesson 1, page 5, type 1.5 and press enter.' }],
+        [
+          {
+            text: `For lesson 1, page 5, type 1.5 and press enter.${course.exercises.length > 0 ? ' For exercise 1, type e1.' : ''}`,
+          },
+        ],
         blankLine,
         [{ text: 'Go to: ' }, { text: `${typed}_`, style: 'accent' }],
         blankLine,
-        ...lessons.slice(0, Math.max(room, chosen)).slice(-room),
+        ...rows.slice(0, Math.max(room, chosen)).slice(-room),
       ]}
       fixedKeys={[
         { key: 'enter', label: 'go' },

@@ -48,7 +48,7 @@ describe('in the room', () => {
 
   it('a lesson opens from any folder, but not at a page that it does not have', async () => {
     cpSync('test/trial-course/trial/again', join(folder, 'mine'), { recursive: true })
-    const start = { kind: 'lesson', lesson: join(folder, 'mine', 'lesson.md') } as const
+    const start = { name: join(folder, 'mine', 'lesson.md') } as const
     expect((await whatToLearn(start, bundledCourse)).start.lesson).toBe('trial/again')
     await expect(whatToLearn({ ...start, pageName: '40' }, bundledCourse)).rejects.toThrow('has no page 40')
   })
@@ -76,7 +76,7 @@ describe('in the room', () => {
     expect(screen(trial.press('1 . 4 0 enter'))).toContain('Lesson 1 has pages 1 to')
     expect(trial.press('1 . 2 enter').lesson.page).toBe(2)
     expect(screen(trial.press('@ 2 enter'))).toMatch(/Consistency: linearizability.*Wait here/s)
-    const { start } = await whatToLearn({ kind: 'lesson', lesson: 'cap', from: '2' }, bundledCourse)
+    const { start } = await whatToLearn({ name: 'cap', from: '2' }, bundledCourse)
     expect(start.lesson).toBe('cap/availability')
   })
 

@@ -7,16 +7,11 @@ import { predictionItem } from '../../../course/review/answered.ts'
 import { median, minutesOnPages, sum } from '../../../course/workshop/times.ts'
 import type { Person } from '../../workshop/group.ts'
 import { answersOf, type Judged, misconceptionsIn, questionsOf } from './answers.ts'
+import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
+import type { Counter } from './some.ts'
 
 // Exports come from strangers. No text of theirs gets into a report: they only point at lessons, pages and answers of the course.
 
-/** How many people, and with `--names` who they are. */
-export interface Some {
-  readonly count: number
-  readonly names?: readonly string[]
-}
-
-type Counter = (people: readonly { readonly name: string }[]) => Some
 type Member = Person & { readonly answers: readonly Judged[] }
 
 const rounded = (minutes: number | null): number | null => (minutes === null ? null : Math.round(minutes * 10) / 10)
@@ -121,7 +116,14 @@ export const classReport = (course: Course, people: readonly Person[], withNames
     }))
     .filter(({ still, cleared }) => still.count + cleared.count > 0)
     .sort((a, b) => b.still.count - a.still.count)
-  return { people: some(group), lessons: lessons.map(lesson => lessonReport(lesson, group, some)), misconceptions }
+  return {
+    people: some(group),
+    lessons: lessons.map(lesson => lessonReport(lesson, group, some)),
+    misconceptions,
+    puzzles: puzzleReports(lessons, people, some),
+    exercises: exerciseReports(course.index.exercises, people, some),
+    incidents: incidentReports(people, some),
+  }
 }
 
 export type ClassReport = ReturnType<typeof classReport>

@@ -1,7 +1,8 @@
 import { BREAK_MINUTES } from '../../../course/workshop/times.ts'
 import { tableText } from '../../table-text.ts'
 import { heading, paragraph } from '../../workshop/paper.ts'
-import type { ClassReport, Some } from './class-report.ts'
+import type { ClassReport } from './class-report.ts'
+import type { Some } from './some.ts'
 
 /** The text and the HTML page say the same. The first row of a table names its columns. */
 interface Section {
@@ -68,6 +69,42 @@ const toRepeat = (pages: readonly PageReport[], people: number): Section => ({
     .map(({ place, says }) => [place, says]),
 })
 
+const problems = ({ lessons, puzzles, exercises, incidents }: ClassReport): readonly Section[] => [
+  {
+    title: 'Puzzles',
+    list: puzzles.map(one => [
+      `${one.title} (${lessons.find(({ id }) => id === one.lesson)?.title})`,
+      counted({ Solved: one.solved, 'Opened but not solved': one.unsolved, 'Needed tips': one.neededTips }) +
+        (one.fewestMoves === null ? '' : ` Fewest moves: ${one.fewestMoves}.`),
+    ]),
+  },
+  {
+    title: 'Exercises',
+    about: 'A rule stopped somebody if they have not passed and their last attempt broke it.',
+    list: exercises.map(({ title, passed, notPassed, rules }) => [
+      title,
+      [
+        counted({ Passed: passed, 'Not passed': notPassed }),
+        ...rules.map(
+          one => `"${one.say}." ${counted({ Stopped: one.stopped, 'Broke it at some point': one.everBroken })}`,
+        ),
+      ].join('\n'),
+    ]),
+  },
+  {
+    title: 'Incidents',
+    list: incidents.map(one => [
+      `Incident ${one.id}: ${one.cause}`,
+      counted({
+        Solved: one.solved,
+        'At the first try': one.firstTry,
+        'Named the wrong cause': one.wrongCause,
+        'Needed tips': one.neededTips,
+      }),
+    ]),
+  },
+]
+
 const sectionsOf = (report: ClassReport): readonly Section[] => {
   const { lessons, misconceptions } = report
   const pages = lessons.flatMap(({ title, pages }) =>
@@ -77,6 +114,7 @@ const sectionsOf = (report: ClassReport): readonly Section[] => {
   const sections: readonly Section[] = [
     standing(report),
     toRepeat(pages, report.people.count),
+    ...problems(report),
     {
       title: 'Misconceptions that are still there',
       about: 'A wrong answer showed the belief, and no right answer about it has followed.',

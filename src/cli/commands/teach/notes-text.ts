@@ -1,0 +1,139 @@
+import { labOf } from '../../../course/loading/laboratory.ts'
+import { minutesOf, type Pages } from '../../../course/workshop/activities.ts'
+import type { Slot } from '../../../course/workshop/plan.ts'
+import { MINUTES } from '../../../course/workshop/times.ts'
+import { clockTime, heading, paragraph } from '../../workshop/paper.ts'
+import { pageNotes } from './page-notes.ts'
+import { exerciseNotes, incidentNotes } from './problem-notes.ts'
+import { commandLine, namesOf, placeOf, type Teaching, titleOf } from './teaching.ts'
+
+const ROUTINES = {
+  read: 'Say it in your own words. Then everybody presses enter. Call out the numbers of the lesson and the page, which are at the top of every screen.',
+  goal: 'Leave the words on the projector and let people try. Go to those who show HELP. When most show DONE, press tab and solve it in front of them: the line above the keys says what to press next. Pressing t after the last tip plays the solution.',
+  vote: 'Read the question out. Everybody presses a number, then V, and holds up the screen. Do not say what is right. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The page turns when the run ends. Step back through it with the arrow keys, and ask which step decided it.',
+  puzzle:
+    'Pairs agree on a plan before they press a key. Give the first tip at half time. Then let one pair explain their solution, and another an attempt that failed.',
+  exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${MINUTES.debrief} minutes to compare solutions.`,
+  incident:
+    'Pairs read the evidence and choose a remedy. t gives tips, and the third is the answer. Afterwards, ask which clue gave the cause away.',
+  questions:
+    'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
+} as const
+
+const SITUATIONS = {
+  'All agree':
+    'If the first vote is unanimous, skip the talk with the neighbour. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If all were wrong, step through the run together.',
+  'Catch up':
+    'Every page in these notes has a number such as 1.5, for lesson 1, page 5. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.',
+  Rejoin:
+    'Somebody who has quit pastes the line from the handout again and uses @. Their votes are still there. The projector saves nothing, so start it again and use @ there, too.',
+  Asked:
+    'For questions from the room, ? has more about the page, and / looks up a word. For real products such as MongoDB or PostgreSQL, run this in a second terminal:',
+} as const
+
+const KINDS = {
+  read: 'read',
+  answer: 'read',
+  goal: 'goal',
+  puzzle: 'puzzle',
+  predict: 'vote',
+  questions: 'questions',
+  incidents: 'incident',
+} as const
+
+const note = ([label, text]: readonly [string, string]): string => paragraph(text, `  ${label.padEnd(10)}`)
+
+const notesOnPages = ({ lesson, number, pages, at }: Pages & Slot, { misconceptions }: Teaching): readonly string[] =>
+  pages.map(({ page, position, minutes }, index) =>
+    [
+      paragraph(
+        `Page ${number}.${position}: ${page.title} (${KINDS[page.task.kind]}, ${minutes} min) [${page.id}]`,
+        `${clockTime(at + minutesOf(pages.slice(0, index)))}  `,
+      ),
+      ...(page.code && page.code !== pages[index - 1]?.page.code
+        ? [
+            note([
+              'Locked',
+              `The code is ${page.code}. Call it out when everybody has arrived, and again for anybody who joins later.`,
+            ]),
+          ]
+        : []),
+      ...pageNotes(lesson, labOf(lesson.lab), page, misconceptions).map(note),
+    ].join('\n'),
+  )
+
+const slotNotes = (slot: Slot, teaching: Teaching): readonly string[] => {
+  switch (slot.kind) {
+    case 'lesson':
+      return [
+        paragraph(`Lesson ${slot.number} [${slot.lesson.id}]. The point: ${slot.lesson.recap}`),
+        ...notesOnPages(slot, teaching),
+      ]
+    case 'puzzle':
+      return notesOnPages(slot, teaching)
+    case 'exercise':
+      return [
+        `Everybody presses @, types ${placeOf(slot)} and presses enter. [${slot.exercise.id}]`,
+        exerciseNotes(slot.exercise).map(note).join('\n'),
+        slot.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
+      ]
+    case 'incident':
+      return [
+        commandLine({ ...teaching, lessons: null }, `incident ${slot.number}`),
+        incidentNotes(`${slot.number}`).map(note).join('\n'),
+      ]
+    case 'break':
+      return []
+  }
+}
+
+const aboutCopies = ({ copies }: Teaching): string => {
+  if (copies.length === 0) return ''
+  const renamed = copies.filter(({ isRenamed }) => isRenamed)
+  const rename = renamed.length > 0 ? ` Rename what you hand out: the commands expect ${namesOf(renamed)}.` : ''
+  return ` They also need a copy of ${namesOf(copies)}.${rename} All commands, yours included, are run in the folder that contains ${copies.length > 1 ? 'both' : 'it'}.`
+}
+
+export const notesText = (teaching: Teaching): readonly string[] => {
+  const { what, plan } = teaching
+  const kinds = plan.slots.flatMap((slot): string[] =>
+    'pages' in slot ? slot.pages.map(({ page }) => KINDS[page.task.kind]) : [slot.kind],
+  )
+  return [
+    heading('Notes for the leader', '='),
+    paragraph(
+      `Keep these notes to yourself, because they have the answers. Everybody else needs Node.js, netsplit${kinds.includes('exercise') ? ', an editor' : ''} and the handout.${aboutCopies(teaching)} On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
+    ),
+    commandLine(teaching, `learn ${what} --projector`),
+    paragraph(
+      'It shows either the words or the picture, and tab switches between them. Enter turns the page, and backspace turns it back. The screens are not connected, so everybody turns their own pages. What you do depends on the activity:',
+    ),
+    ...Object.entries(ROUTINES)
+      .filter(([kind]) => kinds.includes(kind))
+      .map(note),
+    heading('When something comes up'),
+    ...Object.entries(SITUATIONS).map(note),
+    commandLine({ ...teaching, lessons: null }, 'atlas'),
+    heading('0:00  Welcome'),
+    note([
+      'Say',
+      'On your screen is a small simulated cluster, and you are going to break it. You will often say first what you expect. Nobody is graded, and wrong guesses are useful.',
+    ]),
+    note([
+      'Do',
+      'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: a letter does something to the cluster, but time only passes after space. Have everybody press # to show DONE, and enter to get back.',
+    ]),
+    ...plan.slots.flatMap(slot => [
+      heading(`${clockTime(slot.at)}  ${titleOf(slot)} (${slot.minutes} min)`),
+      ...slotNotes(slot, teaching),
+    ]),
+    heading(`${clockTime(plan.minutes - MINUTES.closing)}  Closing`),
+    note(['Ask', 'What surprised you? What will you check in your own system?']),
+    ...plan.slots.flatMap(slot => (slot.kind === 'lesson' && !slot.isPart ? note(['Say', slot.lesson.recap]) : [])),
+    note([
+      'Do',
+      'Everybody quits with q and exports their progress, as the handout says. Collect the files in one folder. This shows what to repeat next time:',
+    ]),
+    commandLine(teaching, `class report *.jsonl --about ${what}`),
+  ]
+}

@@ -1,0 +1,76 @@
+import { allLessons, type CourseIndex } from '../catalogue/course.ts'
+import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
+import { CAUSES } from '../incidents/causes.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import type { ChosenCourse } from './chosen-course.ts'
+import { type Group, pageTimes, type TimedPage } from './page-times.ts'
+import { MINUTES, sum } from './times.ts'
+
+/** Consecutive pages of a lesson, or its puzzle. `number` is the lesson's place in the workshop. */
+export interface Pages {
+  readonly kind: 'lesson' | 'puzzle'
+  readonly lesson: Lesson
+  readonly number: number
+  readonly pages: readonly TimedPage[]
+  /** Whether the lesson is split, and these are only some of its pages. */
+  readonly isPart?: boolean
+  readonly minutes: number
+}
+
+/** One row of a run sheet. */
+export type Activity =
+  | Pages
+  | { readonly kind: 'exercise'; readonly exercise: Exercise; readonly number: number; readonly minutes: number }
+  | { readonly kind: 'incident'; readonly number: number; readonly minutes: number }
+  | { readonly kind: 'break'; readonly minutes: number }
+
+export const minutesOf = (parts: readonly { readonly minutes: number }[]): number =>
+  sum(parts.map(({ minutes }) => minutes))
+
+const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): readonly Activity[] =>
+  wanted.flatMap(({ id, minutes }) => {
+    const exercise = course.exercises().find(one => one.id === id)
+    const number = course.index.exercises.findIndex(one => one.id === id) + 1
+    return exercise ? { kind: 'exercise', exercise, number, minutes: minutes + MINUTES.debrief } : []
+  })
+
+/** Each lesson, followed by its puzzle and its exercises. */
+export const agendaOf = (course: ChosenCourse, group: Group): readonly Activity[] => {
+  const exercisesAfter = (id: string): readonly Activity[] =>
+    exercisesOf(
+      course,
+      (course.assigned ?? course.index.exercises).filter(({ after }) => after === id),
+    )
+  const lessons = allLessons(course.index).flatMap(({ id }, at) => {
+    const lesson = course.lesson(id)
+    const timed = pageTimes(lesson, group)
+    const parts = (['lesson', 'puzzle'] as const).flatMap(kind => {
+      const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
+      return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: minutesOf(pages) }
+    })
+    return [...parts, ...exercisesAfter(id)]
+  })
+  return [...exercisesAfter(''), ...lessons]
+}
+
+/** The exercises that need nothing beyond this lesson of the `whole` course, the nearest first. */
+export const exercisesUpTo = (lesson: string, course: ChosenCourse, whole: CourseIndex): readonly Activity[] => {
+  const ids = allLessons(whole).map(({ id }) => id)
+  const known = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
+  return exercisesOf(
+    course,
+    known.flatMap(id => course.index.exercises.filter(({ after }) => after === id)),
+  )
+}
+
+/** The incidents that the pages of an activity offer. */
+export const incidentsIn = (activity: Activity): readonly number[] =>
+  'pages' in activity
+    ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
+    : []
+
+/** The incidents of the game day that are not on the agenda. */
+export const otherIncidents = (agenda: readonly Activity[]): readonly Activity[] =>
+  CAUSES.flatMap((_, at) =>
+    agenda.flatMap(incidentsIn).includes(at + 1) ? [] : { kind: 'incident', number: at + 1, minutes: MINUTES.incident },
+  )

@@ -1,0 +1,170 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { whatToLearn } from '../../src/cli/commands/learn.ts'
+import { attemptText, mistakeTexts } from '../../src/cli/commands/teach/attempt-text.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
+import { incidentOf } from '../../src/course/incidents/incident.ts'
+import { labOf } from '../../src/course/loading/laboratory.ts'
+import { resultOf } from '../../src/tui/incident/incident-state.ts'
+import { orderOf } from '../../src/tui/quiz/quiz-state.ts'
+import { temporary } from '../e2e/tutor.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { netsplit } from './session.ts'
+
+const lesson = bundledCourse.lesson('start/one-click')
+const { puzzle } = labOf(lesson.puzzle)
+const exercise = bundledCourse.exercises().find(({ id }) => id === 'pay-once')
+const lessons = allLessons(bundledCourse.index).map(({ id }) => bundledCourse.lesson(id))
+
+const file = (name, text) => {
+  const path = join(temporary(), name)
+  writeFileSync(path, text)
+  return path
+}
+const workshop = entries => file('monday.yaml', `title: Monday\nlessons: [${entries}]`)
+const unwrapped = text => text.replace(/\s+/g, ' ').trim()
+const printed = async (...argv) => unwrapped((await netsplit(argv)).out)
+
+describe('a workshop file', () => {
+  it('from the manual is planned in its order, with its own time for the exercise', async () => {
+    const [, text] = /```yaml(.*?)```/s.exec(readFileSync('docs/workshop.md', 'utf8'))
+    expect(await printed('teach', file('monday.yaml', text), '--only', 'plan')).toMatch(
+      /code \d{3}.*Puzzle: .* 25 min e1 Exercise: .* min 2\.1 /,
+    )
+  })
+
+  it('moves an exercise behind the lesson above it, and may begin with one', async () => {
+    const name = workshop('{ exercise: register }, { lesson: cap/consistency }, { exercise: pay-once }')
+    const { course, start } = await whatToLearn({ name }, bundledCourse)
+    expect(start).toEqual({ kind: 'exercise', id: 'register' })
+    expect(course.index.exercises).toMatchObject([{ id: 'register' }, { id: 'pay-once', after: 'cap/consistency' }])
+    await expect(whatToLearn({ name, from: 'pay-once', pageName: '2' }, bundledCourse)).rejects.toThrow('has no pages')
+  })
+
+  it.each([
+    ['{ exercise: nope }', 'there is no exercise "nope"'],
+    ['{ exercise: pay-once }, { exercise: pay-once }', 'listed twice'],
+    ['{ exercise: pay-once, lesson: cap/consistency }', 'an entry of its own'],
+    ['{ lesson: cap/consistency, minutes: 5 }', 'only an exercise'],
+    ['{ pages: [1] }', 'names nothing'],
+  ])('with %s is refused', async (entries, says) => {
+    const err = expect.stringMatching(`monday.yaml:2:.*${says}`)
+    expect(await netsplit(['teach', workshop(entries)])).toMatchObject({ exit: 2, err })
+  })
+})
+
+describe('teach', () => {
+  it.each(bundledCourse.index.tracks.map(({ id }) => id))('fits a whole day of %s on one page', async id => {
+    const lines = (await netsplit(['teach', id, '--minutes', '420', '--only', 'plan'])).out.split('\n')
+    expect(lines[0]).toMatch(/^Plan: /)
+    expect(lines.length).toBeLessThanOrEqual(60)
+    expect(lines.filter(line => line.length > 80)).toEqual([])
+  })
+
+  it('hands out the tasks, and keeps the tips and page ids for the notes', async () => {
+    const handout = await printed('teach', lesson.id, '--only', 'handout')
+    const notes = await printed('teach', lesson.id, '--only', 'notes')
+    for (const text of [
+      exercise.task,
+      ...Object.values(exercise.rules),
+      puzzle.say,
+      ...puzzle.steps.map(({ say }) => say),
+    ])
+      expect(handout).toContain(unwrapped(text))
+    for (const text of [
+      ...exercise.tips,
+      ...puzzle.tips,
+      incidentOf('1').cause.say,
+      ...lesson.pages.map(({ id }) => `[${id}]`),
+    ]) {
+      expect(notes).toContain(text)
+      expect(handout).not.toContain(text)
+    }
+  })
+
+  it('never lists the winning moves as a mistake', () => {
+    const untimed = text => text.replace(/, (at once|then|\d+ ms later)/g, ',')
+    const mistakes = lessons.flatMap(one =>
+      one.pages.flatMap(page => {
+        const lab = labOf(page.task.kind === 'puzzle' ? one.puzzle : one.lab)
+        const goals = lab.puzzle ? [lab.puzzle] : lab.goals.filter(({ id }) => page.task.goals?.includes(id))
+        return goals.flatMap(goal =>
+          mistakeTexts(lab, page, goal).map(text => [text, `${attemptText(lab, page, goal.solution)}. `].map(untimed)),
+        )
+      }),
+    )
+    expect(mistakes.filter(([text, winning]) => text.startsWith(winning))).toEqual([])
+    expect(mistakes.some(([text]) => text.includes('at the wrong time'))).toBe(true)
+  })
+})
+
+describe('class report', () => {
+  const exported = (name, ...happenings) =>
+    file(
+      `${name}.jsonl`,
+      happenings.map((one, at) => JSON.stringify({ ...one, id: name + at, at: new Date(at), v: 1 })).join('\n'),
+    )
+  const report = async (...files) =>
+    JSON.parse((await netsplit(['class', 'report', ...files, '--names', '--format', 'json'])).out)
+  const only = (...names) => ({ count: names.length, names })
+
+  it('names the rule that stopped people, even if they did no lesson', async () => {
+    const judged = (name, ...rules) =>
+      exported(name, ...rules.map(rule => ({ kind: 'exercise-judged', exercise: exercise.id, rule })))
+    const files = [judged('a', 'once', null, 'once'), judged('b', 'slip', 'once'), judged('c', 'foreign')]
+    expect((await report(...files)).exercises).toMatchObject([
+      {
+        passed: only('a'),
+        notPassed: only('b', 'c'),
+        rules: [
+          { id: 'once', stopped: only('b'), everBroken: only('a', 'b') },
+          { id: 'slip', stopped: only() },
+        ],
+      },
+    ])
+    expect(await printed('class', 'report', ...files)).toContain(`"${exercise.rules.once}." Stopped: 1.`)
+  })
+
+  it('shows puzzles and incidents', async () => {
+    const incident = incidentOf('2')
+    const solved = (tips, ...attempts) => ({
+      kind: 'incident-solved',
+      lesson: 'incidents',
+      incident: '2',
+      result: resultOf({ outage: { incident }, seen: [], tips, attempts }),
+    })
+    const opened = { kind: 'position', lesson: lesson.id, page: lesson.pages.at(-1).id }
+    const files = [
+      exported(
+        'a',
+        opened,
+        { kind: 'puzzle-solved', lesson: lesson.id, moves: 4, code: '' },
+        solved(0, incident.cause),
+      ),
+      exported('b', opened, solved(2, incident.cause, incidentOf('1').cause), { ...solved(0), incident: 'foreign' }),
+    ]
+    expect(await report(...files)).toMatchObject({
+      puzzles: [{ solved: only('a'), unsolved: only('b'), fewestMoves: 4 }],
+      incidents: [
+        { id: '2', solved: only('a', 'b'), firstTry: only('a'), wrongCause: only('b'), neededTips: only('b') },
+      ],
+    })
+    expect(await printed('class', 'report', ...files)).toMatch(/Puzzles.*Fewest moves: 4.*Incident 2: .*Solved: 2/)
+  })
+
+  it('numbers a line of code by the key that chooses it', async () => {
+    const [{ id, item, choice, key }] = lessons.flatMap(({ id, quiz }) =>
+      quiz
+        .filter(({ kind }) => kind === 'line')
+        .flatMap(item =>
+          orderOf(item).flatMap((choice, at) =>
+            item.options[choice].right || item.options[choice].line === at + 1 ? [] : { id, item, choice, key: at + 1 },
+          ),
+        ),
+    )
+    const answer = { kind: 'choices', choices: [choice] }
+    const answered = { kind: 'answered', lesson: id, item: item.id, answer, right: false, certainty: 2, attempt: 1 }
+    expect(await printed('class', 'report', exported('a', answered))).toContain(`"line ${key}: `)
+  })
+})
