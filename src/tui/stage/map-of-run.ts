@@ -145,13 +145,14 @@ const cardOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards'])
   const { lab, event } = session
   const view = withUnread(viewWithClock(session, id), session, id)
   const trouble = troubleOf(session, id)
+  const status = session.status(id)
   // A dead machine shows nothing of what it holds.
   const lines = trouble === 'down' ? tidied([lab.words.down ?? '']) : linesOf(lab, id, view, cards)
   return {
     id,
     name: id,
     spot: lab.map[id] ?? { x: 0.5, y: 0.5 },
-    lines: lines.length > 0 ? lines : [STATUS_WORDS[session.status(id)]],
+    lines: lines.length > 0 ? lines : [sanitizeLine(lab.words[status] || STATUS_WORDS[status])],
     leads: view.authority !== undefined,
     trouble,
     fresh: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,

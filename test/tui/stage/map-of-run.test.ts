@@ -35,6 +35,12 @@ test('a card leaves out a line about something that the machine does not have ye
   expect(linesOfN1({ 'no x': 'not\nset' })?.slice(1)).toEqual(['x is not', 'set'])
 })
 
+test('a lab can say in its own words that a card is empty', () => {
+  const words = { nothing: '', up: 'no posts' }
+  const lab = resolveLab({ ...raftDefinition, cards: { store: ['{x}'] }, words }, registry)
+  expect(mapOfRun(stageLab(lab)).cards.find(({ id }) => id === 'n1')?.lines).toEqual(['no posts'])
+})
+
 test('a lab can say in its own words what somebody has read', () => {
   const lab = resolveLab({ ...raftDefinition, words: { reads: 'gets' } }, registry)
   const choice = parseSetup('write(alice x 5)@600 read(alice x)@1000', lab.names)
