@@ -42,6 +42,12 @@ describe('a workshop file', () => {
     await expect(whatToLearn({ name, from: 'pay-once', pageName: '2' }, bundledCourse)).rejects.toThrow('has no pages')
   })
 
+  it('may have only exercises', async () => {
+    const name = workshop('{ exercise: pay-once }')
+    expect((await whatToLearn({ name }, bundledCourse)).course.index.tracks).toEqual([])
+    expect(await printed('teach', name)).toMatch(/^Plan: Monday.* 0:05 \d+ min e1 Exercise/)
+  })
+
   it.each([
     ['{ exercise: nope }', 'there is no exercise "nope"'],
     ['{ exercise: pay-once }, { exercise: pay-once }', 'listed twice'],

@@ -47,6 +47,7 @@ it.each([' ', 'one\ntwo'])('--launch %j is refused', line => {
   expect(outcome).toMatchObject({ code: 2, out: '', err: expect.stringContaining('--launch takes') })
 })
 
+// cspell:ignore урок
 it.each([
   ['monday.yaml', 'monday.yaml'],
   ["Bob's day (1).yaml", "Bob's day (1).yaml"],

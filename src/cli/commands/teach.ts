@@ -53,7 +53,7 @@ export const teachCommand = defineCommand({
       )
     }
     const teaching: Teaching = {
-      title: tracks.map(({ title }) => title).join(', '),
+      title: course.title ?? tracks.map(({ title }) => title).join(', '),
       plan,
       misconceptions,
       launch,

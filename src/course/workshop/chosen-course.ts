@@ -30,6 +30,8 @@ type Entry = z.infer<typeof entrySchema>
 type Complaint = (key: string, sentence: string) => ContentError
 
 export interface ChosenCourse extends Course {
+  /** Only for a workshop file, which has no track if it names only exercises. */
+  readonly title?: string
   /** Only for a workshop file: the exercises that it names. `after` is the lesson above each, or empty if there is none. */
   readonly assigned?: readonly ExerciseSummary[]
 }
@@ -37,7 +39,10 @@ export interface ChosenCourse extends Course {
 /** A course that lists only these lessons. The gallery and run codes still find the others. */
 const courseWith = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
-  index: { ...course.index, tracks: [{ id: 'workshop', title, lessons: lessons.map(summaryOf) }] },
+  index: {
+    ...course.index,
+    tracks: lessons.length === 0 ? [] : [{ id: 'workshop', title, lessons: lessons.map(summaryOf) }],
+  },
   lesson: id => lessons.find(lesson => lesson.id === id) ?? course.lesson(id),
 })
 
@@ -104,7 +109,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     return { ...lesson, pages }
   })
   const exercises = assigned.length > 0 ? assigned : course.index.exercises
-  return { ...courseWith({ ...course, index: { ...course.index, exercises } }, title, chosen), assigned }
+  return { ...courseWith({ ...course, index: { ...course.index, exercises } }, title, chosen), title, assigned }
 }
 
 /** A single lesson may lie anywhere, so its id comes from the file and not from the folder. */

@@ -65,15 +65,15 @@ const withBreaks = (
   room: number,
 ): readonly Activity[] => {
   const ends = activities.map((_, at) => minutesOf(activities.slice(0, at + 1)))
-  const gaps = breaks.map((_, at) => {
+  const inner = [...ends.keys()].slice(0, Math.max(1, ends.length - 1))
+  const gaps: number[] = []
+  for (const at of breaks.keys()) {
     const due = (room * (at + 1)) / (breaks.length + 1)
-    const distances = ends
-      .map((end, gap) =>
-        activities[gap + 1]?.kind === 'puzzle' && gap + 2 < ends.length ? Infinity : Math.abs(end - due),
-      )
-      .slice(0, Math.max(1, ends.length - 1))
-    return due > minutesOf(activities) ? -1 : distances.indexOf(Math.min(...distances))
-  })
+    const cost = (gap: number): number =>
+      Math.abs((ends[gap] ?? 0) - due) + (activities[gap + 1]?.kind === 'puzzle' ? room : 0)
+    const [best] = inner.filter(gap => !gaps.includes(gap)).sort((a, b) => cost(a) - cost(b))
+    if (best !== undefined && due <= minutesOf(activities)) gaps.push(best)
+  }
   return activities.flatMap((one, at) => [one].concat(breaks[gaps.indexOf(at)] ?? []))
 }
 
