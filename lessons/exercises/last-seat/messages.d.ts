@@ -1,0 +1,4 @@
+export interface Messages {
+  /** From a customer to any office. Each customer asks once. */
+  book: { body: { customer: string }; answer: { booked: boolean } }
+}

@@ -1,0 +1,26 @@
+// breaks: once
+// Counts a no as a vote.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function office(machine: Machine<Messages>) {
+  let holder: string | undefined
+
+  function hold(customer: string) {
+    holder ??= customer
+    machine.show(`for ${holder}`)
+    return holder === customer ? 'yes' : 'no'
+  }
+
+  machine.on('hold', ({ customer }) => hold(customer))
+
+  machine.on('book', async ({ customer }) => {
+    const votes = [hold(customer)]
+    for (const peer of machine.peers) {
+      try {
+        votes.push(await machine.call(peer, 'hold', { customer }))
+      } catch {}
+    }
+    return { booked: votes.length >= 2 }
+  })
+}
