@@ -1,0 +1,84 @@
+import { FIRST_PAGE } from './machines'
+import type { Call, Day, Random, Rules, Run } from './netsplit-judge'
+
+const TEXTS = ['pizza', 'soup', 'curry', 'tacos', 'rice', 'pasta', 'salad', 'fish', 'stew', 'pie']
+
+export function day(random: Random): Day {
+  const gapMs = random.pick([0, 300, 1200])
+  const requests = TEXTS.slice(0, random.int(3, 10)).map((text, index) => {
+    const to = random.pick(['web1', 'web2'])
+    const action =
+      index === 0 || random.chance(0.3) ? { type: 'save', body: { to, text } } : { type: 'load', body: { to } }
+    return { by: random.pick(['alice', 'alice', 'bob']), ...action, atMs: index * gapMs }
+  })
+  const lagMs = random.pick([300, 1500, 5000])
+  return {
+    requests,
+    faults: [
+      { kind: 'delay', type: 'update', from: ['primary'], chance: random.pick([0.5, 1]), byMs: [lagMs / 2, lagMs] },
+    ],
+  }
+}
+
+const userCalls = (run: Run) => run.calls.filter(({ from }) => from === 'alice' || from === 'bob')
+const answered = (run: Run, type: string) => userCalls(run).filter(call => call.type === type && call.outcome === 'ok')
+const textOf = (call: Call): string => (call.type === 'save' ? call.body : call.answer).text
+
+const pagesOn = (run: Run, machine: string, untilMs: number): (typeof FIRST_PAGE)[] => [
+  FIRST_PAGE,
+  ...run.notes.filter(({ by, atMs }) => by === machine && atMs <= untilMs).map(({ data }) => data),
+]
+
+/** The version that a call saved or loaded, or 0 if the primary never had its text. */
+const versionOf = (run: Run, call: Call) =>
+  pagesOn(run, 'primary', run.endMs).find(({ text }) => text === textOf(call))?.version ?? 0
+
+const earlierCalls = (run: Run, call: Call) =>
+  run.calls.filter(({ from, atMs, outcome }) => from === call.from && atMs < call.atMs && outcome === 'ok')
+
+function allowedMs(run: Run, call: Call) {
+  if (call.type === 'save') return 1000
+  const { version } = pagesOn(run, 'replica', call.atMs).at(-1)!
+  return earlierCalls(run, call).some(earlier => versionOf(run, earlier) > version) ? 10_000 : 100
+}
+
+export const rules: Rules = {
+  own(run) {
+    for (const load of answered(run, 'load')) {
+      const save = earlierCalls(run, load).find(
+        call => call.type === 'save' && versionOf(run, call) > versionOf(run, load),
+      )
+      if (save)
+        return { atMs: load.endMs, text: `The user who saved "${textOf(save)}" gets the older "${textOf(load)}"` }
+    }
+  },
+
+  fresh(run) {
+    for (const load of answered(run, 'load')) {
+      const page = pagesOn(run, 'replica', load.atMs).at(-1)!
+      if (textOf(load) !== page.text && versionOf(run, load) < page.version)
+        return {
+          atMs: load.endMs,
+          text: `${load.to} answers "${textOf(load)}", but the replica already has "${page.text}"`,
+        }
+    }
+  },
+
+  saved(run) {
+    for (const { body, endMs } of answered(run, 'save'))
+      if (!pagesOn(run, 'primary', endMs!).some(({ text }) => text === body.text))
+        return { atMs: endMs, text: `"${body.text}" is confirmed, but the primary does not have it` }
+  },
+
+  fast(run) {
+    for (const call of userCalls(run)) {
+      const { to, type, atMs, endMs, outcome } = call
+      if (endMs === null) continue
+      if (outcome !== 'ok') return { atMs: endMs, text: `${to} does not complete the ${type}` }
+      const limitMs = allowedMs(run, call)
+      const why = type === 'load' ? 'although the replica is new enough for this user' : 'but the limit is 1 s'
+      if (endMs - atMs > limitMs)
+        return { atMs: endMs, text: `The ${type} takes ${Math.ceil(endMs - atMs)} ms, ${why}` }
+    }
+  },
+}

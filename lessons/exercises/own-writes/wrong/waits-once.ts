@@ -1,0 +1,20 @@
+// breaks: own
+// Guesses how far the replica lags.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function web(machine: Machine<Messages>) {
+  machine.on('save', async ({ text }) => {
+    const { version } = await machine.call('primary', 'put', { text })
+    return { cookie: version }
+  })
+
+  machine.on('load', async ({ cookie = 0 }) => {
+    let page = await machine.call('replica', 'get', {})
+    if (page.version < cookie) {
+      await machine.sleep(700)
+      page = await machine.call('replica', 'get', {})
+    }
+    return { text: page.text }
+  })
+}
