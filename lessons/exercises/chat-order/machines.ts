@@ -1,0 +1,21 @@
+import type { Messages } from './messages'
+import type { Machine, World } from './netsplit'
+
+export function user(machine: Machine<Messages>, world: World) {
+  const options = { timeoutMs: 105 }
+
+  async function read(to: string) {
+    const answer = await machine.call(to, 'read', {}, options).catch(() => ({ texts: [] }))
+    world.expect(answer, { texts: 'array' })
+    if (answer.texts.some(text => typeof text !== 'string'))
+      world.complain('"texts" must be an array of strings; answer with only the text of each post.')
+    if (answer.texts.length > 0) world.note('read', { texts: answer.texts.join(' / ') })
+  }
+
+  world.on('read', ({ to }) => read(to))
+  world.on('post', async ({ to, text }) => {
+    await read(to)
+    machine.show(text)
+    await machine.call(to, 'post', { text }, options).catch(() => machine.show('no answer'))
+  })
+}

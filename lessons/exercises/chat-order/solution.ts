@@ -1,0 +1,27 @@
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function chat(machine: Machine<Messages>) {
+  type Post = { text: string; time: number; by: string }
+  const posts: Post[] = []
+  // The highest time that this server has seen.
+  let clock = 0
+
+  function insert(post: Post) {
+    clock = Math.max(clock, post.time)
+    posts.push(post)
+    posts.sort((a, b) => a.time - b.time || a.by.localeCompare(b.by))
+    machine.show(posts.map(({ text }) => text).join('\n'))
+  }
+
+  machine.on('post', ({ text }) => {
+    const post = { text, time: clock + 1, by: machine.id }
+    insert(post)
+    for (const peer of machine.peers) machine.send(peer, 'copy', post)
+    return {}
+  })
+
+  machine.on('copy', post => insert(post))
+
+  machine.on('read', () => ({ texts: posts.map(({ text }) => text) }))
+}
