@@ -1,0 +1,115 @@
+import type { Day, Fault, Random, Rules, Run } from './netsplit-judge'
+
+const REACT_MS = 2000
+const RECOVER_MS = 10_000
+/** The time from a visitor to the shop and back. */
+const TRIP_MS = 10
+
+const series = (fromMs: number, length: number, gapMs: number) =>
+  Array.from({ length }, (_, index) => fromMs + index * gapMs)
+
+function outage(random: Random, atMs: number, seconds: number): Fault {
+  return {
+    kind: 'event',
+    machines: ['ratings'],
+    type: 'outage',
+    body: { seconds, hangs: random.chance(0.7) },
+    atMs,
+    forMs: seconds * 1000,
+  }
+}
+
+function dayOf(random: Random, times: number[], faults: Fault[]): Day {
+  const requests = times.map((atMs, index) => ({
+    by: index % 2 ? 'bob' : 'alice',
+    type: 'page',
+    body: { product: `book-${index + 1}` },
+    atMs,
+  }))
+  return { setup: { workMs: random.pick([0, 0, 280]) }, requests, faults }
+}
+
+/** Enough pages to open a breaker, and later a crowd that tests it. */
+const crowd = (random: Random, atMs: number) => [
+  ...series(atMs + 10, 5, random.pick([20, 200])),
+  ...series(atMs + random.pick([3000, 5000, 11_200]), 4, random.pick([0, 20, 200])),
+]
+
+const recovery = (endMs: number) => [endMs + RECOVER_MS, ...series(endMs + RECOVER_MS + 1100, 2, 0)]
+
+export const goodDay = (random: Random): Day => dayOf(random, series(10, 8, random.pick([0, 400])), [])
+
+const oneOutage = (random: Random) => dayOf(random, [...crowd(random, 0), ...recovery(12_000)], [outage(random, 0, 12)])
+
+const twoOutages = (random: Random) =>
+  dayOf(
+    random,
+    [...series(10, 5, 20), ...recovery(2000), ...crowd(random, 15_000), ...recovery(27_000)],
+    [outage(random, 0, 2), outage(random, 15_000, 12)],
+  )
+
+/** Finds pauses that grow without a limit. */
+const longOutage = (random: Random) =>
+  dayOf(random, [...series(10, 5, 20), ...series(4000, 7, 9000), ...recovery(59_000)], [outage(random, 0, 59)])
+
+/** Finds breakers that open too easily. */
+const flakyDay = (random: Random) =>
+  dayOf(random, series(10, 17, 320), [{ kind: 'event', machines: ['ratings'], type: 'flaky' }])
+
+export const day = (random: Random): Day =>
+  random.pick([goodDay, oneOutage, oneOutage, oneOutage, twoOutages, longOutage, flakyDay])(random)
+
+const outagesOf = (run: Run) => run.faults.filter(({ kind, atMs, endMs }) => kind === 'event' && endMs > atMs)
+const callsOf = (run: Run) => run.messages.filter(({ to }) => to === 'ratings')
+
+/** The first event that is the third within a second, at a time when the breaker should be open. */
+function oneTooMany<Event extends { atMs: number }>(run: Run, events: Event[]) {
+  for (const { atMs, endMs } of outagesOf(run)) {
+    const fifth = callsOf(run).filter(call => call.atMs >= atMs)[4]
+    if (!fifth) continue
+    const late = events.filter(event => event.atMs > fifth.atMs + REACT_MS && event.atMs < endMs - TRIP_MS)
+    const third = late.find((event, index) => index >= 2 && Math.round(event.atMs - late[index - 2].atMs) < 1000)
+    if (third) return third
+  }
+}
+
+function isRecovering(run: Run, page: Run['requests'][number]) {
+  return outagesOf(run).some(({ atMs, endMs }) => {
+    const next = run.requests.find(other => other.atMs >= endMs + RECOVER_MS)
+    return atMs <= page.endMs! && (!next || page.atMs <= next.atMs + 1000)
+  })
+}
+
+export const rules: Rules = {
+  spares(run) {
+    const call = oneTooMany(run, callsOf(run))
+    return (
+      call && { atMs: call.atMs, text: 'Five calls have failed, and shop still calls ratings three times in a second' }
+    )
+  },
+
+  fast(run) {
+    const page = oneTooMany(
+      run,
+      run.requests.filter(({ atMs, endMs }) => endMs! - atMs > 100 + TRIP_MS),
+    )
+    return page && { atMs: page.endMs, text: 'Five calls have failed, and three pages in a second still have to wait' }
+  },
+
+  stars(run) {
+    const asked = run.calls.filter(({ to }) => to === 'ratings')
+    for (const page of run.requests) {
+      const { body, result, endMs } = page
+      const calls = asked.filter(call => call.body.product === body.product)
+      if (typeof result === 'number' && !calls.some(({ answer }) => answer?.stars === result))
+        return { atMs: endMs, text: `The stars of ${body.product} are not from ratings; use null if you have none` }
+      if (result === null && !calls.some(({ outcome }) => outcome === 'refused') && !isRecovering(run, page))
+        return { atMs: endMs, text: `${body.product} has no stars, although ratings works` }
+    }
+  },
+
+  answered(run) {
+    const page = run.requests.find(({ result }) => result === undefined)
+    return page && { atMs: page.endMs, text: `The visitor gets no page for ${page.body.product}` }
+  },
+}

@@ -1,0 +1,27 @@
+// Probes in the background while it is open, so that no visitor waits for a trial.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function shop(machine: Machine<Messages>) {
+  let failures = 0
+  let probing: Promise<void> | undefined
+  const ask = (product: string) => machine.call('ratings', 'rating', { product }, { timeoutMs: 400 }).catch(() => null)
+
+  async function probe() {
+    let pauseMs = 1000
+    do {
+      pauseMs = Math.min(2 * pauseMs, 8000)
+      await machine.sleep(pauseMs)
+    } while (!(await ask('probe')))
+    failures = 0
+    probing = undefined
+  }
+
+  machine.on('page', async ({ product }) => {
+    if (probing) return { stars: null }
+    const answer = await ask(product)
+    failures = answer ? 0 : failures + 1
+    if (failures >= 5) probing ??= probe()
+    return answer ?? { stars: null }
+  })
+}
