@@ -1,0 +1,53 @@
+title: OK means saved
+about: A store says OK, crashes, and has lost the write. Say only what a crash cannot take back.
+order: 8
+after: failures/crash
+minutes: 10
+
+task: |
+  You run the store. Clients call put { key, value } (two strings; answer {}) and get { key } (answer { value }, null for a new key). They do not retry.
+
+  Once you have confirmed a value or shown it to a reader, it must stay until another put replaces it. Puts that overlap may take effect in either order. A put without an answer may be lost, and one that you refuse must have no effect.
+
+  Answer within 5 s, unless you crash in the meantime.
+
+  What can go wrong:
+  - The store can crash at any moment, and more than once. It restarts with only what machine.disk.sync() had finished saving.
+  - This disk is slow, so other requests arrive during a sync.
+
+machines:
+  alice: { runs: client, client: true, at: store }
+  bob: { runs: client, client: true, at: store }
+  store: { runs: solution }
+
+latencyMs: [2, 4]
+syncMs: 250
+settleMs: 10
+
+rules:
+  kept: A confirmed write is never lost
+  stable: What a reader saw is never taken back
+  answered: The store answers while it is up
+
+starter: { breaks: kept }
+
+story:
+  call put: "{from} puts {key} = {value}"
+  answer put: "store tells {to} OK"
+  call get: "{from} asks for {key}"
+  answer get: "store answers {to}: {value}"
+
+keys:
+  - { key: c, label: crash store, fault: { kind: crash, machine: store, forMs: 100 } }
+
+tips:
+  - Where is the value at the moment when the store says OK? Syncing more often only makes that gap shorter.
+  - Await machine.disk.sync() before you confirm a put. Then think about a get that arrives during that sync.
+  - disk.get also returns values that are not synced yet. Serve readers from a copy in memory, and update it only after the sync.
+
+reasons: |
+  The store writes ahead: first to its log on disk, then the sync, and only then to the memory that readers see. A crash before the sync loses a write that nobody has heard of. After the sync, the restart replays it from the log.
+
+  An answer to a reader is as much a promise as an OK to a writer, so neither may get ahead of the disk.
+
+  A real store also takes checkpoints to keep the log short, and lets many writes share one sync, which is called group commit.

@@ -1,0 +1,100 @@
+import type { Call, Day, Fault, Random, Request, Rules, Run } from './netsplit-judge'
+
+const VALUES = ['red', 'blue', 'green', 'pink', 'grey', 'gold', 'white', 'black']
+
+const put = (key: string, value: string, atMs: number): Request => ({
+  by: 'alice',
+  type: 'put',
+  body: { key, value },
+  atMs,
+})
+const get = (key: string, atMs = 0): Request => ({ by: 'bob', type: 'get', body: { key }, atMs })
+
+function busyDay(random: Random): Day {
+  const keys = random.pick([['door'], ['door', 'roof']])
+  const gapMs = random.pick([20, 100, 400])
+  const requests = VALUES.slice(0, random.int(2, 8)).map((value, index) =>
+    index === 0 || random.chance(0.6)
+      ? put(random.pick(keys), value, index * gapMs)
+      : get(random.pick(keys), index * gapMs),
+  )
+  const faults = Array.from(
+    { length: random.int(1, 2) },
+    (): Fault => ({
+      kind: 'crash',
+      machine: 'store',
+      after: random.pick(['answer', 'answer', 'answer', 'write', 'sync', undefined]),
+      atMs: random.int(0, requests.length * gapMs),
+      forMs: 50,
+    }),
+  )
+  return { requests, faults, finalRequests: keys.map((key, index) => get(key, 20 * index)) }
+}
+
+/** A write arrives during another request, and the store crashes after answering. It finds answers that rely on an earlier sync. */
+function overlap(random: Random): Day {
+  const first = random.pick([get('door'), put('roof', 'red', 0)])
+  return {
+    requests: [first, put('door', 'blue', random.int(20, 200))],
+    faults: [{ kind: 'crash', machine: 'store', after: 'answer', type: first.type, forMs: 50 }],
+    finalRequests: [get('door')],
+  }
+}
+
+/** A write in each of two lives. It finds a recovery that goes on to overwrite old data. */
+function twoCrashes(random: Random): Day {
+  return {
+    requests: [put('door', 'red', 0), put('roof', 'blue', random.int(1500, 2000))],
+    faults: [{ kind: 'crash', machine: 'store', after: 'answer', times: 2, untilMs: 8000, forMs: 50 }],
+    finalRequests: [get('door'), get('roof', 20)],
+  }
+}
+
+export const day = (random: Random): Day =>
+  random.pick([busyDay, busyDay, busyDay, overlap, overlap, twoCrashes])(random)
+
+const clientCalls = (run: Run) => run.calls.filter(({ from }) => from !== 'store')
+const contentOf = (call: Call) => (call.type === 'put' ? call.body : call.answer)?.value
+const precedes = (first: Call, second: Call) => first.outcome === 'ok' && first.endMs! < second.atMs
+
+/** Finds a read that is older than what an earlier call of this type has promised. */
+function setback(run: Run, type: string, verb: string) {
+  const calls = clientCalls(run)
+  for (const read of calls.filter(call => call.type === 'get' && call.outcome === 'ok')) {
+    const { key } = read.body
+    const putOf = (call: Call) => calls.find(({ body }) => body.key === key && body.value === contentOf(call))
+    const source = putOf(read)
+    for (const earlier of calls.filter(call => call.type === type && call.body.key === key && precedes(call, read))) {
+      const promised = putOf(earlier)
+      if (promised && (!source || precedes(source, promised)))
+        return {
+          atMs: read.endMs,
+          text: `store ${verb} ${key} = ${contentOf(earlier)}, but now it answers ${contentOf(read)}`,
+        }
+    }
+  }
+}
+
+export const rules: Rules = {
+  kept: run => setback(run, 'put', 'confirmed'),
+
+  stable: run =>
+    setback(run, 'get', 'showed a reader') ??
+    (setback(run, 'put', 'confirmed')
+      ? undefined
+      : run.linearizable(
+          clientCalls(run).map(call => ({
+            call,
+            kind: call.type === 'put' ? 'write' : 'read',
+            key: call.body.key,
+            value: contentOf(call),
+          })),
+        )),
+
+  answered(run) {
+    const failed = clientCalls(run).find(
+      call => call.outcome !== 'ok' && !run.faults.some(({ atMs, endMs }) => atMs <= call.endMs! && endMs >= call.atMs),
+    )
+    return failed && { atMs: failed.endMs, text: `store is up, but does not complete the ${failed.type}` }
+  },
+}

@@ -1,0 +1,16 @@
+// Keeps nothing in memory. A reader waits until what it found is durable.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function store(machine: Machine<Messages>) {
+  machine.on('put', async ({ key, value }) => {
+    machine.disk.set(key, value)
+    await machine.disk.sync()
+    return {}
+  })
+  machine.on('get', async ({ key }) => {
+    const value = machine.disk.get(key) ?? null
+    await machine.disk.sync()
+    return { value }
+  })
+}

@@ -1,0 +1,16 @@
+// breaks: stable
+// Shows readers a value that is not synced yet.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function store(machine: Machine<Messages>) {
+  machine.on('put', async ({ key, value }) => {
+    machine.disk.set(key, value)
+    await machine.disk.sync()
+    return {}
+  })
+  machine.on('get', async ({ key }) => {
+    const value = machine.disk.get(key) ?? null
+    return { value }
+  })
+}
