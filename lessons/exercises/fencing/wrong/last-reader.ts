@@ -1,0 +1,26 @@
+// breaks: serves
+// Lets a late read take the turn from the holder.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function storage(machine: Machine<Messages>) {
+  let stored = ''
+  let highest = 0
+
+  function fence(token: number) {
+    if (token !== highest) throw machine.refuse('stale')
+    highest = token
+  }
+
+  machine.on('read', ({ token }) => {
+    highest = token
+    return { text: stored }
+  })
+
+  machine.on('write', ({ token, text }) => {
+    fence(token)
+    stored = text
+    machine.show(stored)
+    return {}
+  })
+}
