@@ -274,7 +274,9 @@ const fire = (state: Node, timer: Timer, out: Out): void => {
     out.note('suspect', { node: subject })
   } else {
     const record = disk.unacknowledged[subject]
-    if (record !== undefined && memory.config.retransmitMs > 0) ship(memory, record, true, out)
+    if (record === undefined || memory.config.retransmitMs === 0) return
+    out.note('resends', { op: record.op })
+    ship(memory, record, true, out)
   }
 }
 

@@ -43,6 +43,13 @@ test('the checksum is CRC-32 as IEEE 802.3 has it', () => {
   expect(crc32('')).toBe(0)
 })
 
+test('the sender notes each retry, but not the first attempt', () => {
+  const run = omit(shipping(all), 'n2', 'receive', 1)
+  const op = write(run)
+  run.run(150)
+  expect(run.notes('resends')).toEqual(Array(2).fill({ node: 'app', data: { op } }))
+})
+
 describe('fire and forget', () => {
   test('a record is done as soon as it is sent, and an omission on either side loses it silently', () => {
     for (const [node, direction] of [
