@@ -49,9 +49,18 @@ export const readRates = ({ series, intervalUs }: RatesView): readonly string[] 
 
 const TALLEST = 5
 
+/** Stops the scrolling half a width after the last event, so that a long idle stretch does not leave an empty chart. */
+const withoutIdleTail = (view: RatesView, width: number): RatesView => {
+  const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
+  const excess = Math.min(idle - Math.floor(width / 2), view.begun - Math.max(width, view.planned))
+  if (excess <= 0) return view
+  const series = view.series.map(one => ({ ...one, counts: one.counts.slice(0, -excess) }))
+  return { ...view, begun: view.begun - excess, series }
+}
+
 /** A column chart for each series, above one time axis. It scrolls when the run outgrows the width. */
 export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
-  const { series, begun, planned, intervalUs } = view
+  const { series, begun, planned, intervalUs } = withoutIdleTail(view, width)
   const slots = Math.min(width, KEPT_INTERVALS, Math.max(planned, begun))
   const first = Math.max(0, begun - slots)
   const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-slots)))

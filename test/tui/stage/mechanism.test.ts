@@ -122,6 +122,13 @@ describe('rates', () => {
     expect(readBars(barsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
   })
 
+  test('stay in view long after the last request', () => {
+    const load = { clients: ['alice'], ratePerS: 4, every: 'even' as const, mix: { read: 1 }, keys: ['x'], count: 8 }
+    const running = runOf({ ...loners, workloads: { load }, charts: chartOf('ok of alice') }, 74_000)
+    expect(running.session.nowUs).toBe(74e6)
+    expect(picture(running, 'bars chart=load')).toMatch(/█ *\n0 s ─+ peak 4 a second/)
+  })
+
   test.each(['operations', 'ok', 'unserved', 'calls of n1', 'messages of n1', 'lost'])(
     'of %s add up to the measure, also after going back',
     measure => {
