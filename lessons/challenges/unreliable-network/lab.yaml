@@ -24,16 +24,16 @@ story:
   answered append: "The phone gets the ack for {value}"
   unanswered: "The phone gives up on song {value}"
   applied: "The speaker queues {value}"
-  lost answer: "The speaker's ack is lost"
-  lost request: "A song is lost on the way"
-  cannot reach: "Nothing gets through any more"
+  lost answer: "The ack for {value} is lost"
+  lost request: "Song {value} is lost on the way"
+  cannot reach: "The connection breaks"
   connection broken: "The phone opens a new connection"
   duplicate recognised: "The speaker has {value} already"
   held back: "The speaker holds {value} back"
   duplicate-applied: A song is queued again
   out-of-order: The songs are in the wrong order
   late answer: ""
-  asks again: "Timeout: the phone retries"
+  asks again: "Timeout: the phone retries {value}"
 keys:
   w: { do: append(alice songs A) append(alice songs B)@100 append(alice songs C)@200, label: send ABC }
   x:
@@ -156,7 +156,7 @@ goals:
       - { do: w@200, because: "Nothing happened to any message." }
       - { do: c@100 w@200, because: "The duplicate arrives right behind the song." }
   - id: straight
-    say: The queue is right after all
+    say: Survive both faults
     steps:
       - { say: a song was late, when: did release }
       - { say: an ack was lost, when: measure lost of speaker >= 1 }

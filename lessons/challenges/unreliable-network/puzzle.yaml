@@ -23,7 +23,7 @@ story:
   passed over a missing number: The TV stops waiting for A
   duplicate dropped: A arrives too late
   duplicate recognised: ""
-  asks again: "Timeout: the studio retries"
+  asks again: "Timeout: the studio retries {value}"
   refused-at-live-node: ""
 keys:
   w: { do: append(studio captions A) append(studio captions B)@10 append(studio captions C)@20, label: send ABC }

@@ -1,7 +1,7 @@
 items:
   - id: payment-times-out
     kind: single
-    stem: A payment times out. Each server deduplicates by the sequence numbers that it has seen. What gets it paid exactly once?
+    stem: A payment times out at one server. Each server deduplicates by the sequence numbers that it has seen. What gets it paid exactly once?
     misconceptions: [no-answer-means-not-done, tcp-is-enough, retry-is-harmless]
     options:
       - say: Retry it with the next free number.
@@ -10,7 +10,7 @@ items:
       - say: Retry it at another server.
         why: The first server may have done it already, and the second one does not know that.
         misconception: retry-is-harmless
-      - say: Retry it with the same number.
+      - say: Resend it there unchanged.
         right: true
         why: If the payment was made, the server knows its number and only repeats the answer.
       - say: Leave the delivery to TCP.
@@ -23,15 +23,15 @@ items:
     options:
       - say: The song is lost.
         right: true
-        why: No answer comes. Asking again is exactly right.
-      - say: The answer is lost.
+        why: A lost song gets no ack, and needs the retry.
+      - say: The ack is lost.
         right: true
-        why: No answer comes, but the song is queued already.
+        why: A lost ack causes a timeout although the song is queued.
       - say: The speaker needs half a second.
         right: true
-        why: No answer comes in time. The song will be queued, and so will its copy.
+        why: A slow speaker queues the song, but its ack comes too late.
       - say: A refusal came at once.
-        why: This is an answer. The phone knows that the song is not queued.
+        why: A refusal is an answer, so the phone would not time out.
   - id: which-line
     kind: line
     stem: This speaker deduplicates, yet some songs are queued twice. Which line is to blame?
@@ -67,7 +67,7 @@ items:
     answer: 47
     within: 1.25
     misconceptions: [no-answer-means-not-done]
-    why: If 100 requests are sent, 10 are lost. The other 90 are carried out, and 9 of their answers are lost. 9 of 19 are about 47 of 100.
+    why: If 100 requests are sent, 10 are lost. The other 90 are carried out, and 9 of their answers are lost. So 9 of the 19 without an answer were carried out, or 47 %.
     low: It is more. Almost as many answers are lost as requests, and a lost answer means that the work was done.
     high: It is fewer. Fewer answers are lost than requests, because a lost request never gets an answer that could be lost.
   - id: idempotent-requests
@@ -79,3 +79,11 @@ items:
       - { say: Skip a song, why: A duplicate skips a second song. }
       - { say: Toggle mute, why: A duplicate undoes the first request. }
       - { say: "Queue A, sequence number 7", why: A number only helps if the receiver remembers it. }
+  - id: retry-waves
+    kind: single
+    stem: A thousand phones time out at the same moment. Their retries hit the server in bursts, 1, 3 and 7 s later. What is missing?
+    options:
+      - { say: Exponential backoff, why: "The waits already double: 1, 2 and 4 s. But they are the same for every phone." }
+      - { say: Jitter on each wait, right: true, why: Random waits spread the retries out. }
+      - { say: A longer timeout, why: "The bursts would come later, but the phones would still retry together." }
+      - { say: Deduplication by number, why: "It keeps a retry from counting twice, but the server still receives it." }

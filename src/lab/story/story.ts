@@ -116,7 +116,9 @@ const lost = (effect: Extract<Effect, { type: 'lost' }>, scene: StoryScene): rea
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = scene.wordsFor(key, null)
   if (!template) return []
-  const values = { from: [scene.nameOf(message.from)], to: [scene.nameOf(message.to)] }
+  // Losses on one link are told once, unless the sentence tells them apart by value.
+  const about = namesIn(template).includes('value') ? { value: words(op.input) } : {}
+  const values = { ...about, from: [scene.nameOf(message.from)], to: [scene.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [arrow(message, true)] }]
 }
 

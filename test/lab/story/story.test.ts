@@ -100,3 +100,8 @@ test('a fault that comes later than its key is told when it strikes, and one tha
   expect(faults('x@0 d@600').slice(2).sort()).toEqual(['10 A heartbeat is lost', '10 f1 loses power'])
   expect(faults('k@1000')).toEqual(['1 f1 loses power'])
 })
+
+test('a loss can name the value of its request', () => {
+  const losses = storyOf('challenges/unreliable-network', 'x@0 d@0 w@100').filter(({ kind }) => kind === 'lost')
+  expect(losses.map(({ text }) => text)).toEqual(['Song A is lost on the way', 'The ack for B is lost'])
+})
