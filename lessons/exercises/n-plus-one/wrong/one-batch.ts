@@ -1,0 +1,16 @@
+// breaks: fast
+// Ignores the size limit.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function app(machine: Machine<Messages>) {
+  machine.on('page', async ({ ids }) => {
+    const known = new Map()
+    const missing = [...new Set(ids)]
+    while (missing.length > 0) {
+      const { rows } = await machine.call('db', 'get-many', { ids: missing.splice(0) })
+      for (const { id, price } of rows) known.set(id, price)
+    }
+    return { prices: ids.map(id => known.get(id)) }
+  })
+}
