@@ -1,0 +1,16 @@
+// breaks: exact
+// Positions shift when the list changes.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function app(machine: Machine<Messages>) {
+  machine.on('export', async () => {
+    const ids: number[] = []
+    while (true) {
+      const page = { offset: ids.length, limit: 10 }
+      const { rows } = await machine.call('db', 'list', page)
+      ids.push(...rows.map(row => row.id))
+      if (rows.length < 10) return { ids }
+    }
+  })
+}
