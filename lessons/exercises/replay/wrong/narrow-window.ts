@@ -1,0 +1,19 @@
+// breaks: paid
+// Does not allow for a clock that is behind.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function gate(machine: Machine<Messages>) {
+  const isFresh = (signedAt: number) => Date.now() - signedAt <= 4000
+
+  machine.on('order', async order => {
+    const seen = machine.disk.get<(typeof order)[]>('seen') ?? []
+    if (!isFresh(order.signedAt)) return
+    if (seen.some(old => old.nonce === order.nonce)) return
+
+    const recent = seen.filter(old => isFresh(old.signedAt))
+    machine.disk.set('seen', [...recent, order])
+    await machine.disk.sync()
+    machine.send('bank', 'pay', order)
+  })
+}
