@@ -1,0 +1,18 @@
+// The handlers run side by side and share the end of the wait.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function app(machine: Machine<Messages>) {
+  let notBefore = 0
+  machine.on('invite', async ({ guest }) => {
+    while (true) {
+      while (Date.now() < notBefore) await machine.sleep(notBefore - Date.now())
+      try {
+        return await machine.call('mailer', 'email', { guest })
+      } catch (error) {
+        if (error.code !== 'slow-down') throw error
+        notBefore = Date.now() + error.details.retryAfterMs
+      }
+    }
+  })
+}

@@ -1,0 +1,23 @@
+// breaks: polite
+// Cuts a long wait short.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function app(machine: Machine<Messages>) {
+  let queue = Promise.resolve({})
+
+  async function deliver(guest: string) {
+    while (true) {
+      try {
+        return await machine.call('mailer', 'email', { guest })
+      } catch (error) {
+        await machine.sleep(Math.min(error.details.retryAfterMs, 5000))
+      }
+    }
+  }
+
+  machine.on('invite', ({ guest }) => {
+    queue = queue.then(() => deliver(guest))
+    return queue
+  })
+}
