@@ -1,0 +1,11 @@
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function v1(machine: Machine<Messages>) {
+  machine.on('move', async ({ city }) => {
+    const { profile: stored } = await machine.call('db', 'load', {})
+    const profile = { ...stored, address: { ...stored.address, city } }
+    await machine.call('db', 'save', { profile })
+    return { theme: profile.theme === 'dark' ? 'dark' : 'light' }
+  })
+}

@@ -1,0 +1,17 @@
+// breaks: kept
+// Overwrites a theme that it does not know.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function v1(machine: Machine<Messages>) {
+  machine.on('move', async ({ city }) => {
+    const { profile: stored } = await machine.call('db', 'load', {})
+    const profile = {
+      ...stored,
+      theme: stored.theme === 'dark' ? 'dark' : 'light',
+      address: { ...stored.address, city },
+    }
+    await machine.call('db', 'save', { profile })
+    return { theme: profile.theme }
+  })
+}
