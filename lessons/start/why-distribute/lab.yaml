@@ -41,6 +41,12 @@ charts:
     bars:
       - { say: got a page, measure: ok }
       - { say: got none, measure: fail }
+  - id: waiting
+    title: time to get a page
+    unit: ms
+    bars:
+      - { say: quickest, measure: latency min }
+      - { say: median, measure: latency median }
 workloads:
   usual: { clients: [customers], ratePerS: 25, mix: { read: 1 }, keys: [page], startMs: 100, count: 100 }
   television: { clients: [viewers], ratePerS: 50, mix: { read: 1 }, keys: [page], startMs: 100, count: 200 }
@@ -106,7 +112,7 @@ predictions:
     options:
       - id: nothing-the-others-go-on
         say: No request fails
-        why: They do, but front does not know that n1 is dead.
+        why: n2 and n3 could serve everybody, but front does not know that n1 is dead.
         truth: measure fail <= 3
       - id: at-first-a-few-get-no-page
         say: A few fail, then it recovers
@@ -204,16 +210,15 @@ goals:
     say: A fast shop far away
     knobs: { place: far }
     steps:
-      - say: half wait 60 ms at most
+      - say: a median of 60 ms or less
         when: measure ok >= 50 and measure latency median <= 60
-        now: "median: {latency median} ms"
     tips:
       - Where does a request spend its time?
       - More nodes in the same place do not shorten the round trip.
       - Press i, so that the shop has a node near the customers. Then press space.
     solution: { knobs: { place: far, copy: "yes" } }
     wrong:
-      - { knobs: { place: far, machines: three }, because: "The way to three nodes is as long as to one." }
+      - { knobs: { place: far, machines: three }, because: "Three nodes are just as far away as one." }
       - { knobs: { place: far, size: double }, because: "A faster node cannot shorten the 200 ms round trip." }
   - id: spares
     say: Nearly everybody is served
