@@ -167,7 +167,7 @@ goals:
     say: No going back
     steps:
       - { say: Bob reads gate 2, when: bob.read ok =2 }
-      - { say: "Carol asks later: gate 2", when: carol.read ok =2 and not see new-then-old }
+      - { say: "Carol reads gate 2, too", when: carol.read ok =2 and not see new-then-old }
     knobs: { store: all-one }
     tips:
       - n3 can hear of gate 2 from n2 as well.
