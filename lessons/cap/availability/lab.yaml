@@ -57,7 +57,7 @@ charts:
     unit: ms
     bars:
       - { say: this shop, measure: downtime of visitors }
-      - { say: an hour, value: 3600000 }
+      - { say: the shop's target, value: 3600000 }
 workloads:
   reading:
     { clients: [customers], ratePerS: 200, every: even, mix: { read: 1 }, keys: [bike], startMs: 1000, count: 500 }

@@ -29,7 +29,7 @@ items:
         misconception: up-means-available
       - say: its value, after 40 minutes
         right: true
-        why: The rule sets no time.
+        why: CAP sets no deadline, as long as the answer does not depend on the partition healing.
       - say: none, until the partition heals
         why: The partition may never heal, and then the request is never answered.
         misconception: up-means-available
@@ -38,7 +38,7 @@ items:
         why: The request succeeded. Whether the other nodes see the write is a matter of consistency.
   - id: minutes-a-year
     kind: estimate
-    stem: A contract promises 99.95 % a year. How many minutes may the service be down?
+    stem: A year has about 526,000 minutes. For how many may a service be down if it promises 99.95 % uptime?
     misconceptions: [up-means-available]
     unit: minutes
     answer: 263
