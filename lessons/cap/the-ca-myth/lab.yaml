@@ -138,11 +138,13 @@ predictions:
 goals:
   - id: keep-c
     say: Keep consistency
+    lost:
+      - { when: knob store=primary and see stale-read, because: "Bob's read is stale, and the isolated n1 has stopped answering." }
     steps:
       - say: Bob hears the right time
         when: faulty and alice.write#2 invoked and bob.read ok and linearizable holds
     tips:
-      - Bob's side has two of the three machines. Which store lets them decide?
+      - Bob's side has two of the three nodes. Which setting lets them decide?
       - Two of three is enough for a majority.
       - Press m until it says "majority", then space.
     solution: { knobs: { store: log }, do: p@500 w@600 }
@@ -152,8 +154,10 @@ goals:
       - { knobs: { store: log }, do: w@600, because: "There was no partition." }
   - id: keep-a
     say: Keep availability
+    lost:
+      - { when: knob store=primary and bob.read ok, because: "Alice was just in time. An isolated primary soon stops answering." }
     steps:
-      - { say: Alice and Bob get an answer, when: faulty and alice.write#2 ok and bob.read ok }
+      - { say: both sides keep answering, when: faulty and alice.write#2 ok and bob.read ok and not knob store=primary }
     tips:
       - A node that must always answer cannot wait for the others.
       - n1 has to say OK although it reaches nobody else.
@@ -162,12 +166,13 @@ goals:
     wrong:
       - { do: p@500 w@600, because: "Nobody is answered when all three must agree." }
       - { knobs: { store: log }, do: p@500 w@600, because: "n1 reaches nobody, so Alice waits in vain." }
+      - { knobs: { store: primary }, do: p@500 w@600, because: "Alice was just in time. An isolated primary soon stops answering." }
   - id: mended
     say: Nobody is let down
     steps:
       - { say: the partition has healed, when: did cut and calm }
       - { say: "Alice waited, and has her OK", when: alice.write#2 ok and measure latency of alice max >= 300 }
-      - { say: Bob heard the right time, when: bob.read ok and linearizable holds }
+      - { say: Bob's read is not stale, when: bob.read ok and linearizable holds }
     knobs: { store: log }
     lost:
       - { when: alice.write#2 unknown, because: "Alice gave up before her write could reach a majority." }
@@ -207,12 +212,12 @@ claims:
     seeds: 20
     expect: alice.write#2 ok and linearizable violated and see refused-at-live-node by alice at n1
   - id: primary-loses
-    say: What the partition-off primary confirmed is gone once the partition heals.
+    say: What the isolated primary confirmed is gone once the partition heals.
     run: { knobs: { store: primary }, do: "p@500 w@600 write(bob ferry 10)@2200 h@3000" }
     seeds: 20
     expect: alice.write#2 ok and see acked-write-lost by alice
   - id: healthy
-    say: Without a partition every database keeps both promises.
+    say: Without a partition, waiting for all nodes or for a majority keeps both promises.
     run: { over: { store: [all, log] }, do: w@600 }
     seeds: 10
     expect: alice.write#2 ok and bob.read ok =8 and linearizable holds and not see refused-at-live-node

@@ -1,7 +1,7 @@
 items:
   - id: better-hardware
     kind: single
-    stem: Two of three nodes have to agree. "With better switches our database is CA." What is true?
+    stem: Two of three nodes have to agree. "With a better network, our database is CA." Is that right?
     misconceptions: [pick-two-of-three, consistent-stores-stop, up-means-available]
     options:
       - say: "Yes: it gives up the P instead"
