@@ -32,8 +32,8 @@ cap/the-ca-myth:
 cap/misconceptions:
   Causal consistency: [causal consistency]
   Repair the board (More): [session guarantees]
-  '"It is all or nothing"': ["CAP: limitations", consistency models, sequential consistency]
-  '"CAP tells you what to build"': ["CAP: misconceptions"]
+  "Myth: it is all or nothing": ["CAP: limitations", consistency models, sequential consistency]
+  "Myth: CAP says what to build": ["CAP: misconceptions"]
   The price of an ordinary day: ["CAP: limitations"]
 pacelc/latency-or-consistency:
   The E in PACELC: [PACELC, latency or consistency]

@@ -24,13 +24,13 @@ cards:
   board: ["{reply}", "{news}"]
 cardSets:
   posts: { board: ["{news}", "{photo}"] }
-words: { nothing: "", answered: answered }
+words: { nothing: "", answered: "", up: no posts }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} looks for the {key}"
   answered write: ""
   applied: "{node} {shows|show}: {value}"
-  answered read: "{client} finds {value}"
+  answered read: "{client} finds: {value}"
   completes the majority: "{by} agrees, so the post counts"
   held back: "{node} holds the reply back"
   becomes leader: ""

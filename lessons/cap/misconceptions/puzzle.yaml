@@ -14,12 +14,12 @@ map:
   - "      n3          carol    "
 cards:
   board: ["{reply}", "{news}"]
-words: { nothing: "", answered: answered }
+words: { nothing: "", answered: "", up: no posts }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} asks {at} for the {key}"
   answered write: ""
-  answered read: "{client} finds {value}"
+  answered read: "{client} finds: {value}"
   held back: "{node} holds the reply back"
   stale-read: ""
   new-then-old: ""

@@ -23,7 +23,7 @@ items:
     options:
       - say: You read your own writes.
         right: true
-        why: Your node has it and need not ask anybody.
+        why: Your node has your writes and need not ask anybody.
       - say: Causal consistency
         right: true
         why: A write stays hidden until its causes have arrived. No reader has to wait.
