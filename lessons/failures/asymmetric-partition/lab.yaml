@@ -37,6 +37,7 @@ story:
   becomes leader: "{node} {leads|lead}"
   steps down: "{node} {steps|step} down"
   cannot reach: "{to} {does|do} not hear {from}"
+  after heal: n3 can hear again
   asks again: ""
   two-leaders: ""
   refused-at-live-node: ""
@@ -175,6 +176,8 @@ goals:
           now: "now: term {term of n1}",
         }
     lost:
+      - when: knob resign=unheard and did heal and measure term of n1 >= 2
+        because: n1 ignored n3's elections, but then n3 answered a heartbeat with its higher term.
       - when: measure term of n1 >= 2
         because: n1 saw n3's higher term and stepped down.
     tips:
@@ -187,7 +190,7 @@ goals:
       - {
           knobs: { resign: unheard },
           do: o@500,
-          because: "n3's term kept climbing, and made n1 step down once n3 was back.",
+          because: "n1 ignored n3's elections, but then n3 answered a heartbeat with its higher term.",
         }
   - id: hub-served
     say: Sell tickets again

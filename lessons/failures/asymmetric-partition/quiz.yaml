@@ -6,7 +6,7 @@ items:
     options:
       - say: Their replies are lost.
         right: true
-        why: Its heartbeats keep the others quiet. Without their answers it can confirm nothing.
+        why: The leader's heartbeats keep the others quiet. Without their answers it can confirm nothing.
       - say: Two leaders block each other.
         why: A second leader needs an election. All hear the first one, so nobody starts one.
         misconception: one-way-cuts-lose-writes
@@ -35,7 +35,7 @@ items:
         misconception: one-way-cuts-lose-writes
   - id: switch-for
     kind: single
-    stem: A Raft follower hears nothing and calls elections all the time. What keeps the leader in office meanwhile?
+    stem: A Raft follower hears nothing and calls elections all the time. What keeps the leader in office, even after the link heals?
     misconceptions: [hearing-means-being-heard]
     options:
       - say: turning on PreVote
@@ -49,6 +49,8 @@ items:
       - say: another leader
         why: The deaf machine would not hear that one either.
         misconception: hearing-means-being-heard
+      - say: turning on CheckQuorum
+        why: The follower's term still climbs. Once it answers a heartbeat, that term unseats the leader.
   - id: line
     kind: line
     stem: We hear a peer, but it does not hear us. Which line still says that we can reach it?
