@@ -49,7 +49,7 @@ keys:
   r:
     {
       do: read(alice price)@when((s2 has price=100 or s2 has price=36) and not alice.write open),
-      label: read it,
+      label: Alice reads,
       tells: Alice wants the price,
     }
   R: { do: read(bob price), label: Bob reads }
@@ -72,6 +72,17 @@ knobs:
       none: { label: none, without: [n1..n4] }
       three: { label: three, without: [n4, s1..s4, alice, bob] }
       four: { label: four, without: [s1..s4, alice, bob] }
+  # Chooses the number of generals without offering the replicas as a third value.
+  army:
+    key: g
+    label: army
+    values:
+      four: { label: four generals }
+      three: { label: three generals, without: [n4] }
+  battles:
+    values:
+      many: {}
+      one: { set: { general.everyMs: 0 } }
   store:
     label: what counts
     values:
@@ -146,7 +157,7 @@ predictions:
         truth: not alice.write ok and not bob.write ok
       - id: one-price-counts-because-a-false-vote-would-show
         say: All agree on one price
-        why: No vote was false. s1 signed two different ones, and each of them was genuine.
+        why: s2 and s3 each saw only one of the two messages, so neither noticed the lie.
         truth: not see disagreement and (alice.write ok or bob.write ok)
         misconceptions: [three-outvote-a-liar]
       - id: s2-and-s3-have-different-prices
@@ -173,8 +184,11 @@ goals:
     steps:
       - { say: somebody lies, when: did lie }
       - { say: the honest ones disagree, when: 'n3 shows n1=attack and n2 has order="retreat"' }
+    lost:
+      - when: n3 shows n1=retreat and n2,n3 has order="retreat"
+        because: n2 and n3 both heard one attack and one retreat, so both retreat.
     tips:
-      - Both must be honest, so exactly one general lies.
+      - An honest n1 always attacks. Who could make n2 retreat?
       - If n1 lies, n2 and n3 are both in doubt, and both retreat. Try the other one.
       - Press z, then space.
     solution: { knobs: { generals: three }, do: z@0 }
@@ -189,14 +203,17 @@ goals:
     say: One liar, and all others attack
     steps:
       - { say: n1 lies, when: n3 shows n1=retreat }
-      - { say: "n2, n3 and n4 attack", when: 'n4 is up and n2,n3,n4 has order="attack"' }
+      - { say: the honest ones attack, when: 'n4 is up and n2,n3,n4 has order="attack"' }
+    lost:
+      - when: n3 shows n1=retreat and n2,n3 has order="retreat"
+        because: n2 and n3 each have one report against one, and a tie means retreat.
     tips:
-      - With three generals it is one voice against one.
-      - With four generals everybody hears three voices.
-      - Press n, then x, then space.
+      - Two reports can tie. How many cannot?
+      - With four generals everybody hears three reports.
+      - Press g, then x, then space.
     solution: { knobs: { generals: four }, do: x@0 }
     wrong:
-      - { knobs: { generals: three }, do: x@0, because: "n2 and n3 each hear one voice against one." }
+      - { knobs: { generals: four, army: three }, do: x@0, because: "n2 and n3 each have a tie, so they retreat." }
       - { knobs: { generals: four }, do: z@0, because: "n1 told everybody the same. This time n1 should lie." }
   - id: ignored
     say: s2 is wrong, and Alice reads 100
@@ -204,12 +221,12 @@ goals:
       - { say: s2 has a wrong price, when: did flip and s2 has price=36 }
       - { say: Alice reads 100 after that, when: alice.read ok =100 after flip }
     tips:
-      - The machines need a price before one of them can get it wrong.
-      - Save the price and wait for the OK. Then flip the bit.
-      - Press w, o and r, then space.
-    solution: { knobs: { store: votes }, do: "w@300 o@700 r@800" }
+      - Only a read that comes after the damage can fool her.
+      - Flip the bit first, then let Alice read.
+      - Press o and r, then space.
+    solution: { knobs: { store: votes }, do: "w@0 o@700 r@800" }
     wrong:
-      - { knobs: { store: votes }, do: "w@300 r@600 o@800", because: "Nobody has read the price since." }
+      - { knobs: { store: votes }, do: "w@0 r@600 o@800", because: "Nobody has read the price since the bit flipped." }
       - {
           knobs: { store: newest },
           do: "w@300 T@700 r@800",
@@ -224,7 +241,7 @@ goals:
         because: The honest generals are n2 and n3, and they both retreat.
     tips:
       - An honest n1 always attacks. What would make n2 retreat?
-      - Two of the three voices that n2 hears must lie, and n1 must stay honest.
+      - Two of the three reports that n2 hears must lie, and n1 must stay honest.
       - Press z, c and space.
     solution: { knobs: { generals: four }, do: z@0 c@0 }
     wrong:

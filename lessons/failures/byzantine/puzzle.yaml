@@ -29,7 +29,7 @@ puzzle:
     - when: n2 has order="retreat"
       because: n2 retreats too. It needs to hear "attack" from both n1 and n4.
   tips:
-    - Each card shows three voices. Which must go missing to turn the majority?
+    - Each card shows three reports. Which must go missing to turn the majority?
     - Take one "attack" from n3 and one from n4, without changing what n4 passes on to n2.
     - Press b, e and space.
   solution: b@1400 e@1400

@@ -8,7 +8,7 @@ items:
         right: true
         why: Two groups of three out of four share two machines, and only one machine lies.
       - say: One of the signatures may have been forged.
-        why: They cannot. The liar signs two different messages, and both are genuine.
+        why: The liar needs no forgery. It signs two different messages, and both are genuine.
         misconception: three-outvote-a-liar
       - say: One machine must be a spare for the hacked one.
         why: A flipped bit or a bug makes a machine wrong as well. The number is the same.
