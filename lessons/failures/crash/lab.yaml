@@ -68,7 +68,7 @@ knobs:
       two: { label: two, without: [n3, n4, n5], set: { store.n: 2, store.r: 2, store.w: 2 } }
   rejoin:
     key: g
-    label: empty n2
+    label: new n2
     values:
       at-once: { label: serves now }
       copies: { label: copies first, set: { store.rejoin: copy-first } }
@@ -136,8 +136,7 @@ goals:
       - Press k, p and space.
     solution: k@500 p@1000
     wrong:
-      - { do: k@500, because: "n1 is suspected, and it is dead. n3 can still be heard." }
-      - { do: k@500 p@1000 heal@1100, because: "The cable was back before 0.3 s were over." }
+      - { do: k@500 p@1000 heal@1100, because: "The partition healed in less than 0.3 s." }
   - id: kept
     say: Bob reads nuts after all
     steps:

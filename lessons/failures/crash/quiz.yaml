@@ -24,13 +24,13 @@ items:
       - say: Let it answer right away.
         why: A reader may ask the empty machine and one that missed a write.
         misconception: restarting-is-enough
-      - say: Let it answer once it has copied all the data.
+      - say: Let it copy first, then answer.
         right: true
         why: After that it knows what it had promised to keep.
       - say: Let it answer, and sync it every hour.
-        why: Until the first comparison, it answers without knowing anything.
+        why: Until the first sync, it answers without knowing anything.
         misconception: restarting-is-enough
-      - say: Let it take only new writes.
+      - say: Let it answer, and fill up with new writes.
         why: It would still lack the old notes, and some of them are left on one machine only.
   - id: line
     kind: line
@@ -101,10 +101,10 @@ items:
     options:
       - say: It has stopped running.
         why: That would need fail-stop. On a real network it may be behind a partition.
-      - say: It takes no more writes.
+      - say: It takes no more writes from clients.
         why: Clients on its side of a partition may still reach it.
       - say: It will not come back.
         why: That is the crash-stop model. Real machines reboot.
-      - say: It, or the way to it, has a problem.
+      - say: It or the network is faulty.
         right: true
         why: Silence tells you no more than that. So its replacement must be safe even if it is alive.
