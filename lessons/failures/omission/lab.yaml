@@ -43,7 +43,8 @@ called: { till: the till, tills: the tills, office: the office }
 story:
   asks: "A sale leaves {client}"
   answered: ""
-  applied: The office keeps a sale
+  applied: The office books a sale
+  resends: "No ack, so {node} {retries|retry}"
   lost request: "The message to {to} is lost"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale
@@ -107,7 +108,7 @@ keys:
     do: omit(office receive) omit(office receive 0)@700
     label: deaf for 0.7 s
     tells: The office drops everything for 0.7 s
-  x: { do: omit(office receive 0.3), label: lose 30 %, tells: The office loses 30 % of what comes }
+  x: { do: omit(office receive 0.3), label: lose 30 %, tells: The office loses 30 % of what arrives }
   o:
     {
       do: omit(office receive 0.3) omit(office send 0.3),
@@ -205,6 +206,11 @@ goals:
       - { say: the office has 40, when: measure fact kept of office = 40, now: "so far: {fact kept of office}" }
       - { say: none is there twice, when: not see duplicate-applied }
       - { say: no retry is pending, when: measure fact unconfirmed of tills = 0 }
+    lost:
+      - when: knob acks=off and knob again=on and measure fact kept of office >= 40
+        because: Without acks the tills never learn what has arrived, so they retry for ever.
+      - when: knob again=off and measure operations of tills >= 40
+        because: Nobody sends the lost sales again.
     tips:
       - Compare the two bars. Are sales missing, or does the office have too many?
       - A sale without an ack has to be sent again. If only the ack was lost, the sale comes twice.

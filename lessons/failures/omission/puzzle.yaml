@@ -24,7 +24,8 @@ called: { till: the till, office: the office }
 story:
   asks: "A sale leaves {client}"
   answered: The till gets its ack
-  applied: The office keeps a sale
+  applied: The office books a sale
+  resends: No ack, so the till retries
   duplicate recognised: The office knows that number, and drops the sale
   lost request: The sale is lost
   acked-write-lost: An acknowledged sale is missing

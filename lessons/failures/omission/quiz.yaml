@@ -18,7 +18,7 @@ items:
         misconception: only-networks-lose-messages
   - id: which-failure
     kind: multiple
-    stem: Which of these are omission failures?
+    stem: Which of these are best described as omission failures?
     misconceptions: [running-machines-lose-nothing]
     options:
       - say: A full buffer drops messages.
@@ -34,7 +34,7 @@ items:
         why: It did come. Being late is another kind of failure.
   - id: agent-config
     kind: line
-    stem: Records disappear when there are many, and nobody is told. Which line causes that?
+    stem: Records disappear under heavy load, and nobody is told. Which line causes that?
     misconceptions: [running-machines-lose-nothing, checksums-find-what-is-missing]
     language: toml
     code: |
@@ -71,6 +71,6 @@ items:
         why: After a crash in between, the sale is redelivered and booked again.
       - say: Book it if its id is new, then ack.
         right: true
-        why: A crash causes a redelivery at worst, and the id makes that harmless.
+        why: A crash causes a redelivery at worst, and the id makes that harmless. Check and book in one transaction.
       - say: Ack, then book it if its id is new.
         why: The id stops duplicates, but a crash after the ack still loses the sale.
