@@ -18,13 +18,15 @@ map:
   - "mallory    eve  "
   - "shop       hotel"
 cards:
-  miner: ["{builds}", "coin {coin}"]
+  miner: ["{builds}", "coin: {coin}"]
 words: { no coin: "-", m1: hers, answered: got it ✓ }
 story:
   asks write: "{client} spends the coin at the {value}"
   answered write: "{client} gets what she paid for"
   refused: "{client} gets a no: {reason}"
   rolled back: "{node} {drops|drop} {client}'s payment"
+  shop applied: "{client}'s payment is in block {index}"
+  shop re-org: "Reorg: the shop drops {depth} of its blocks"
   shows its chain: Mallory shows a longer chain
   acked-write-lost: ""
   refused-at-live-node: ""

@@ -19,7 +19,7 @@ cards:
   miner: ["{builds}", "coin {coin}", "{power}"]
 words: { no coin: "-", answered: done ✓, unanswered: waits, 0%: "" }
 story:
-  asks write: "{client} sends the coin to: {value}"
+  asks write: "{client} spends the coin"
   answered write: "{client}'s payment is confirmed"
   refused: "{client} gets a no: {reason}"
   rolled back: "{node} {drops|drop} {client}'s payment"

@@ -53,7 +53,7 @@ items:
         why: It counts the payment's own block as the first. That is the usual way.
       - line: 2
         right: true
-        why: One block is replaced easily, even without an attacker, when two miners are quick at once. Expensive goods need more blocks.
+        why: One block is replaced easily, even without an attacker, when two miners find a block at once. Expensive goods need more blocks.
         misconception: deep-payments-are-final
       - line: 9
         why: Without this line the shop would deliver again with each block.
@@ -83,3 +83,16 @@ items:
         why: Her share of the blocks is her share of the computing power, which has not changed.
       - say: "90 %"
         why: That is her share of the names. Proof of work exists so that names do not count.
+  - id: stake
+    kind: single
+    stem: A blockchain moves from proof of work to proof of stake. What does an attacker now need a large share of?
+    options:
+      - say: The computing power
+        why: That counted under proof of work. Now nobody races to find a hash.
+      - say: The deposited coins
+        right: true
+        why: Votes are weighted by stake. Like computing power, it is expensive and cannot be faked.
+      - say: The machines that vote
+        why: Splitting one deposit among many machines adds no weight, or a Sybil attack would work.
+      - say: The payments
+        why: Making payments gives nobody a say in which blocks count.
