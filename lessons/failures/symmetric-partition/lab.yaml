@@ -26,6 +26,7 @@ words: { nothing: "", answered: confirmed, unanswered: no answer }
 story:
   asks write: "{client} sends an order to {at}"
   answered write: "{client}'s order is confirmed"
+  after resume: "{node} wakes up and works off its backlog"
   becomes primary: "{node} takes over"
   steps down: "{node} no longer {leads|lead}"
   becomes leader: "{node} wins a vote and leads"

@@ -8,7 +8,7 @@ items:
         why: That is a partition. With a vote by majority there is a partition and no split brain.
         misconception: partition-means-split-brain
       - say: Two machines thought they led.
-        why: That is harmless as long as only one of them can confirm anything.
+        why: That loses no write as long as only one can confirm. The old leader may still serve stale reads.
         misconception: both-sides-have-a-leader
       - say: Two leaders confirmed writes.
         right: true
