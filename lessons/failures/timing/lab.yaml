@@ -32,6 +32,7 @@ called: { locks: the lock service, store: the database }
 words: { no visitors: "0", no holder: free, no token: "-", no fence: "", nobody: free, answered: counted ✓, unanswered: no answer }
 story:
   after pause: "{node} freezes"
+  after crash: "{node} dies while it holds the lease"
   after resume: "{node} wakes up"
   asks add: "{client} lets somebody in at {at}"
   asks read: "{client} asks how many came"
@@ -56,7 +57,7 @@ keys:
   z:
     do: pause(n1 1200)@when(delivered acknowledge like "value" to n1)+150
     label: freeze n1 at work
-    tells: n1 will freeze at its work
+    tells: n1 will freeze while it counts
   x:
     do: >-
       hold(replicate like "put" from n1)@when(sent replicate like "put" from n1)
@@ -68,7 +69,7 @@ keys:
   k:
     do: crash(n1)@when(locks shows holder=n1)
     label: kill n1 at work
-    tells: n1 dies as soon as it has the lease
+    tells: n1 will die once it has the lease
 knobs:
   fence:
     key: e
@@ -127,7 +128,7 @@ predictions:
         truth: store has visitors=1 and alice.add ok and bob.add ok
       - id: one-the-store-refuses-the-late-message
         say: The late write is refused
-        why: It would have to know that the message is late. This database checks nothing.
+        why: This database checks nothing, so it cannot tell that a write is late.
         truth: store has visitors=1 and not alice.add ok
   - id: clock-ahead
     ask: A lease says "until 10:15:01". It is 10:15:00, and n1's clock shows 10:15:02. Visitors come to n1 and to n2. Who is counted?
@@ -168,6 +169,8 @@ goals:
       - { say: the database refused it, when: measure fact refused of store >= 1 }
       - { say: both doors are done, when: alice.add ok and bob.add ok and not alice.add open and not bob.add open }
     lost:
+      - when: knob fence=off and alice.add ok and bob.add ok and store has visitors=1
+        because: The database checks nothing, so both doors write 1.
       - when: alice.add ok and bob.add ok and store has visitors=1
         because: n2 had only read, so the database did not know its token and accepted n1's late write.
     tips:

@@ -13,7 +13,7 @@ items:
       - say: a crash failure
         why: The sensor runs and answers. After a crash it would say nothing.
       - say: an ordinary delay
-        why: Many systems promise none, and then nothing can be late. This one promised a second.
+        why: A delay is ordinary only where there is no deadline. This sensor has one.
         misconception: nothing-can-be-late
   - id: renewer
     kind: line
@@ -37,7 +37,7 @@ items:
         misconception: late-is-harmless
       - line: 6
         right: true
-        why: It may arrive long after the look at the clock. The database needs the fencing token to refuse it.
+        why: It may arrive long after the check. The database needs the fencing token to refuse it.
       - line: 8
         why: The lock service knows whose lease it is, and ignores one that is over.
   - id: which-clock
@@ -56,19 +56,19 @@ items:
         why: It cannot look at its clock while it is frozen.
       - say: The holder's write takes very long on its way.
         right: true
-        why: For the database that is the same as an holder that froze.
+        why: For the database that is the same as a holder that froze.
   - id: fence-story
     kind: order
-    stem: A late write does no harm. Put the steps in order.
+    stem: Fencing stops a late write. Put the steps in order.
     misconceptions: [late-is-harmless]
     steps:
       - say: n1 gets token 7 and reads.
         why: Each lease has a higher token than the last.
-      - say: n1 freezes, and its time is over.
+      - say: n1 freezes, and its lease expires.
         why: It does not notice.
       - say: n2 gets token 8 and reads.
         why: Now the database knows 8.
       - say: n1 wakes up and writes with 7.
         why: It thinks that it still has the lease.
       - say: The database refuses 7.
-        why: It needs no clock for that.
+        why: It has seen 8, so it needs no clock to know that 7 is stale.
