@@ -43,6 +43,8 @@ map:
 cards:
   app: ["sent {calls made}"]
   trains: ["platform {platform}", "queue {queue}"]
+cardSets:
+  timeout: { app: [timeout, "{timeout}"] }
 words: { nothing: "1", no queue: "", unanswered: gives up }
 story:
   asks read: "{client} asks for the platform"
@@ -129,7 +131,7 @@ predictions:
         truth: measure ok of crowd >= 90
         misconceptions: [late-is-harmless]
       - say: About half
-        why: It is fewer. The queue at the server grows all the time, so later people have no chance.
+        why: The queue never shrinks, so nobody who comes later has a chance.
         truth: measure ok of crowd >= 40 and measure ok of crowd <= 89
       - say: About a quarter
         why: The app retries while the server still works on the first request, so the server has twice the work.
@@ -166,12 +168,14 @@ predictions:
 
 goals:
   - id: patient
-    say: 90 of 100 learn their platform
+    say: Serve everybody in time
     steps:
-      - { say: all have asked, when: measure operations of crowd >= 100, now: "so far: {operations of crowd}" }
-      - { say: 90 know their platform, when: measure ok of crowd >= 90, now: "so far: {ok of crowd}" }
+      - { say: all 100 are served, when: measure ok of crowd >= 100, now: "so far: {ok of crowd}" }
+      - { say: the app has a timeout, when: not knob wait=endless }
     lost:
-      - { when: measure unserved of crowd >= 11, because: "The timeout is shorter than a normal answer takes." }
+      - { when: measure unserved of crowd >= 1, because: "The timeout is shorter than a normal answer takes." }
+      - when: knob wait=endless and measure ok of crowd >= 100
+        because: That worked, but without a timeout the app would never notice a lost request.
     tips:
       - The server has time for 100 requests, but not for 200.
       - The app should retry only when an answer is really missing. How long does the slowest answer take?
@@ -222,7 +226,7 @@ claims:
     say: An app that waits as long as answers take gets them all.
     run: { knobs: { who: crowd, speed: slow, wait: two }, untilMs: 16500 }
     seeds: 5
-    expect: measure ok of crowd >= 95
+    expect: measure ok of crowd = 100
   - id: crowded
     say: With twice as many people a patient app is not enough.
     run: { knobs: { who: crowds, speed: slow }, untilMs: 16500 }

@@ -1,12 +1,12 @@
 items:
   - id: which-timing
     kind: multiple
-    stem: Which of these are timing failures?
+    stem: Which of these are timing failures of a real-time system?
     misconceptions: [late-is-harmless, early-is-harmless, nothing-can-be-late]
     options:
       - say: An airbag opens half a second late.
         right: true
-        why: It does the right thing, but its time was a part of the promise.
+        why: An airbag is a real-time system, so the deadline is part of its job.
       - say: A pacemaker beats earlier than it should.
         right: true
         why: Too early is outside the promised time as well.
