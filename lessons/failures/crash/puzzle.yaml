@@ -30,9 +30,9 @@ story:
 keys:
   w: { do: write(alice allergy nuts), label: note nuts }
   r: { do: read(bob allergy)@10, label: read, tells: Bob is about to serve lunch }
-  a: { do: "crash(n1,n2,n4,n5) restart(n4,n5)", label: only A off, tells: "Rack A is off, rack B is on" }
-  b: { do: "crash(n1,n2,n4,n5) restart(n1,n2)", label: only B off, tells: "Rack B is off, rack A is on" }
-  e: { do: crash(n3) restart(n3 disk-lost), label: empty disk for n3, tells: "n3 gets a new, empty disk" }
+  a: { do: "crash(n1,n2,n4,n5) restart(n4,n5)", label: A off, tells: "Rack A is off, rack B is on" }
+  b: { do: "crash(n1,n2,n4,n5) restart(n1,n2)", label: B off, tells: "Rack B is off, rack A is on" }
+  e: { do: crash(n3) restart(n3 disk-lost), label: wipe n3, tells: "n3 gets a new, empty disk" }
 
 puzzle:
   say: Prove the vendor wrong

@@ -68,7 +68,7 @@ puzzle:
     - Press b twice, then o, r and space.
   solution: { knobs: { berlin: two, oslo: one, rome: two } }
   lost:
-    - { when: alice.write unknown, because: "The machines that Alice can reach are not more than half of all." }
+    - { when: alice.write unknown, because: "Alice can reach at most half of the machines." }
   wrong:
     - { knobs: { oslo: one, rome: two }, because: "The quorum of six is four, and only three are outside Berlin." }
     - { knobs: { berlin: two, rome: two }, because: "With two cities, one always has at least half of the votes." }
