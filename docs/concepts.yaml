@@ -130,7 +130,7 @@ failures/symmetric-partition:
 failures/asymmetric-partition:
   An asymmetric partition: [asymmetric partition, "partitions: causes"]
   CheckQuorum: [CheckQuorum]
-  PreVote: [PreVote]
+  A follower comes back: [PreVote]
   A partial partition: [partial partition]
 failures/crash:
   Who is dead?: [heartbeat]
@@ -149,8 +149,8 @@ failures/timing:
   Two holders of one lease: [timing failure]
   Fencing tokens: [fencing token]
 failures/too-late:
+  Which platform?: [real-time system]
   The average hides it: [percentile, service level agreement]
-  The average hides it (More): [real-time system]
   An adaptive timeout: [adaptive timeout]
   Slow is not dead: [flapping]
   Load shedding: [load shedding]
@@ -162,8 +162,7 @@ failures/byzantine:
   To remember: [failure modes]
 failures/proof-of-work:
   A bicycle for a coin: [blockchain]
-  Who writes the next block?: [proof of work]
-  Who writes the next block? (More): [proof of stake]
+  Who writes the next block?: [proof of work, proof of stake]
   Two shops, one coin: [double spend]
   Safer, never final: [finality]
 fallacies/reliable:
