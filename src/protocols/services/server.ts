@@ -259,6 +259,9 @@ const keysKept = ({ sessions }: ServerDisk): number =>
 
 const view = ({ disk, memory }: ServerState): NodeView => {
   const early = Object.values(memory.early).flatMap(jobs => jobs.map(({ call }) => String(call.input)))
+  const lastKeys = Object.entries(disk.sessions).flatMap(([client, { responses }]) =>
+    responses.slice(-1).map(({ seq }) => `${client}#${seq}`),
+  )
   return {
     role: 'server',
     values: copiesOf(disk.values, ({ index }) => `v${index}`),
@@ -267,6 +270,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
       ...(memory.config.inOrder ? [{ label: 'held back', value: String(early.length) }] : []),
       ...(early.length > 0 ? [{ label: 'early', value: `later: ${early.sort().join(' ')}` }] : []),
       ...(memory.config.keyTtlMs > 0 ? [{ label: 'keys kept', value: String(keysKept(disk)) }] : []),
+      ...(memory.config.deduplicate && lastKeys.length > 0 ? [{ label: 'last key', value: lastKeys.join(' ') }] : []),
       ...queueFacts(memory.queue, memory.config),
       ...(memory.config.processingMs > 0 ? [{ label: 'takes', value: `${memory.config.processingMs / 1000} s` }] : []),
     ],

@@ -1,10 +1,11 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { type ConfigOf, flag, number, options, texts } from '../options.ts'
+import { type ConfigOf, flag, number, options, text, texts } from '../options.ts'
 import { retryOptions } from '../shared/retry-policy.ts'
 import { queueOptions } from '../shared/work-queue.ts'
 
 export const serviceOptions = options({
   downstream: texts<NodeId>({ doc: 'The nodes of the layer behind it, in the order in which it asks them.' }),
+  version: text({ default: '', doc: 'The name of the release that it runs, shown as a fact; empty for none.' }),
   fallback: flag({
     default: false,
     doc: 'It answers a read that got no answer from behind with the last value that it saw, however old.',

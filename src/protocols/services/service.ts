@@ -343,6 +343,7 @@ const view = ({ memory }: ServiceState): NodeView => ({
   facts: [
     { label: 'asks', value: memory.asks ?? 'nobody' },
     { label: 'calls made', value: String(memory.called) },
+    ...(memory.config.version === '' ? [] : [{ label: 'version', value: memory.config.version }]),
     ...(memory.leftOut.length === 0 ? [] : [{ label: 'left out', value: memory.leftOut.join(' ') }]),
     ...Object.keys(memory.freshUntilUs).map(key => ({ label: key, value: String(memory.lastSeen[key]) })),
     ...queueFacts(memory.queue, memory.config),

@@ -25,6 +25,12 @@ describe('layers of services', () => {
     expect(run.sent('service', 'backend')).toHaveLength(1)
   })
 
+  test('a service shows its version only if it has one', () => {
+    const factsOf = (config: object) => service.view(service.boot(nodeId('n1'), [], null, config)).facts
+    expect(factsOf({ version: 'v2' })).toContainEqual({ label: 'version', value: 'v2' })
+    expect(factsOf({}).map(({ label }) => label)).not.toContain('version')
+  })
+
   test('three layers with up to three attempts each make 27 calls of the backend', () => {
     const run = new Laboratory(layers(2))
     run.act({ act: 'omit', node: nodeId('backend'), direction: 'send', probability: 1 })
