@@ -40,9 +40,13 @@ story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
   unanswered: "{client} gives up without an answer"
-  alice asks again: No answer, so her browser asks again
+  alice asks again: No answer, so her browser retries
+  asks again: "No answer, so {node} {retries|retry}"
+  asks read: "{client} opens her bill"
+  answered read: "{client} sees ${value}"
+  answered from memory: "{node} falls back on its last answer"
   applied: "{node} takes ${value}"
-  duplicate recognised: The bank recognises a repeat
+  duplicate recognised: The bank recognises the key
   duplicate-applied: "{by} is charged again"
   after resume: "{node} wakes up"
   refused-at-live-node: ""
@@ -52,14 +56,9 @@ workloads:
   rush: { clients: [crowd], ratePerS: 15, mix: { add: 1 }, keys: [charged], endMs: 60000 }
 charts:
   - title: orders of the crowd
-    unit: count
-    bars:
+    rates:
       - { say: paid, measure: ok of crowd }
-      - { say: refused or gave up, measure: unserved of crowd }
-  - title: how much the bank was asked
-    unit: count
-    bars:
-      - { say: calls that reached it, measure: calls of bank }
+      - { say: failed, measure: unserved of crowd }
 knobs:
   who:
     key: f
@@ -72,7 +71,7 @@ knobs:
         set: { bank.workers: 2, bank.processingMs: 40 }
   numbers:
     key: i
-    label: payments have a number
+    label: idempotency keys
     restarts: true
     values:
       "off": { label: "no" }
@@ -81,24 +80,28 @@ knobs:
         set: { buyer.idempotencyKeys: true, bank.deduplicate: true }
   again:
     key: m
-    label: who asks again
+    label: who retries
     values:
-      all: { label: all three }
-      buyer: { label: only the browser, set: { layer.retries: 0 } }
+      all: { label: all }
+      buyer: { label: browser, set: { layer.retries: 0 } }
   budget:
     key: g
-    label: retries
+    label: budget
     values:
-      "off": { label: always }
+      "off": { label: "off" }
       "on":
-        label: one in ten
+        label: "on"
         set: { buyer.retryBudget: 0.1, layer.retryBudget: 0.1 }
   breaker:
     key: c
-    label: after 5 failures
+    label: breaker
     values:
-      "off": { label: go on }
-      "on": { label: pause 1 s, set: { layer.breakerFailures: 5, layer.breakerOpenMs: 1000 } }
+      "off": { label: "off" }
+      "on": { label: "on", set: { layer.breakerFailures: 5, layer.breakerOpenMs: 1000 } }
+  fallback:
+    values:
+      "off": {}
+      "on": { set: { orders.fallback: true } }
 keys:
   w: { do: add(alice charged 30), label: Alice pays }
   x: { do: pause(bank 8000), label: freeze the bank for 8 s, tells: The bank freezes for 8 s }
@@ -123,19 +126,35 @@ predictions:
         why: "Each attempt of one layer makes three in the next. That is 3, then 9, then 27."
         truth: measure calls of bank = 27
   - id: after-the-freeze
-    ask: A crowd is shopping. The bank freezes for 8 s, then it is as fast as before. Browser, gateway and order service all ask again. How is the shop doing 6 s after the bank wakes up?
+    ask: A crowd is shopping. The bank freezes for 8 s, then it is as fast as before. Browser, gateway and order service all retry. How is the shop doing 6 s after the bank wakes up?
     run: { knobs: { who: crowd }, do: x@3000, untilMs: 17000 }
     options:
-      - say: As before, after a moment of catching up
+      - id: as-before-after-a-moment-of-catching-up
+        say: Nearly all can pay
         why: The bank would catch up if each order were one call. But it gets up to 27 calls for each.
         truth: measure ok of crowd >= 130
         misconceptions: [retries-cost-nothing]
-      - say: About half of the orders get through.
+      - id: about-half-of-the-orders-get-through
+        say: About half can pay
         why: The bank works on the oldest calls first, and the people behind them have given up.
         truth: measure ok of crowd >= 75 and not measure ok of crowd >= 130
-      - say: Almost nobody can pay any more.
+      - id: almost-nobody-can-pay-any-more
+        say: Hardly any can pay
         why: The retries wait in the bank's queue, so every answer comes too late, and that causes more retries.
         truth: measure ok of crowd <= 74
+  - id: fallback
+    ask: Alice has viewed her bill of $30. The bank freezes, and she reloads it. orders gives up after 600 ms and uses the last answer that it saw. The gateway waits 700 ms. What does she see?
+    run: { knobs: { fallback: "on" }, do: w@0 read(alice charged)@100 x@200 read(alice charged)@300, untilMs: 1500 }
+    options:
+      - say: $30, at once
+        why: That would be a cache. orders tries the bank first.
+        truth: alice.read#2 ok and measure latency of alice max <= 100
+      - say: $30, after 0.6 s
+        why: orders answers from memory just before the gateway would time out.
+        truth: alice.read#2 ok =30 and measure latency of alice max >= 600 and measure latency of alice max <= 700
+      - say: An error, after 0.7 s
+        why: The gateway has an answer before its timeout, and never learns of the fault.
+        truth: not alice.read#2 ok
 goals:
   - id: one-charge
     say: 27 calls, one charge
@@ -151,32 +170,31 @@ goals:
         }
     tips:
       - The bank must see that the 27 calls are about one payment.
-      - Give payments a number with i. Then freeze the bank and let Alice pay.
+      - Turn idempotency keys on. Then freeze the bank and let Alice pay.
       - Press i, then x and w, and let time run.
     solution: { knobs: { numbers: "on" }, do: x@100 w@200, untilMs: 10000 }
     wrong:
-      - { because: "Without numbers the bank charges every call.", do: x@100 w@200, untilMs: 10000 }
+      - { because: "Without idempotency keys the bank charges every call.", do: x@100 w@200, untilMs: 10000 }
       - { because: "The bank has not answered yet.", do: w@0 x@500 w@600, untilMs: 7500 }
       - { because: "An earlier payment does not help.", do: w@0 x@500 w@600, untilMs: 10000 }
       - { because: "Nothing froze, so one call was enough.", knobs: { numbers: "on" }, do: w@200, untilMs: 10000 }
   - id: drained
     say: The shop recovers
     steps:
-      - { say: the bank was frozen, when: did pause }
-      - { say: 100 orders are paid, when: measure ok of crowd >= 100, now: "so far: {ok of crowd}" }
-      - { say: then nobody waits over 1 s, when: did pause and calm and not measure waiting of crowd >= 1 }
+      - { say: 100 orders are paid, when: did pause and calm and measure ok of crowd >= 100, now: "{ok of crowd} so far" }
+      - { say: under 60 are left hanging, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
+    lost:
+      - { when: measure unknown of crowd >= 60, because: "60 people got no answer, not even a no." }
     tips:
-      - What keeps the bank busy is the number of retries.
-      - Two switches limit them, g and c. One of them is enough.
-      - Press g, then space. After three seconds press x, and let it run.
-    solution: { knobs: { who: crowd, budget: "on" }, do: x@3000, untilMs: 24000 }
+      - Fewer retries help the bank. What helps those who arrive while it is frozen?
+      - Only the circuit breaker says no without waiting for the bank.
+      - Press c and space.
+    solution: { knobs: { who: crowd, breaker: "on" }, do: x@3000, untilMs: 20000 }
     wrong:
-      - {
-          because: "Nothing limits the retries, so the bank stays busy.",
-          knobs: { who: crowd },
-          do: x@3000,
-          untilMs: 40000,
-        }
+      - because: A budget limits retries, but every first attempt still waits for the frozen bank.
+        knobs: { who: crowd, budget: "on" }
+        do: x@3000
+        untilMs: 20000
 claims:
   - id: one-click
     say: Three layers with three attempts each make 27 calls of one click, and 27 charges.

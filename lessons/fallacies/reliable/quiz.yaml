@@ -24,32 +24,32 @@ items:
         why: Without a time limit the callers would pile up behind the slow database. The limit is right.
       - line: 7
         right: true
-        why: It asks again at once, just when the database has too much to do already.
+        why: It retries at once, just when the database has too much to do already.
       - line: 10
         why: After three attempts it tells the caller the truth. That costs the database nothing.
   - id: who-retries
     kind: single
-    stem: Browser, gateway and order service could all ask again. Who should?
+    stem: Browser, gateway and order service could all retry. Who should, as a rule?
     misconceptions: [good-networks-lose-nothing, rare-faults-do-not-matter, retries-cost-nothing]
     options:
-      - say: All of them, to be safe
-        why: Their attempts multiply. You saw 27 calls for one click.
+      - say: All three of them
+        why: Their attempts multiply. Three attempts in each layer make 27 calls.
         misconception: retries-cost-nothing
       - say: Only one of them
         right: true
         why: Then three attempts are three calls. The others pass the failure on.
-      - say: Nobody. TCP repeats what is lost.
+      - say: None of them
         why: TCP repeats lost packets of a connection. It does not repeat a request that was answered too late, or never.
         misconception: good-networks-lose-nothing
   - id: how-many-doubles
     kind: estimate
-    stem: 50,000 people pay, without numbers. 0.2 % of the answers are lost, so browsers ask again. How many pay twice?
+    stem: 50,000 people pay, without idempotency keys. 0.2 % of the answers are lost, so browsers retry. How many pay twice?
     unit: customers
     answer: 100
     within: 1.5
     misconceptions: [good-networks-lose-nothing]
-    why: 0.2 % of 50,000 is 100. Each lost answer belongs to a payment that was made, and asking again makes another.
-    low: It is more. Each lost answer belongs to a payment that was made, and asking again makes another one.
+    why: 0.2 % of 50,000 is 100. Each lost answer belongs to a payment that was made, and retrying makes another.
+    low: It is more. Each lost answer belongs to a payment that was made, and retrying makes another one.
     high: It is fewer. Only a lost answer charges twice, and 0.2 % of 50,000 are lost.
   - id: what-drains
     kind: multiple
@@ -59,12 +59,15 @@ items:
       - say: one retry for ten calls at most
         right: true
         why: Retries add a tenth of load at most, and the service can handle that.
-      - say: callers that pause after five failures
+      - say: pausing after five failures
         right: true
         why: This is a circuit breaker. While nobody calls, the service works off what is waiting.
       - say: a longer queue
-        why: Everybody waits longer in it, gives up, and asks again.
+        why: Everybody waits longer in it, gives up, and retries.
         misconception: retries-cost-nothing
+      - say: turning requests away
+        right: true
+        why: Once fewer calls arrive than the service can answer, its queue drains.
   - id: timeout-choice
     kind: single
     stem: The order service asks the bank up to three times, 200 ms each. How long should the gateway wait for it?
@@ -84,12 +87,12 @@ items:
     stem: '"Our data centres lose contact once in ten years. We need no code for missing answers." What do you say?'
     misconceptions: [rare-faults-do-not-matter]
     options:
-      - say: Right, that is rare enough.
+      - say: That is rare enough to ignore.
         why: Answers are missing for many reasons. Restarts, pauses and slow services are the usual ones.
         misconception: rare-faults-do-not-matter
-      - say: The same code runs when a service is slow or restarts.
+      - say: Restarts lose answers too.
         right: true
         why: The caller cannot see the reason. It only sees that no answer came.
-      - say: Buy a better network instead.
+      - say: Buy a better network.
         why: A service that restarts loses answers on the best network, too.
         misconception: good-networks-lose-nothing

@@ -65,8 +65,8 @@ test('neighbours of one kind are one sentence', () => {
 
 test('a lab can have its own words for what one machine notes', () => {
   const story = told('fallacies/reliable', 'x@100 w@200').join('\n')
-  expect(story).toContain('No answer, so her browser asks again')
-  expect(story).toContain('No answer, so the gateway asks again')
+  expect(story).toContain('No answer, so her browser retries')
+  expect(story).toContain('No answer, so the gateway retries')
 })
 
 test('a switch is told with what it is set to', () => {

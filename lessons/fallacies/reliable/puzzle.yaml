@@ -1,0 +1,76 @@
+# The shop with idempotency keys. Each layer has its own number of retries.
+nodes:
+  alice: { role: buyer, at: gateway }
+  gateway: { role: layer, config: { downstream: [orders], timeoutMs: 700 } }
+  orders: { role: layer, config: { downstream: [bank], timeoutMs: 200 } }
+  bank: { role: bank }
+roles:
+  buyer: { protocol: client, kind: client, config: { stick: true, timeoutMs: 2300, idempotencyKeys: true } }
+  layer: { protocol: service }
+  bank: { protocol: server, config: { deduplicate: true } }
+network: { latencyMs: 5 }
+model: counter
+initial: 0
+untilMs: 7500
+deadlineMs: 7200
+map:
+  - "alice    gateway        "
+  - "     orders         bank"
+cards:
+  layer: ["{calls made} sent"]
+  bank: ["took ${charged}"]
+called: { orders: orders }
+words: { nothing: "0", answered: paid ✓, unanswered: no answer }
+story:
+  asks: "{client} clicks Pay"
+  answered: "{client} sees: paid"
+  asks again: "No answer, so {node} {retries|retry}"
+  applied: "{node} takes ${value}"
+  refused-at-live-node: ""
+script: add(alice charged 30)@100
+keys:
+  d: { do: drop(request from alice)@when(sent request from alice), label: lose her request, tells: Alice's Wi-Fi is weak }
+  r: { do: crash(bank) restart(bank)@300, label: restart the bank, tells: The bank is down for 0.3 s }
+  k: { do: crash(bank), label: kill the bank, tells: The bank goes down }
+knobs:
+  browser-retries:
+    key: b
+    label: browser
+    values:
+      none: { label: "0", set: { alice.retries: 0 } }
+      one: { label: "1", set: { alice.retries: 1 } }
+      two: { label: "2", set: { alice.retries: 2 } }
+  gateway-retries:
+    key: g
+    label: gateway
+    values:
+      none: { label: "0", set: { gateway.retries: 0 } }
+      one: { label: "1", set: { gateway.retries: 1 } }
+      two: { label: "2", set: { gateway.retries: 2 } }
+  orders-retries:
+    key: o
+    label: orders
+    values:
+      none: { label: "0", set: { orders.retries: 0 } }
+      one: { label: "1", set: { orders.retries: 1 } }
+      two: { label: "2", set: { orders.retries: 2 } }
+
+puzzle:
+  say: Retry where it helps
+  days:
+    wifi: { say: Wi-Fi loses her request, do: d@1 }
+    blip: { say: the bank is down for 0.3 s, do: r@99 }
+    outage: { say: the bank stays down, do: k@1 }
+  steps:
+    - { say: she pays, when: alice ok, on: [wifi] }
+    - { say: in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
+    - { say: at most 6 bank calls, when: 'measure fact "calls made" of orders <= 6', now: '{fact "calls made" of orders}' }
+  tips:
+    - Which layer can notice each fault, and how soon?
+    - Only the browser can repair day 1, and only orders is quick enough for day 2. Their attempts multiply.
+    - Give the browser 1 retry, the gateway 0 and orders 2. Then press space.
+  solution: { knobs: { browser-retries: one, orders-retries: two } }
+  wrong:
+    - { knobs: { browser-retries: two }, because: The browser notices the bank's short outage only after 2.3 s. }
+    - { knobs: { orders-retries: two }, because: The shop cannot retry a request that never reached it. }
+    - { knobs: { browser-retries: two, orders-retries: two }, because: Three attempts times three attempts are nine calls. }
