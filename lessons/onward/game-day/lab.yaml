@@ -24,7 +24,7 @@ story:
   asks read: "{client} opens her cart"
   asks another: "No answer, so web asks {to}"
   refused: "{client} gets an error"
-  stale-read: Ann's cart is outdated
+  stale-read: Ann's cart is stale
   refused-at-live-node: ""
   false-suspicion: ""
   diverged: ""
@@ -68,14 +68,14 @@ predictions:
         why: db1 saved the cart and passed it on. Only its answer to web was lost.
         truth: db1..db3 has cart=1 and ann.write unknown
   - id: all-copies
-    ask: Every request waits for all three dbs. The latest time stamp wins, and db2's clock is 3 s behind. Ann saves version 1 through db1, then version 2 through db2. What does she see next?
+    ask: Every request waits for all three dbs. The latest timestamp wins, and db2's clock is 3 s behind. Ann saves version 1 through db1, then version 2 through db2. What does she see next?
     run: { knobs: { copies: three }, do: c@0 write(ann cart 1)@100 write(ann cart 2)@600 r@1100, untilMs: 1400 }
     options:
       - say: Version 1
-        why: Version 2 has the earlier time stamp, so every db keeps version 1.
+        why: Version 2 has the earlier timestamp, so every db keeps version 1.
         truth: ann.read ok =1 and ann.write#2 ok
       - say: Version 2
-        why: All three dbs got version 2, but its time stamp made it look older.
+        why: All three dbs got version 2, but its timestamp made it look older.
         truth: ann.read ok =2
         misconceptions: [newest-is-last]
       - say: An error
@@ -86,7 +86,7 @@ goals:
   - id: silent
     say: Fail without an error
     steps:
-      - { say: Ann sees an outdated cart, when: see stale-read }
+      - { say: Ann sees a stale cart, when: see stale-read }
       - { say: no request fails, when: ann ok and measure unserved of ann = 0 }
     tips:
       - A dead db makes requests fail. You need one that answers, but has missed a write.
@@ -101,7 +101,7 @@ goals:
       - { say: db2 is cut off, when: did cut }
       - { say: then Ann saves her cart, when: ann.write ok after cut }
       - { say: then she opens it 3 times, when: ann.read ok after write min 3 }
-      - { say: no error or outdated cart, when: ann ok and measure unserved of ann = 0 and not see stale-read }
+      - { say: no error or stale cart, when: ann ok and measure unserved of ann = 0 and not see stale-read }
     tips:
       - db2 must not answer alone, and the other two must not need db2.
       - With a majority db2 stays silent. What should web do then?
@@ -110,7 +110,7 @@ goals:
     wrong:
       - knobs: { silence: next }
         do: p@0 w@100 r@500 r@1500 r@2500
-        because: db2 answers from its old copy, so web has no reason to ask another db.
+        because: db2 answers from its stale data, so web has no reason to ask another db.
       - knobs: { copies: two }
         do: p@0 w@100 r@500 r@1500 r@2500
         because: db2 finds no majority, and web gives up without asking another db.

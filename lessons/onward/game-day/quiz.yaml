@@ -9,7 +9,7 @@ items:
       - say: db2 did not do the work.
         why: db2 may have done it, and only the answer was lost.
         misconception: no-answer-means-not-done
-      - say: No answer from db2 reached web in time.
+      - say: No reply came in time.
         right: true
         why: That is all that web can see. To learn more you need evidence from db2.
   - id: before-it-was-sent
@@ -20,8 +20,8 @@ items:
       - say: The clocks of both
         right: true
         why: Each machine stamps its own steps, so these two clocks disagree by about 3 s.
-      - say: The line between them
-        why: A full line makes a request arrive later, never earlier.
+      - say: The link between them
+        why: A saturated link makes a request arrive later, never earlier.
       - say: The queue at db3
         why: A queue adds time after the request has arrived.
   - id: still-overloaded
@@ -29,22 +29,22 @@ items:
     stem: The bank froze briefly. Now it gets four requests for each payment, and its queue stays full. What helps?
     misconceptions: [retries-cost-nothing]
     options:
-      - say: Waiting, because the freeze is over
+      - say: Waiting it out
         why: The full queue causes retries, and the retries keep the queue full.
       - say: Fewer retries
         right: true
         why: Once fewer requests come in than the bank can answer, the queue drains.
       - say: A shorter timeout
-        why: pay would ask again even sooner, so the bank would have no less to do.
+        why: The callers would retry even sooner, so the bank would have no less to do.
   - id: is-it-over
     kind: single
     stem: You have applied a remedy. What tells you that the incident is over?
     misconceptions: [healthy-means-working]
     options:
       - say: Every machine is up.
-        why: Every machine was up while the backup filled the line.
+        why: Every machine can be up while a backup saturates the link.
       - say: The logs show no errors.
-        why: The wrong clock lost writes without a single error.
-      - say: Customers get right answers in time.
+        why: A wrong clock loses writes without a single error.
+      - say: Checkouts work again.
         right: true
         why: Machines can look healthy while customers suffer, so measure what customers get.

@@ -48,7 +48,7 @@ keys:
   O: { do: cut(n3) drop(replicate to n2), label: interrupt n3, tells: n3 is cut off before n2 gets entry 2 }
   a: { do: heal(n1|n2), label: join n1 and n2, tells: n1 and n2 can talk again }
   c: { do: heal(n2|n3), label: join n2 and n3, tells: n2 and n3 can talk again }
-  h: { do: heal, label: repair, tells: All cables are repaired }
+  h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   r: { do: heal restart(n1), label: bring n1 back, tells: n1 is back }
 knobs:
@@ -67,14 +67,17 @@ predictions:
     ask: n1 and n2 have committed Alice's entry. n3 was cut off and lacks it, but has the highest term. n1 dies, and n3 is back. Who leads next?
     run: { do: o@1500 w@2000 k@3010 h@3020, untilMs: 4800 }
     options:
-      - say: n3, and Alice's entry is erased
+      - id: n3-and-alice-s-entry-is-erased
+        say: n3
         why: n3 needs the vote of n2, and n2 says no.
         truth: n3 is leader
         misconceptions: [highest-term-wins]
-      - say: n2, and the entry stays
+      - id: n2-and-the-entry-stays
+        say: n2
         why: n2 refuses to vote for n3, but n3 votes for n2.
         truth: n2 is leader and n3 has a=A
-      - say: Nobody, until n1 is back
+      - id: nobody-until-n1-is-back
+        say: Nobody
         why: Two of three are enough to elect a leader.
         truth: not n2 is leader and not n3 is leader
         misconceptions: [consistent-stores-stop]
@@ -82,11 +85,13 @@ predictions:
     ask: n1 and n2 have Alice's entry of term 1, and the log of n2 ends with it. The log of n3 ends in term 2. n1 is cut off, and n3 asks n2 for its vote. What becomes of the entry?
     run: { do: p@1300 w@1310 O@1843 b@1860 a@2100 P@2805 c@3010, untilMs: 4300 }
     options:
-      - say: It stays. n3 cannot win.
+      - id: it-stays-n3-cannot-win
+        say: n3 loses, and n2 keeps it
         why: The log of n3 ends in term 2, so n2 votes for it.
         truth: not n3 is leader
         misconceptions: [majority-means-committed]
-      - say: n3 wins, and copies it from n2
+      - id: n3-wins-and-copies-it-from-n2
+        say: n3 wins, and copies it
         why: Entries travel only from the leader to the others.
         truth: n3 has a=A
         misconceptions: [majority-means-committed]
@@ -100,19 +105,19 @@ goals:
     steps:
       - { say: n1 was cut off, when: did cut }
       - { say: Alice has asked n1, when: alice.write invoked }
-      - { say: another machine leads, when: n2 is leader or n3 is leader }
+      - { say: another node leads, when: n2 is leader or n3 is leader }
       - say: n1 has erased 1A
         when: alice.write invoked and n1 is follower and measure fact commitIndex of n1 >= 2 and not n1 has a=A and not n3 has a=A
     tips:
       - Alice's entry must not reach the other two.
-      - Cut n1 off before she signs up. Repair later.
+      - Cut n1 off before she signs up. Heal the partition later.
       - Press p, w and space. When n3 leads, press h.
     solution: p@3100 w@3200 h@5000
     wrong:
       - {
           do: w@3100 p@3600 h@4500,
           untilMs: 5000,
-          because: "The entry was committed before the cut, so the new leader has it, too.",
+          because: "The entry was committed before the partition, so the new leader has it, too.",
         }
   - id: saved
     say: Save Alice's entry
@@ -138,7 +143,7 @@ goals:
 
 claims:
   - id: better-log
-    say: The machine with the committed entry wins against the one with the higher term.
+    say: The node with the committed entry wins against the one with the higher term.
     run: { do: o@1500 w@2000 k@3010 h@3020, untilMs: 4800 }
     expect: n2 is leader and n3 has a=A
   - id: overwritten

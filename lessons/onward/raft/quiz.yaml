@@ -1,28 +1,28 @@
 items:
   - id: vote
     kind: single
-    stem: Your log is [1] 1A 2 2B. You have not voted in this term. Which log gets your vote?
+    stem: You are a Raft node with the log [1] 1A 2 2B. You have not voted in this term. Which log gets your vote?
     options:
       - say: "[1] 1A 1C 1D 1E"
         why: It ends in term 1 and yours in term 2. Length counts only when these are equal.
       - say: "[1] 3 3C"
         right: true
         why: Its last entry has a higher term than yours, so it is ahead although it is shorter.
-      - say: Any, if the sender's term is high enough
+      - say: "[1], sent in term 9"
         why: A high term only shows that many elections were started. You compare the logs.
         misconception: highest-term-wins
   - id: old-leader
     kind: single
-    stem: A leader of term 4 comes back after a cut, and sends an entry to a machine in term 5. What happens?
+    stem: A leader of term 4 comes back after a partition, and sends an entry to a node in term 5. What happens?
     misconceptions: [partition-means-split-brain]
     options:
       - say: The two logs are merged.
         why: Raft never merges. Where logs differ, that of the newer leader counts.
       - say: The entry is committed.
-        why: A machine refuses every message from an earlier term.
+        why: A node refuses every message from an earlier term.
       - say: The old leader steps down.
         right: true
-        why: The machine refuses the entry, and its answer names term 5.
+        why: The node refuses the entry, and its answer names term 5.
   - id: commit-line
     kind: line
     stem: This leader confirmed a write that was later erased. Which line checks too little?
@@ -34,7 +34,7 @@ items:
           has[peer] = max(has[peer], index)
           copies = 1 + sum(
               has[p] >= index for p in peers)
-          if copies > machines / 2:
+          if copies > nodes / 2:
               commit_up_to(index)
     options:
       - line: 2
@@ -47,14 +47,14 @@ items:
         misconception: majority-means-committed
   - id: no-answer
     kind: single
-    stem: Alice signs up, the leader is cut off, and she gets no answer. Will she be on the list?
+    stem: Alice signs up for a list, the Raft leader is cut off, and she gets no answer. Will she be on the list?
     options:
-      - say: No, she got no OK.
+      - say: No, her entry will be erased.
         why: A later leader that has her entry can commit it along with its own first one.
         misconception: no-answer-means-not-done
-      - say: It depends on who leads later.
+      - say: Yes, if a later leader commits it.
         right: true
-        why: You saw both. When n3 led, n2 erased her entry. When n1 went on leading, it committed it.
-      - say: Yes, if a majority gets her entry.
-        why: In the trap two of three had her entry, and it was erased.
+        why: A leader that has her entry commits it along with one of its own term. A leader that lacks it overwrites it.
+      - say: Yes, if a majority ever stores her entry.
+        why: An entry of an earlier term can be erased even though a majority has it.
         misconception: majority-means-committed

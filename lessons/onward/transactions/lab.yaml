@@ -57,6 +57,8 @@ keys:
   c: { do: write(carol trip Carol), label: Carol takes the room }
   k: { do: crash(agency), label: kill the agency, tells: The agency crashes }
   K: { do: restart(agency), label: restart it, tells: The agency is back }
+  x: { do: crash(airline), label: kill the airline, tells: The airline crashes }
+  X: { do: restart(airline), label: restart the airline, tells: The airline restarts }
   p: { do: cut(agency|airline) drop(replicate to airline), label: cut off the airline, tells: The airline is cut off }
 knobs:
   method:
@@ -83,18 +85,34 @@ predictions:
       - say: It keeps the seat locked
         why: It cannot know what the agency has decided.
         truth: airline shows lock=locked and bob.read open and hotel has trip=Alice and alice ok
+  - id: recovery
+    ask: In two-phase commit the airline crashes just after voting yes. The agency gets a yes from both airline and hotel. A second later the airline restarts. What does Alice end up with?
+    run: { do: w@390 x@510 X@1510, untilMs: 2500 }
+    options:
+      - say: Only the room
+        why: The airline has lost its memory, but not its disk.
+        truth: hotel has trip=Alice and not airline has trip=Alice
+      - say: Seat and room
+        why: The airline finds its vote on disk and learns the decision.
+        truth: airline,hotel has trip=Alice and alice ok
+      - say: No booking at all
+        why: With two yes votes the agency commits, and that is final.
+        truth: not hotel has trip=Alice
   - id: half-done
     ask: A saga has booked Alice's seat. The hotel is full, but the agency dies before it hears that. What does Bob see when he looks at the seat?
     run: { knobs: { method: saga }, do: c@100 w@250 k@600 r@3000, untilMs: 3500 }
     options:
-      - say: Nothing. He has to wait.
+      - id: nothing-he-has-to-wait
+        say: The seat is locked
         why: The airline holds no lock, so it answers at once.
         truth: bob.read open
         misconceptions: [sagas-are-isolated]
-      - say: Alice has the seat
+      - id: alice-has-the-seat
+        say: The seat is Alice's
         why: The step is committed, and nobody has cancelled it.
         truth: bob.read ok =Alice
-      - say: The seat is free again
+      - id: the-seat-is-free-again
+        say: The seat is free
         why: Only the agency would cancel it, and it is dead.
         truth: bob.read ok and not bob.read ok =Alice
         misconceptions: [compensation-is-rollback]

@@ -31,16 +31,16 @@ items:
     language: python
     code: |
       def book_trip(guest):
-          seat = airline.book(guest)
           email(guest, "Have a good trip!")
+          seat = airline.book(guest)
           try:
               hotel.book(guest)
           except Full:
               airline.cancel(seat)
     options:
-      - line: 2
-        why: Some step has to be first, and this one has a compensation.
       - line: 3
+        why: This step has a compensation, so it may come before the hotel.
+      - line: 2
         right: true
         why: Nobody can take back an email that was read. It belongs after the last step that may be refused.
         misconception: compensation-is-rollback
@@ -50,12 +50,12 @@ items:
     kind: single
     stem: A saga has booked the seat. The hotel does not answer. What should the agency do?
     options:
-      - say: Ask again with the same idempotency key
+      - say: Retry with the same key
         right: true
         why: The hotel books at most once, and the agency learns whether to go on or to cancel.
-      - say: Cancel only the seat
+      - say: Cancel the seat and stop
         why: The hotel may have booked. Then Alice pays for a room and has no flight.
         misconception: no-answer-means-not-done
-      - say: Send a new booking
+      - say: Retry with a new key
         why: If only the answer was lost, Alice may get two rooms.
         misconception: retry-is-harmless
