@@ -15,9 +15,12 @@ deadlineMs: 5000
 settlingMs: 500
 map: ["alice shop          bank"]
 cards:
-  shop: ["asked", "{calls made|times}"]
+  shop: ["requests", "sent: {calls made}"]
   bank: ["took", "${charged}"]
-words: { nothing: "0", waits: waits, answered: paid ✓, unanswered: gave up }
+cardSets:
+  keys:
+    bank: ["took ${charged}", "last key:", "{last key}"]
+words: { no last key: none, nothing: "0", waits: waits, answered: paid ✓, unanswered: gave up }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
@@ -25,7 +28,7 @@ story:
   applied: "{node} takes ${value}"
   lost answer: "{from}'s answer is lost"
   lost request: "{from}'s request is lost"
-  duplicate recognised: The bank knows this payment already
+  duplicate recognised: The bank knows this key already
   duplicate-applied: Alice paid twice for one click
 keys:
   s:
@@ -48,7 +51,7 @@ keys:
 knobs:
   numbers:
     key: i
-    label: payments have a number
+    label: idempotency key
     restarts: true
     values:
       "off": { label: "no" }
@@ -58,7 +61,7 @@ knobs:
 
 predictions:
   - id: lost-question
-    ask: This time the shop's request is lost on its way to the bank. The shop hears nothing and asks again. How many times does the bank take the money?
+    ask: A shop's payment request is lost on its way to the bank. The shop hears nothing and retries. How many times does the bank take the money?
     run: { do: "r@0 w@500", untilMs: 2500 }
     options:
       - say: Never
@@ -71,7 +74,7 @@ predictions:
         why: That happens when the answer is lost. Here the bank saw only one request.
         truth: measure applied of bank = 2
   - id: slow-answer
-    ask: Payments have no numbers. Nothing is lost, but the bank's answer takes 1.2 s, and the shop waits for one second. How many times does the bank take the money?
+    ask: Payments have no idempotency keys. Nothing is lost, but the bank's answer takes 1.2 s, and the shop waits for one second. How many times does the bank take the money?
     run: { do: "s@0 w@500", untilMs: 4000 }
     options:
       - say: Once
@@ -106,11 +109,11 @@ goals:
       - { say: "Alice sees: paid", when: did drop and alice.add ok and not alice.add open }
     tips:
       - The bank needs a way to see that the second request is about the same payment.
-      - Switch the numbers on first, then lose an answer as before.
+      - Turn idempotency keys on first, then lose an answer as before.
       - Press i until it says "yes". Then press d, w and space.
     solution: { knobs: { numbers: "on" }, do: d@0 w@500 }
     wrong:
-      - { do: d@0 w@500, because: "Without numbers the bank takes the second request for a new payment." }
+      - { do: d@0 w@500, because: "Without a key the bank takes the second request for a new payment." }
       - { knobs: { numbers: "on" }, do: w@500, because: "Nothing was lost, so nothing had to be recognised." }
 
 claims:

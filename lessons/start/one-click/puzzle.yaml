@@ -14,7 +14,7 @@ untilMs: 150000
 deadlineMs: 300000
 map: ["alice shop          bank"]
 cards:
-  shop: ["asked", "{calls made|times}"]
+  shop: ["requests", "sent: {calls made}"]
   bank: ["took ${charged}", "keys: {keys kept}", "for 60 s"]
 words: { nothing: "0", waits: waits, answered: paid ✓, unanswered: gave up }
 story:

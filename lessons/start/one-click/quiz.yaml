@@ -9,7 +9,7 @@ items:
         misconception: no-answer-means-not-done
       - say: The money was taken.
         why: The request may have been lost before the bank saw it.
-      - say: Neither. It may have been taken or not.
+      - say: Nothing yet.
         right: true
         why: A lost request, a lost answer and a slow bank all look the same from here.
   - id: whose-no
@@ -17,13 +17,13 @@ items:
     stem: Alice has no ticket yet. When can she buy one in another shop and be sure not to pay twice?
     misconceptions: [no-answer-means-not-done]
     options:
-      - say: The bank answers that it is closed and did nothing.
+      - say: The bank declines the payment.
         right: true
         why: The bank itself says that nothing happened.
       - say: The shop gives up after a second.
         why: That is the shop's own clock. The bank has said nothing and may still take the money.
         misconception: no-answer-means-not-done
-      - say: The connection breaks before an answer arrives.
+      - say: The connection breaks.
         why: The bank may have received the request before the connection broke.
         misconception: no-answer-means-not-done
   - id: where-the-number
@@ -34,9 +34,9 @@ items:
     code: |
       def pay(order):
         for attempt in range(3):
-          number = new_number()
+          key = new_key()
           try:
-            return charge(order, number)
+            return charge(order, key)
           except NoAnswer:
             wait(attempt)
         raise Unknown(order)
@@ -45,9 +45,9 @@ items:
         why: Three attempts are fine, as long as the bank can see that they are one payment.
       - line: 3
         right: true
-        why: Every attempt gets a new number, so the bank takes it for a new payment. The number belongs to the order, so that every attempt sends the same one.
+        why: Every attempt gets a new idempotency key, so the bank takes it for a new payment. The key belongs to the order, so that every attempt sends the same one.
       - line: 5
-        why: The bank gets the number with every attempt. That is right.
+        why: The bank gets the key with every attempt. That is right.
       - line: 8
         why: After three attempts without an answer nobody knows what happened, and this line says so.
   - id: order
