@@ -122,7 +122,11 @@ challenges/debugging:
   The same bad luck again: [simulation testing, integration test, reproducing a bug]
   Shrink it: [chaos engineering]
   Try every order: [model checking, state space explosion]
-  To remember (More): [canary deployment, blue-green deployment, feature flag, version compatibility]
+challenges/releasing-safely:
+  Canary deployment: [canary deployment]
+  Gradual rollout: [gradual rollout, version compatibility]
+  Blue-green deployment: [blue-green deployment]
+  Feature flags: [feature flag]
 failures/symmetric-partition:
   Two leaders: [partition, symmetric partition]
   Split brain: [split brain, "partitions: causes"]
@@ -166,11 +170,16 @@ failures/proof-of-work:
   Two shops, one coin: [double spend]
   Safer, never final: [finality]
 fallacies/reliable:
-  One click, three machines (More): [fallacies of distributed computing]
-  27 calls, 27 charges (More): ["fallacy 1: the network is reliable", packet loss]
+  One click, three machines: [fallacies of distributed computing, "fallacy 1: the network is reliable"]
+  27 calls, 27 charges: [retry amplification]
+  Who should retry?: [packet loss]
   A queue that keeps growing: [metastable failure]
-  Let it recover: [circuit breaker]
-  To remember (More): [fallback, graceful degradation]
+  Let it recover: [circuit breaker, retry budget]
+  Graceful degradation: [fallback, graceful degradation]
+fallacies/backoff:
+  Exponential backoff: [exponential backoff]
+  Breaking news: [thundering herd]
+  Jitter: [jitter]
 fallacies/latency:
   Batching: [batching]
   Asynchronous calls: [asynchronous call]
@@ -225,8 +234,9 @@ fallacies/homogeneous:
   A name for Bob: [protocol negotiation]
   A tolerant reader: [version compatibility, adapter]
 onward/raft:
-  One list, three logs: [Raft, consensus]
+  One list, three logs: [Raft]
   Voters compare logs: [leader election]
+  Consensus: [consensus, Paxos]
 onward/transactions:
   Both or neither: [distributed transaction, two-phase commit]
   One step at a time: [saga, compensation]
@@ -236,4 +246,5 @@ onward/game-day:
   Question your assumptions: [questioning assumptions]
   Plan for failure: [planning for failure]
   Why two of three works: [choosing a trade-off]
-  What to take with you: [starting simple, further reading]
+  To remember: [starting simple]
+  To remember (More): [further reading]

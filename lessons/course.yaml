@@ -82,6 +82,7 @@ tracks:
         containing-failure,
         non-determinism,
         debugging,
+        releasing-safely,
       ]
   - id: failures
     title: Failures
@@ -91,7 +92,7 @@ tracks:
     title: The eight fallacies
     about: Eight false assumptions about networks. You break a system that was built on each of them, and then repair it.
     lessons:
-      [reliable, latency, bandwidth, secure, behind-the-firewall, topology, administrator, transport-cost, homogeneous]
+      [reliable, backoff, latency, bandwidth, secure, behind-the-firewall, topology, administrator, transport-cost, homogeneous]
   - id: onward
     title: Onward
     about: Consensus with Raft, transactions across machines, and a game day on which you are on call.

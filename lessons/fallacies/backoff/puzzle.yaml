@@ -1,0 +1,65 @@
+# Readers who arrive one after another, so that there is no herd to break up.
+nodes:
+  phones: { role: client }
+  api: { role: api }
+roles:
+  client: { protocol: client, config: { servers: [api] } }
+  api: { protocol: server, config: { workers: 1, processingMs: 25, queueLimit: 3 } }
+network: { latencyMs: 5 }
+untilMs: 9000
+deadlineMs: 9000
+map: ["phones          api"]
+cards:
+  api: ["queue {queue}"]
+called: { api: the API }
+words: { nothing: news, reads: got, waits: waiting }
+workloads:
+  readers: { clients: [phones], ratePerS: 5, every: even, count: 10, startMs: 20, mix: { read: 1 }, keys: [news] }
+charts:
+  - title: requests
+    intervalMs: 200
+    rates:
+      - { say: sent, measure: messages of phones }
+      - { say: answered, measure: ok }
+knobs:
+  timeout:
+    key: o
+    initial: long
+    values:
+      short: { label: 0.2 s, set: { client.timeoutMs: 200 } }
+      long: { label: 1 s, set: { client.timeoutMs: 1000 } }
+  retries:
+    key: r
+    values:
+      one: { label: "1", set: { client.retries: 1 } }
+      two: { label: "2", set: { client.retries: 2 } }
+      four: { label: "4", set: { client.retries: 4 } }
+      eight: { label: "8", set: { client.retries: 8 } }
+  backoff:
+    key: b
+    values:
+      "off": {}
+      "on": { set: { client.backoff: exponential, client.jitter: full } }
+
+puzzle:
+  say: Be quick, patient and polite
+  days:
+    lossy: { say: one reply is lost, do: drop(reply from api)@when(sent reply from api), untilMs: 3500 }
+    restart: { say: the API is down for 1 s, do: crash(api)@200 restart(api)@1200, untilMs: 4500 }
+    outage: { say: the API stays down, do: crash(api)@1 }
+  steps:
+    - { say: news in 0.5 s, when: measure latency max <= 500, now: "{latency max} ms", on: [lossy] }
+    - { say: none gives up, when: measure unserved = 0, now: "{unserved}", on: [restart] }
+    - { say: at most 50 requests, when: measure messages of phones <= 50, now: "{messages of phones}" }
+  tips:
+    - Which switch decides how many requests a dead API gets?
+    - Day 1 sets the timeout and day 3 the retries. Stretch those over day 2.
+    - Set the timeout to 0.2 s, retries to 4 and backoff on. Then press space.
+  solution: { knobs: { timeout: short, retries: four, backoff: "on" } }
+  wrong:
+    - knobs: { timeout: short, retries: eight, backoff: "on" }
+      because: Backoff only postpones retries. In a long outage all eight are sent.
+    - knobs: { timeout: short, retries: four }
+      because: The last retry starts after 0.8 s, before the API is back.
+    - knobs: { retries: four, backoff: "on" }
+      because: No retry starts before the timeout, so a lost reply costs a whole second.
