@@ -26,12 +26,12 @@ story:
   key expired: The bank forgets the key
   duplicate-applied: Alice paid twice for one click
 keys:
-  w: { do: add(alice charged 30), label: Alice pays }
+  w: { do: add(alice charged 30), label: pay }
   p: { do: pause(shop 90000), label: freeze shop 90 s, tells: The shop freezes for 90 s }
   k: { do: crash(bank) restart(bank)@100, label: reboot bank, tells: The bank reboots }
   d:
     do: drop(reply from bank)@when(sent reply from bank)
-    label: lose next answer
+    label: lose answer
     tells: The bank's next answer will be lost
 
 puzzle:
