@@ -29,7 +29,7 @@ story:
   diverged: ""
   converged: ""
 keys:
-  w: { do: write(alice a A), label: Alice signs up }
+  w: { do: write(alice a A), label: sign up }
   d: { do: crash(n2) restart(n2 disk-lost), label: wipe n2, tells: n2 restarts with an empty disk }
   k: { do: crash(n1) restart(n1)@2000, label: reboot n1, tells: n1 goes down for 2 s }
   o: { do: cut(n3), label: cut off n3, tells: n3 is cut off }
