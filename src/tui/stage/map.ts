@@ -122,8 +122,8 @@ const knownRoutes = rememberLast((placed: Placed, hasCuts: boolean, ...wires: re
 const paint = (canvas: Canvas, view: MapView, placed: Placed, theme: Theme): readonly DrawnMessage[] => {
   const { walls, links } = cutsOf(view.cuts, placed)
   const space = new FreeSpace(canvas, [...placed.cards.values(), ...walls.map(wall => wallBox(wall, canvas))])
-  drawTitles(canvas, view.titles, space)
   for (const wall of walls) drawWall(canvas, wall, theme)
+  drawTitles(canvas, view.titles, space)
   for (const link of view.links) drawLink(canvas, link, placed)
   for (const card of view.cards) {
     const box = placed.cards.get(card.id)

@@ -35,6 +35,13 @@ const picture = (running: RunningLab, show = 'map', columns = 80, rows = 24) => 
   return drawStage(running, layoutOf({ columns, rows }), theme, undefined, page?.views).map(plainText).join('\n')
 }
 
+test('a partition does not cut through the name of a place', () => {
+  const titles = ['West', 'The wide middle', 'East']
+  const map = picture(runOf({ titles, map: ['n1      n2', 'alice   n3'], script: 'cut(n1)@0' }))
+  expect(map).toContain('║')
+  expect(map).toContain('The wide middle')
+})
+
 describe('links', () => {
   const wiresOf = (running: RunningLab) => mapOfRun(running).wires.map(({ from, to }) => `${from}-${to}`)
 
