@@ -1,0 +1,83 @@
+import type { Day, Random, Rules, Run } from './netsplit-judge'
+
+const CLIENTS = ['c1', 'c2', 'c3', 'c4', 'c5']
+
+export function day(random: Random): Day {
+  // A short outage after a long one catches a pause that is never reset. Long ones are rare, because they are costly to run.
+  const outages = random.chance(0.15) ? [random.pick([60, random.int(32, 59)]), 0.1] : [random.pick([0.03, 0.05, 0.1])]
+  return {
+    requests: outages.flatMap((_, round) =>
+      CLIENTS.map(client => ({
+        by: 'cron',
+        type: 'job',
+        body: { client, id: `${client}-${round + 1}` },
+        atMs: round * 100_000,
+      })),
+    ),
+    faults: outages.map((seconds, round) => ({
+      kind: 'event',
+      machines: ['server'],
+      type: 'outage',
+      body: { seconds },
+      atMs: round * 100_000,
+      forMs: seconds * 1000,
+    })),
+  }
+}
+
+const jobsOf = (run: Run) => run.calls.filter(({ from }) => from === 'cron')
+const uploads = (run: Run, fromMs: number, toMs: number) =>
+  run.messages.filter(({ to, atMs }) => to === 'server' && atMs >= fromMs && atMs + 10 < toMs)
+
+export const rules: Rules = {
+  uploaded(run) {
+    for (const { to, body, outcome, endMs } of jobsOf(run)) {
+      if (endMs === null || outcome === 'timeout') continue
+      if (outcome === 'refused' || !run.notes.some(({ data, atMs }) => data.id === body.id && atMs <= endMs))
+        return { atMs: endMs, text: `${to} ends its job without a successful upload` }
+    }
+  },
+
+  gentle(run) {
+    const most = 20 * (new Set(jobsOf(run).map(({ to }) => to)).size || CLIENTS.length)
+    for (const { atMs, endMs } of run.faults) {
+      const early = uploads(run, atMs, Math.min(endMs, atMs + 10_000))[most]
+      if (early)
+        return {
+          atMs: early.atMs,
+          text: `The busy server gets ${most + 1} calls in ${((early.atMs - atMs) / 1000).toFixed(1)} s; the limit is ${most} in 10 s`,
+        }
+      const late = uploads(run, atMs + 10_000, endMs)[80]
+      if (late) return { atMs: late.atMs, text: 'The busy server gets more than 80 calls after the first 10 s' }
+    }
+  },
+
+  spread(run) {
+    for (const outage of run.faults) {
+      let wave: Run['messages'] = []
+      let waves = 0
+      for (const call of uploads(run, outage.atMs + 1000, outage.endMs)) {
+        wave = [...wave.filter(({ from, atMs }) => from !== call.from && call.atMs - atMs <= 20), call]
+        if (wave.length < CLIENTS.length) continue
+        if (++waves === 3) return { atMs: call.atMs, text: 'Again and again, all five clients call at the same moment' }
+        wave = []
+      }
+    }
+  },
+
+  prompt(run) {
+    const jobs = jobsOf(run)
+    for (const { to, atMs, endMs } of jobs) {
+      let backMs = atMs
+      for (const outage of run.faults) if (outage.atMs <= backMs + 35_000) backMs = Math.max(backMs, outage.endMs)
+      const slow = jobs.filter(job => job.atMs === atMs && (job.endMs ?? Infinity) > atMs + 2500)
+      if (backMs <= atMs + 100 && slow.length > CLIENTS.length - 2)
+        return {
+          atMs: atMs + 2500,
+          text: `The server has been ready for over 2 s, but ${slow.length} jobs are not done`,
+        }
+      if ((endMs ?? Infinity) > backMs + 35_000)
+        return { atMs: backMs + 35_000, text: `The server has been ready for 35 s, but ${to} is not done` }
+    }
+  },
+}

@@ -1,0 +1,18 @@
+// breaks: prompt
+// The next job inherits the long pause.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function client(machine: Machine<Messages>) {
+  let pauseMs = 500
+  machine.on('job', async ({ id }) => {
+    while (true) {
+      try {
+        return await machine.call('server', 'upload', { id })
+      } catch {
+        await machine.sleep(Math.random() * pauseMs)
+        pauseMs = Math.min(2 * pauseMs, 20_000)
+      }
+    }
+  })
+}
