@@ -15,7 +15,7 @@ task: |
 
   You have 2 s to react after the fifth call of an outage. From then on, in any one second, at most two calls may reach ratings, and at most two new pages may take over 100 ms.
 
-  After an outage, you have 10 s to recover, and then until 1 s after the next page. No message is lost, and the shop never crashes.
+  Once ratings has been back for 10 s, the next page and those within 1 s of it are the last that may lack stars. No message is lost, and the shop never crashes.
 
 machines:
   alice: { runs: visitor, client: true, at: shop }

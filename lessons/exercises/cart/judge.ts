@@ -57,8 +57,17 @@ function overtaking(random: Random): Day {
   }
 }
 
+/** Both shoppers add something in the same millisecond. It finds tags that are not unique. */
+function sameMoment(random: Random): Day {
+  return {
+    requests: [request('alice', 'add'), request('bob', 'add'), request(random.pick(USERS), 'remove', 20)],
+    faults: [{ kind: 'cut', machines: ['n1'], forMs: 100 }],
+    finalRequests,
+  }
+}
+
 export const day = (random: Random): Day =>
-  random.pick([busyDay, busyDay, busyDay, conflict, conflict, conflict, overtaking])(random)
+  random.pick([busyDay, busyDay, busyDay, conflict, conflict, conflict, overtaking, sameMoment])(random)
 
 const answered = (run: Run, type: string) =>
   run.calls.filter(call => USERS.includes(call.from) && call.type === type && call.outcome === 'ok')

@@ -31,9 +31,9 @@ function busyDay(random: Random): Day {
   return { requests, faults, finalRequests: keys.map((key, index) => get(key, 20 * index)) }
 }
 
-/** A write arrives during another request, and the store crashes after answering. It finds answers that rely on an earlier sync. */
+/** A write overlaps another request, and the store crashes after answering. It finds answers that rely on an earlier sync. */
 function overlap(random: Random): Day {
-  const first = random.pick([get('door'), put('roof', 'red', 0)])
+  const first = random.pick([get('door'), get('door', 220), put('roof', 'red', 0)])
   return {
     requests: [first, put('door', 'blue', random.int(20, 200))],
     faults: [{ kind: 'crash', machine: 'store', after: 'answer', type: first.type, forMs: 50 }],
@@ -50,8 +50,17 @@ function twoCrashes(random: Random): Day {
   }
 }
 
+/** Two writes overlap, and the crash comes later. It finds snapshots that leave out the other write. */
+function twoKeys(random: Random): Day {
+  return {
+    requests: [put('door', 'red', 0), put('roof', 'blue', random.int(0, 200))],
+    faults: [{ kind: 'crash', machine: 'store', atMs: 1500, forMs: 50 }],
+    finalRequests: [get('door'), get('roof', 20)],
+  }
+}
+
 export const day = (random: Random): Day =>
-  random.pick([busyDay, busyDay, busyDay, overlap, overlap, twoCrashes])(random)
+  random.pick([busyDay, busyDay, busyDay, overlap, overlap, twoCrashes, twoKeys])(random)
 
 const clientCalls = (run: Run) => run.calls.filter(({ from }) => from !== 'store')
 const contentOf = (call: Call) => (call.type === 'put' ? call.body : call.answer)?.value
