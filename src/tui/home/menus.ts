@@ -125,6 +125,9 @@ const grouped = (...groups: readonly Entries[]): Entries =>
     group.map((entry, at) => ({ ...entry, last: at === group.length - 1 && index < groups.length - 1 })),
   )
 
+/** On a small screen the last places unfold like a track. No real track can have this id. */
+const MORE = '+'
+
 /** Three groups. Where there is no room to unfold a track among them, the rest makes way for its lessons. */
 const homeEntries = (context: Context, unfolded: string | null): Entries => {
   const { tracks } = context.course
@@ -141,8 +144,12 @@ const homeEntries = (context: Context, unfolded: string | null): Entries => {
   const daily = dailyEntries(context)
   const all = grouped(daily, tracks.flatMap(entriesOf), places)
   const open = tracks.find(({ id }) => id === unfolded)
-  // The glossary is behind `?` as well, so it can spare its row.
-  if (open === undefined) return all.length > rows + 1 ? all.filter(({ value }) => value !== 'glossary') : all
+  if (open === undefined) {
+    if (all.length <= rows + 1) return all
+    const [shown, folded] = [places.slice(0, 2), places.slice(2)]
+    const more = { value: `track ${MORE}`, label: 'More', about: folded.map(({ label }) => label).join('\n') }
+    return unfolded === MORE ? [more, ...folded] : grouped(daily, tracks.flatMap(entriesOf), [...shown, more])
+  }
   // The longest track decides, so that all tracks unfold in the same way.
   const longest = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
   if (daily.length + tracks.length + longest + places.length < rows) return all

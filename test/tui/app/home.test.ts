@@ -22,3 +22,9 @@ test('home says what each track is about', () => {
   for (const { id, about } of course.index.tracks)
     expect(trial.send({ type: 'highlighted', value: `track ${id}` }).rows.join()).toContain(about!.slice(0, 30))
 })
+
+test('on a small screen the last places are one step further', () => {
+  const trial = new Trial(course, { columns: 60, rows: 18 })
+  expect(trial.rows.join()).toMatch(/Exercises.*Sandbox.*More/)
+  expect(trial.choose('track +').rows.join()).toMatch(/Gallery.*Real systems.*Quiz.*Words/)
+})

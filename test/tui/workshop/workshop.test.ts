@@ -75,7 +75,7 @@ describe('in the room', () => {
     const trial = at(1, 'participant', course).press('?').choose('go-to')
     expect(screen(trial.press('1 . 4 0 enter'))).toContain('Lesson 1 has pages 1 to')
     expect(trial.press('1 . 2 enter').lesson.page).toBe(2)
-    expect(screen(trial.press('@ 2 enter'))).toMatch(/Consistency: linearizability.*Wait here/s)
+    expect(screen(trial.press('@ 2 enter'))).toMatch(/Linearizable consistency.*Wait here/s)
     const { start } = await whatToLearn({ name: 'cap', from: '2' }, bundledCourse)
     expect(start.lesson).toBe('cap/availability')
   })
