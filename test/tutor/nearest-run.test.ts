@@ -40,8 +40,7 @@ test('a run that another seed makes show the finding is found without a search',
 test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
   const lab = findLab(bundledCourse, 'quorum')
   const session = Session.create(lab, { settings: { quorum: 'n5r1w1' } })
-  const { task } = chooseNearest({ part: 0, task: null, doing: '' }, 1, session)
-  if (task === null) throw new Error('nothing was chosen')
+  const { task } = chooseNearest(0, 1, session)
   const end = await endOf(task, { alikeMs: HOUR, searchMs: 0 })
   expect(end?.run?.commands).toHaveLength(2)
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).phenomena.map(({ name }) => name)).toContain('stale-read')

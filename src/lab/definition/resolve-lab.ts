@@ -99,12 +99,16 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     prices: prices.map(price => price.id),
   }
   const core = { names, seed: own.seed, untilUs: Math.round(own.untilMs * 1000) }
+  // Tasks press keys, so a mistake in a key is reported first.
+  const keys = resolveKeys(definition, names)
+  const script = readAt(['script'], () => parseScript(own.script ?? '', names))
+  const workloads = resolveWorkloads(definition, names)
   const tasks = resolveTasks(definition, core)
   const puzzle = own.puzzle === undefined ? null : resolvePuzzle(own.puzzle, core, own.openAtMs)
   const parts = {
-    keys: resolveKeys(definition, names),
-    script: readAt(['script'], () => parseScript(own.script ?? '', names)),
-    workloads: resolveWorkloads(definition, names),
+    keys,
+    script,
+    workloads,
     ...tasks,
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,

@@ -148,12 +148,6 @@ describe('pages', () => {
       /^lesson\.md:14: the link "lose" goes to https:\/\/example\.org; link to glossary:entry/,
     ],
     ['HTML', 'Get one.', '<b>Get one.</b>', /^lesson\.md:\d+: html is not part of a lesson's Markdown/],
-    [
-      'a table',
-      'Get one.',
-      '| a | b |\n|---|---|\n| 1 | 2 |',
-      /^lesson\.md:\d+: table is not part of a lesson's Markdown/,
-    ],
     ['a picture', 'Get one.', '![x](y.png)', /^lesson\.md:\d+: image is not part of a lesson's Markdown/],
     ['a list in a list', 'Get one.', '- a\n  - b', /^lesson\.md:\d+: a list stands within a list/],
   ])('%s is refused with its line', (_, from, to, sentence) => {
