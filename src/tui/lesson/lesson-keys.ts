@@ -185,7 +185,9 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
   return {
     state: withTask(state, task, { quiz }),
     happenings,
-    ...(isMissing ? { notice: 'Choose an answer first.' } : {}),
+    ...(isMissing
+      ? { notice: isUntouched(quiz.question) ? 'Choose an answer first.' : 'Finish your answer first.' }
+      : {}),
   }
 }
 
