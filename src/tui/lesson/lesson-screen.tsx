@@ -4,6 +4,7 @@ import { allLessons } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { isChoice } from '../../course/lesson/view-choice.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { announced } from '../../lab/story/tell-run.ts'
 import { followingLesson } from '../home/next-lesson.ts'
@@ -159,7 +160,10 @@ export const stageOf = (state: LessonState, page: Page, size: Size, theme: Theme
     return drawStage(running, layout, theme, storyFor(page.views, storyOf(running), running.session, theme), page.views)
   // Before the run the lines say what people are going to do, not how it ends.
   const lines = announced(lab, stillToCome(lab, task.prediction))
-  const views = lines.length === 0 || page.views.includes('lanes') ? page.views : (['map', 'story'] as const)
+  const views =
+    lines.length === 0 || page.views.includes('lanes')
+      ? page.views
+      : (['map', 'story', ...page.views.filter(isChoice)] as const)
   const title = lines.length === 0 ? 'what happens next?' : 'what will happen'
   return drawStage(running, layout, theme, { ...storyOf(running, title), lines, current: -1 }, views)
 }
