@@ -24,7 +24,7 @@ entries:
     see: [crash-recovery, quorum]
   - id: anti-entropy
     term: anti-entropy
-    says: Machines compare their copies, two at a time, and exchange what differs. It mends whatever lost messages and cuts have left behind.
+    says: Replicas compare their data in pairs, and exchange what differs. This repairs whatever lost messages and partitions have left behind.
     see: [eventual-consistency, read-repair]
     source: Demers et al. 1987
   - id: ap
@@ -161,7 +161,7 @@ entries:
     says: A write that only takes effect if the value, or its version, is still the one that the writer read. The store checks and writes in one step.
   - id: compensation
     term: compensation
-    says: A transaction that makes up for a committed step of a saga, as a cancellation does for a booking.
+    says: A transaction that makes up for one that has already committed, such as a refund for an oversold item, or a cancellation that undoes a step of a saga.
     see: [saga]
     source: Garcia-Molina, Salem 1987
   - id: concurrent
@@ -343,7 +343,7 @@ entries:
     says: A bug that disappears when you try to observe it, often because logging or a debugger changes the timing.
   - id: hinted-handoff
     term: hinted handoff
-    says: While a machine is away, another one takes its writes, with a hint whom they are for, and hands them over when it is back. Until then, reads can miss older values or newer ones.
+    says: While a node is unreachable, another one stores its writes with a hint that names the owner, and hands them over when it is back. Until then, reads can miss older values or newer ones.
     see: [quorum, siblings]
     source: DeCandia et al. 2007, section 4.6
   - id: hybrid-clock
