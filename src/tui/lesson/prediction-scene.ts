@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { textsOf } from '../../course/lesson/prose.ts'
 import type { Knob, Lab, Prediction } from '../../lab/definition/lab.ts'
@@ -23,9 +24,9 @@ export const openingFaults = (
 
 /** How the switches stand in the run of a prediction: those that were turned or that earlier pages offered, unless they act on nothing in it. */
 export const switchesInForce = (lab: Lab, { run }: Prediction, earlier: readonly Page[]): string | null => {
+  const spec = labSpec(lab, run.settings, run.seed)
   const matters = ({ name, values }: Knob): boolean =>
-    new Set(values.map(value => JSON.stringify(labSpec(lab, { ...run.settings, [name]: value.name }, run.seed)))).size >
-    1
+    values.some(value => !isDeepStrictEqual(spec, labSpec(lab, { ...run.settings, [name]: value.name }, run.seed)))
   const shown = lab.knobs.flatMap(knob => {
     const { key, name, initial, label, values } = knob
     const value = run.settings[name] ?? initial

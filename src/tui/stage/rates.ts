@@ -24,7 +24,9 @@ export interface RatesView {
 }
 
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
-  const begun = Math.floor(session.nowUs / intervalUs) + 1
+  const latest = Math.max(0, ...rates.map(rate => session.tallies.get(rate)?.at(-1)?.interval ?? 0))
+  // An idle stretch must not push the last events out of the kept intervals.
+  const begun = Math.min(Math.floor(session.nowUs / intervalUs), latest + KEPT_INTERVALS / 2) + 1
   const first = Math.max(0, begun - KEPT_INTERVALS)
   const series = rates.map((rate): Series => {
     const nodes = rate.of.of ? presentNodes(rate.of.of, session) : [...session.servers, ...session.clients]

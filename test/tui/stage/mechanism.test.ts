@@ -129,10 +129,10 @@ describe('rates', () => {
     expect(readBars(barsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
   })
 
-  test('stay in view long after the last request', () => {
+  test.each([74, 300])('stay in view at %i s, long after the last request', seconds => {
     const load = { clients: ['alice'], ratePerS: 4, every: 'even' as const, mix: { read: 1 }, keys: ['x'], count: 8 }
-    const running = runOf({ ...loners, workloads: { load }, charts: chartOf('ok of alice') }, 74_000)
-    expect(running.session.nowUs).toBe(74e6)
+    const running = runOf({ ...loners, workloads: { load }, charts: chartOf('ok of alice') }, seconds * 1000)
+    expect(running.session.nowUs).toBe(seconds * 1e6)
     expect(picture(running, 'bars chart=load')).toMatch(/█ *\n0 s ─+ peak 4 a second/)
   })
 
