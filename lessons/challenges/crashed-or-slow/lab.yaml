@@ -18,9 +18,11 @@ map:
   - "m1    m2    m3"
 cards:
   fridge: [cooling, "sent {sent}"]
-  monitor: ["{seems}", "phi {phi}", "{silence}", "max {limit}"]
+  monitor: ["{seems}", "phi {phi}", "gap {silence}", "max {limit}"]
 cardSets:
-  counts: { monitor: ["heard {heard}", "alarms {mistakes}", "{silence}"] }
+  counts: { monitor: ["heard {heard}", "alarms {mistakes}", "gap {silence}"] }
+  narrow: { monitor: ["{seems}", "{silence}", "max {limit}"] }
+  unknown-limit: { monitor: ["{seems}", "{silence}"] }
 words: { 2.0 s: 2 s, 4.0 s: 4 s, alive: "", dead: ALARM, no phi: "" }
 story:
   after crash: "{node} loses power"
@@ -60,6 +62,8 @@ knobs:
       fixed: { label: a fixed timeout }
       adaptive: { label: an adaptive timeout, set: { monitor.detector: adaptive } }
       phi: { label: phi accrual, set: { monitor.detector: phi } }
+      # Overrides the timeout switch, so that a prediction does not list it as being in force.
+      untuned: { label: adaptive from 2 s, set: { monitor.detector: adaptive, monitor.timeoutMs: 2000 } }
   threshold:
     key: a
     label: threshold
@@ -76,7 +80,7 @@ keys:
   d:
     do: drop(newest heartbeat from f1)@when(sent heartbeat from f1 and measure fact heard of m1 >= 10)
     label: lose a heartbeat
-    tells: After ten heartbeats, one will be lost
+    tells: A heartbeat after the tenth will be lost
 predictions:
   - id: three-silences
     ask: Three monitors each wait 2 s for a heartbeat. Fridge f1 loses power, f2's heartbeats suddenly take 5 s, and f3's network cable is pulled. Which monitors raise the alarm?
@@ -97,7 +101,7 @@ predictions:
         truth: m1,m2,m3 shows seems=dead
   - id: learned
     ask: Two monitors adapt their timeouts to the gaps between heartbeats. m1 gets one a second over a steady cable, m2 over uneven Wi-Fi. Both fridges die. Which monitor allows the longer silence?
-    run: { knobs: { ward: two, detector: adaptive }, do: K@12500, untilMs: 16500 }
+    run: { knobs: { ward: two, detector: untuned }, do: K@12500, untilMs: 16500 }
     options:
       - say: m1, on the cable
         why: Its gaps never varied, so it needs hardly any margin.
@@ -129,7 +133,7 @@ goals:
     steps:
       - say: 10 heartbeats, and no false alarm
         when: measure fact heard of m1 >= 10 and not see false-suspicion
-        now: "{fact heard of m1} heard, false alarms: {fact mistakes of m1}"
+        now: "{fact heard of m1} so far"
       - say: then f1 dies, and m1 waits at most 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
     lost:

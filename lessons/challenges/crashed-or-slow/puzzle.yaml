@@ -13,7 +13,7 @@ map:
   - "proxy        standby"
 cards:
   database: ["sent {sent}"]
-  monitor: ["{seems}", "{silence}", "max {limit}"]
+  monitor: ["{seems}", "gap {silence}", "max {limit}"]
 words: { alive: "", dead: ALARM }
 story:
   after resume: The database carries on
@@ -52,8 +52,8 @@ puzzle:
       when: proxy,standby shows seems=dead and measure fact silence of proxy <= 1.5 and measure fact silence of standby <= 6
       now: "{fact silence of proxy} s, {fact silence of standby} s"
       on: [crash]
-    - { say: no alarm, when: not see false-suspicion, now: "{fact mistakes sum}", on: [uneven] }
-    - { say: no failover, when: measure fact mistakes of standby = 0, now: "{fact mistakes of standby}", on: [pause] }
+    - { say: no alarm, when: not see false-suspicion, on: [uneven] }
+    - { say: no failover, when: measure fact mistakes of standby = 0, on: [pause] }
   tips:
     - Which trouble can a monitor learn from past gaps, and which comes without warning?
     - The proxy needs a timeout for each network. The standby must sit out the pause plus one usual gap.

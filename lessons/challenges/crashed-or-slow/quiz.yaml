@@ -24,13 +24,13 @@ items:
     kind: single
     stem: False alarms wake you every night, so you raise the timeout from 2 s to 20 s. What do you get?
     options:
-      - say: Fewer false alarms, later real ones
+      - say: Longer false negatives
         right: true
-        why: Fewer gaps reach 20 s, but a dead machine now looks fine for that long.
-      - say: Alarms that prove a crash
+        why: A dead machine now looks fine for 20 s. In return, false positives become rarer.
+      - say: An end to false positives
         why: A pulled cable can cause 20 s of silence, too.
         misconception: the-right-timeout-is-never-wrong
-      - say: Some crashes that go unnoticed for good
+      - say: Crashes that are never noticed
         why: A dead machine stays silent, so every timeout runs out in the end.
   - id: assumes
     kind: line
