@@ -36,7 +36,7 @@ story:
   answered write: ""
   answered txn: ""
   answered cas: "{client} gets a cake"
-  refused: "{client} has too few points"
+  refused: "{client} gets no cake"
   # Reads and writes are told when they reach the store, because that order decides.
   reads: ""
   writes: ""

@@ -18,14 +18,14 @@ cards:
   database: ["{mugs} mugs"]
 story:
   asks cas: "Alice sends: if 5, set to 4"
-  asks add: "Bob changes the stock by {value}"
+  asks add: ""
   answered add: ""
   lost answer: The reply to Alice is lost
   refused: "Alice is refused: it is not 5"
-  duplicate-applied: "It is 5 again, so her sale counts twice: the ABA problem"
+  duplicate-applied: "It is 5 again, so her sale counts twice: the ABA problem. Version numbers prevent it"
 keys:
-  r: { do: add(bob mugs 3), label: Bob restocks 3 }
-  b: { do: add(bob mugs -2), label: Bob sells 2 }
+  r: { do: add(bob mugs 3), label: Bob restocks 3, tells: Bob restocks 3 mugs }
+  b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }
   w: { do: 'cas(alice mugs {"from":5,"to":4})', label: Alice sells 1 }
   d: { do: drop(reply to alice)@when(sent reply to alice), label: lose her reply, tells: Alice's next reply will be lost }
 

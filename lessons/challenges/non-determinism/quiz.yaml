@@ -6,7 +6,7 @@ items:
       - say: It works for this input.
         why: The same input can run in an order that the test has not met yet.
         misconception: same-input-same-result
-      - say: It works in the orders it has met.
+      - say: It works for some timings.
         right: true
         why: A test only sees the orders that happen. It may have seen the same one 100 times.
       - say: It works on a healthy network.

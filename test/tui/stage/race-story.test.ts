@@ -17,5 +17,5 @@ it('the lanes show that both got 104 before a write arrived, and that both wrote
 })
 
 it('a compare-and-set that finds another value is a no, on the map and in the story', () => {
-  expect(screenOf(10)).toMatch(/OK ✓.*no ✗.*Alice gets a cake.*Bob has too few points/s)
+  expect(screenOf(10)).toMatch(/OK ✓.*no ✗.*Alice gets a cake.*Bob gets no cake/s)
 })
