@@ -55,7 +55,7 @@ map:
   - "buyers   bob                              n2    shop2                                 ledger   stock"
 cards:
   gate: ["{out} out"]
-  web: ["{circuit reviews}", "queue {queue}", "{waits for reviews} wait"]
+  web: ["{circuit reviews}", "queue {queue}", "{waits for reviews} waiting"]
   reviews: ["{takes}", "per call"]
   stock: ["running"]
   till: ["token {token}"]
@@ -66,6 +66,7 @@ words:
     waits: waiting,
     nothing: "",
     closed: "",
+    open: "breaker\nopen",
     no fence: "",
     no sold: "0",
     no out: none,
@@ -84,7 +85,7 @@ story:
   answered add: "The order from {client} is done"
   unanswered read: "A reader gives up // {times} readers give up"
   unanswered add: "A buyer gives up // {times} buyers give up"
-  split-brain: "Split brain: both acted as holder"
+  split-brain: "Split brain: two lock holders wrote"
   ledger applied: "{by} writes what it read, plus 1"
   reads: "{node} takes the lock and reads {value}"
   lease ran out: The lease expires
@@ -186,7 +187,7 @@ predictions:
         why: A ping takes no worker, so both answer at once.
         truth: not see false-suspicion and measure unserved of buyers >= 8
   - id: recovery
-    ask: A shop's reviews hang, so its breaker opens. After 3 s it lets one test call through. The reviews are repaired by then, but nobody has told the shop. How many pages get reviews in the end?
+    ask: A shop's reviews hang, so its breaker opens. After 3 s it lets one test call through. The reviews are repaired by then, but nobody has told the shop. How many pages get reviews after that call?
     run: { knobs: { speed: stuck, breaker: "on" }, do: h@4000, untilMs: 10000 }
     options:
       - say: None of them

@@ -36,7 +36,7 @@ story:
   answered add: ""
   refused: "A search fails // {times} searches fail"
   unanswered read: "A search times out // {times} searches time out"
-  unanswered add: "A check-in times out // {times} check-ins time out"
+  unanswered add: "A kiosk times out // {times} kiosks time out"
   circuit open: The breaker opens
   lost answer: A reply from fares is lost
   refused-at-live-node: ""
@@ -72,7 +72,7 @@ puzzle:
     stuck: { say: fares hangs, knobs: { speed: stuck } }
   steps:
     - { say: only one of the searches fails, when: measure unserved of searches <= 1, now: "{unserved of searches}", on: [blip] }
-    - { say: every check-in is done within 100 ms, when: measure latency of kiosks max <= 100, now: "{latency of kiosks max} ms" }
+    - { say: kiosks get each answer within 100 ms, when: measure latency of kiosks max <= 100, now: "{latency of kiosks max} ms" }
     - { say: fares gets at most 8 calls, when: measure calls of fares <= 8, now: "{calls of fares}", on: [stuck] }
   tips:
     - How many workers do searches need on a good day? And while one waits for a lost reply?
