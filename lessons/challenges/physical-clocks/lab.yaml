@@ -82,7 +82,7 @@ predictions:
         why: The second stamp is 0.6 s lower than the first one, so both machines drop it.
         truth: n1,n2 has tap="open" and alice.write#2 ok
   - id: uneven
-    ask: n1's clock is right. It asks for the time, and adds half the round trip to the answer. The question takes 620 ms, the answer 20. How is its clock now?
+    ask: n1's clock is right. It asks for the time, and adds half the round trip to the answer. The request takes 620 ms, the answer 20. How is its clock now?
     run: { knobs: { ntp: on, line: uneven }, untilMs: 700 }
     options:
       - say: Still right
@@ -117,7 +117,7 @@ goals:
       - Press a twice, then w and space.
     solution: a@0 a@0 w@0
     wrong:
-      - { do: a@0 w@0, because: "Bob came 200 ms later, so 150 ms are not enough." }
+      - { do: a@0 w@0, because: "Bob came 200 ms later, so 150 ms is not enough." }
       - { do: b@0 b@0 w@0, because: "n2 makes Bob's stamp, so now it is even higher." }
   - id: drift
     say: Prevent the flood

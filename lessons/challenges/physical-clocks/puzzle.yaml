@@ -30,8 +30,8 @@ keys:
     label: open, lock
     tells: Alice will come in 3 s
   s: { do: link(n1>gps latencyMs=620), label: clog n1, tells: n1's requests to gps take 620 ms }
-  a: { do: cut(n1|gps), label: n1 loses gps }
-  b: { do: cut(n2|gps), label: n2 loses gps }
+  a: { do: cut(n1|gps), label: n1 loses gps, tells: n1 is cut off from gps }
+  b: { do: cut(n2|gps), label: n2 loses gps, tells: n2 is cut off from gps }
   g: { do: clock(gps stepMs=500), label: gps +500 ms, tells: A fault puts gps 500 ms ahead }
 
 puzzle:

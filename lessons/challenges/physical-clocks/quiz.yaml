@@ -36,7 +36,7 @@ items:
     high: The machine guesses the middle, so it cannot be wrong by the whole round trip.
   - id: line
     kind: line
-    stem: One night this tap stayed open for 3 s and not for 2. Nothing was slow. Which line is to blame?
+    stem: One night this tap stayed open for 3 s instead of 2. Nothing was slow. Which line is to blame?
     language: python
     misconceptions: [clocks-only-go-forward]
     code: |
@@ -73,8 +73,8 @@ items:
     kind: multiple
     stem: One server's clock is 5 s behind. What can go wrong?
     options:
-      - { say: Its cache expires late, right: true, why: It reaches another machine's expiry time 5 s late. }
-      - { say: It misses fresh writes, right: true, why: A read "up to now" takes them for future ones. }
-      - { say: Older writes beat its own, right: true, why: Their timestamps are 5 s too low. }
-      - { say: Its logs sort too early, right: true, why: A reply can be listed before its request. }
+      - { say: Its cache expires late, right: true, why: Its cache reaches an expiry time set by another machine 5 s late. }
+      - { say: It misses fresh writes, right: true, why: A read "up to now" skips writes that seem to be in the future. }
+      - { say: Older writes beat its own, right: true, why: Its own writes get timestamps that are 5 s too low. }
+      - { say: Its logs sort too early, right: true, why: Merged logs can list its reply before the request. }
       - { say: Its 2 s timeouts take 7 s, why: "Start and end are read from the same clock, so the skew cancels out." }
