@@ -29,13 +29,13 @@ items:
     kind: single
     stem: Every step in the trace of a sale says OK. What do you know?
     options:
-      - say: The count is right.
+      - say: The sale was counted.
         why: Two sales can both report OK and still lose an update.
         misconception: green-trace-means-correct
       - say: No other request got in its way.
         why: A trace shows one request, and leaves the others out.
         misconception: green-trace-means-correct
-      - say: None of its steps noticed an error.
+      - say: No step noticed an error.
         right: true
         why: A step only reports what it checks. You have to check the result separately.
   - id: line
@@ -67,3 +67,11 @@ items:
       - { say: A metric of its latency, why: "A metric shows how slow it is and since when, but not which code is slow." }
       - { say: Its structured log, why: Even a structured log only has the events that somebody thought of logging. }
       - { say: An integration test with its callers, why: "The time is spent inside one service, not between the parts." }
+  - id: rule-out
+    kind: single
+    stem: You have fixed a race between two servers. What can show that no order of their steps brings it back?
+    options:
+      - { say: A week of chaos engineering, why: Injected faults only produce the orders that happen to come up. }
+      - { say: Replaying the failing seed, why: "A seed replays one order, and the fix may only have changed the timing." }
+      - { say: Running a model checker, right: true, why: "It tries every order, as long as the system is small enough." }
+      - { say: Integration tests, why: They may meet the same harmless order every time., misconception: same-input-same-result }
