@@ -7,7 +7,7 @@ export default function office(machine: Machine<Messages>) {
   // An office holds the seat for the first customer it hears of.
   function hold(customer: string) {
     holder ??= customer
-    machine.show(`for ${holder}`)
+    machine.show(holder)
     return holder === customer ? 'yes' : 'no'
   }
 

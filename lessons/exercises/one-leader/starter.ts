@@ -8,7 +8,7 @@ export default function server(machine: Machine<Messages>) {
     if (term < last.term) return false
     if (term === last.term && candidate !== last.votedFor) return false
     last = { term, votedFor: candidate }
-    machine.show(`term ${term}\nfor ${candidate}`)
+    machine.show(`t${term}: ${candidate}`)
     return true
   }
 

@@ -11,7 +11,7 @@ export default function office(machine: Machine<Messages>) {
     setTimeout(() => {
       holder = undefined
     }, 5000)
-    machine.show(`for ${holder}`)
+    machine.show(holder)
     return holder === customer ? 'yes' : 'no'
   }
 

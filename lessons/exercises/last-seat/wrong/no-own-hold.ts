@@ -8,7 +8,7 @@ export default function office(machine: Machine<Messages>) {
 
   function hold(customer: string) {
     holder ??= customer
-    machine.show(`for ${holder}`)
+    machine.show(holder)
     return holder === customer ? 'yes' : 'no'
   }
 

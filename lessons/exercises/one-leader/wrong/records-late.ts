@@ -12,7 +12,7 @@ export default function server(machine: Machine<Messages>) {
     machine.disk.set('vote', { term, votedFor: candidate })
     await machine.disk.sync()
     last = { term, votedFor: candidate }
-    machine.show(`term ${term}\nfor ${candidate}`)
+    machine.show(`t${term}: ${candidate}`)
     return true
   }
 

@@ -12,7 +12,7 @@ export default function server(machine: Machine<Messages>) {
     last = { term, votedFor: candidate }
     machine.disk.set('vote', last)
     await machine.disk.sync()
-    machine.show(`term ${term}\nfor ${candidate}`)
+    machine.show(`t${term}: ${candidate}`)
     return true
   }
 
