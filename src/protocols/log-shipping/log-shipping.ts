@@ -21,9 +21,10 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, State } from '../../kernel/protocol.ts'
 import type { Copy, Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, choice, flag, number, options, text } from '../options.ts'
-import type { Answer, Call } from '../shared/call.ts'
+import type { Call } from '../shared/call.ts'
 import { describeClientMessage, messageInfo } from '../shared/call-message.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
+import type { LogShippingMessage } from './messages.ts'
 import { checksum, hasCome, type LogRecord, markCome, missingOf, type Numbers, opensGap } from './records.ts'
 
 export const logShippingOptions = options({
@@ -47,18 +48,6 @@ export const logShippingOptions = options({
   }),
   deduplicate: flag({ default: false, doc: 'The archive keeps each sequence number once.' }),
 })
-
-export type LogShippingMessage =
-  | Call
-  | Answer
-  | { readonly t: 'record'; readonly record: LogRecord; readonly again: boolean }
-  | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
-  /** The archive asks for what it misses. */
-  | { readonly t: 'resend'; readonly seqs: readonly number[] }
-  /** How many records the sender has sent. */
-  | { readonly t: 'sent'; readonly count: number }
-  /** The archive is up, and has so many records. */
-  | { readonly t: 'alive'; readonly kept: number }
 
 type Config = ConfigOf<typeof logShippingOptions>
 type Disk = {
