@@ -54,7 +54,7 @@ export interface Machine<Messages = unknown> {
     get<Value = Data>(key: string): Value | undefined
     /** Stores a copy of a JSON value. `undefined` removes the key. */
     set(key: string, value: Data): void
-    /** Makes everything that has been set durable, atomically. It takes a few milliseconds. */
+    /** Makes everything that has been set durable, atomically. It takes some time. */
     sync(): Promise<void>
   }
   /** Sets the text on this machine's card, which has room for about ten characters a line. */

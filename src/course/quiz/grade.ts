@@ -106,7 +106,8 @@ const gradeEstimate = (item: Extract<QuizItem, { kind: 'estimate' }>, value: num
   const right = value >= item.answer / item.within && value <= item.answer * item.within
   const point = right ? item.why : value < item.answer ? item.low : item.high
   const words = (amount: number): string => `${amount} ${item.unit}`.trim()
-  const options = [{ say: words(item.answer), right: true, chosen: right, why: item.why }]
+  const say = right && value !== item.answer ? `${words(item.answer)} (you said ${value})` : words(item.answer)
+  const options = [{ say, right: true, chosen: right, why: item.why }]
   return {
     right,
     point,
