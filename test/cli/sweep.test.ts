@@ -131,3 +131,22 @@ describe('netsplit sweep refuses', () => {
     })
   })
 })
+
+it('a sweep refuses seeds that it cannot count up to', async () => {
+  const { exit, err } = await netsplit(['sweep', 'raft', '--do', 'w@500', '--seed', `${Number.MAX_SAFE_INTEGER}`])
+  expect({ exit, err }).toEqual({ exit: 2, err: expect.stringContaining('smaller --seed') })
+})
+
+it('a command that is skipped twice in a run counts once', async () => {
+  const { out } = await netsplit([
+    'sweep',
+    'raft',
+    '--do',
+    'w@500 restart(n1)@9 restart(n1)@9',
+    '--trials',
+    '2',
+    '--format',
+    'json',
+  ])
+  expect(JSON.parse(out).skipped).toMatchObject([{ runs: 2 }])
+})

@@ -84,7 +84,7 @@ const findingLines = ({ findings, notLinearizable, trials }: RunsReport, unicode
     ...section('Broken promises: what a strongly consistent database never does', table.slice(0, broken.length)),
     ...section('Allowed: what can happen even with such a database', table.slice(broken.length)),
     ...(table.length > 0 ? ['A row gives the share of runs, its 95 % interval, and the first such run.'] : []),
-    `No run showed any ${seen.length === 0 ? '' : 'other '}finding, so each is in less than ${percent(most, 1)} of all runs.`,
+    `No run showed any ${seen.length === 0 ? '' : 'other '}finding, so each is in less than ${percent(Math.ceil(most * 1000) / 1000, 1)} of all runs.`,
     ...(notLinearizable === null ? [] : [verdictText(notLinearizable, trials)]),
   ]
 }

@@ -7,6 +7,7 @@ import type { Context } from '../../context.ts'
 import type { Io } from '../../io.ts'
 import { isRunCode } from '../../names.ts'
 import { statusLine } from '../../status-line.ts'
+import { UsageError } from '../../usage-error.ts'
 import { requireActivity } from './require-activity.ts'
 import {
   progressBar,
@@ -59,6 +60,8 @@ export const sweepStaleness = async (choice: StoreChoice, seed: number, trials: 
 
 export const sweepLab = async (args: RunArguments, trials: number, context: Context): Promise<Printed> => {
   const { lab, seed, settings, commands, endUs } = await chosenRun(args, context)
+  if (!Number.isSafeInteger(seed + (trials - 1)))
+    throw new UsageError('the last run would need too large a seed; give a smaller --seed')
   const choice = { seed, settings, commands, untilUs: endUs }
   if (!isRunCode(args.what)) requireActivity(lab, choice)
   const last = await lastOf(stop => sweepRuns({ lab, choice, count: trials }, stop), trials, context)
