@@ -26,8 +26,9 @@ export const processIo = ({ interactive, unicode }: Pick<Io, 'interactive' | 'un
 
 const output = (stream: NodeJS.WriteStream): Output => {
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    // Node turns SIGPIPE into this error: in `netsplit list | head` the reader has seen enough.
-    if (error.code === 'EPIPE') process.exit(0)
+    // Node turns SIGPIPE into this error: in `netsplit list | head` the reader has seen enough. The command still finishes,
+    // because its exit code may be a verdict.
+    if (error.code === 'EPIPE') return
     if (stream === process.stderr) process.exit(2)
     const [, reason = error.message] = getSystemErrorMap().get(error.errno ?? 0) ?? []
     process.stderr.write(`netsplit: standard output cannot be written: ${reason}\n`, () => process.exit(2))
