@@ -89,19 +89,19 @@ export const startApp = async (
     if (process.env.TMUX) void import('./copy-in-tmux.ts').then(({ copyInTmux }) => copyInTmux(text))
   }
   const share: Ports['share'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
-  const { open, replace } = openerOf(course, terminal, start.kind === 'exercise' ? start : {})
+  const { answer, replace } = openerOf(course, terminal, start.kind === 'exercise' ? start : {})
   const app = runApp(terminal, shown, [...effects, ...reschedule(shown)], {
     ...(isFresh ? memoryPorts() : storePorts(openStore, directory)),
     copy,
     share,
-    open,
+    answer,
     sweep,
     judge,
     nearest,
   })
   // Where the files cannot be used, the app goes on with what it has.
   follow?.(found =>
-    app.send(found instanceof Error ? { type: 'failed', sentence: sanitizeLine(found.message) } : replace(found)),
+    app.send(found instanceof Error ? { type: 'noticed', sentence: sanitizeLine(found.message) } : replace(found)),
   )
   return app
 }
@@ -206,7 +206,7 @@ const openerOf = (first: Course, terminal: Terminal, choice: ExerciseChoice) => 
   let course = first
   /** The lessons that the app has. */
   const opened = new Set<string>()
-  const open: Ports['open'] = async effect => {
+  const answer: Ports['answer'] = async effect => {
     switch (effect.type) {
       case 'open-lesson':
         opened.add(effect.id)
@@ -240,7 +240,7 @@ const openerOf = (first: Course, terminal: Terminal, choice: ExerciseChoice) => 
     course = next
     return { type: 'course-changed', course: next.index, labs: labEntries(next), lessons }
   }
-  return { open, replace }
+  return { answer, replace }
 }
 
 const lessonOf = (course: Course, id: string): { readonly lesson: Lesson; readonly lab: Lab } => {

@@ -70,15 +70,12 @@ export type Message =
   | { readonly type: 'swept'; readonly runs: LabRuns }
   /** The search for the nearest run with a finding is so far. */
   | { readonly type: 'nearer'; readonly soFar: NearestSoFar }
-  /** The sentence says where the run was saved, or why it was not. */
-  | { readonly type: 'shared'; readonly sentence: string }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunChoice }
   | { readonly type: 'exercise-opened'; readonly assignment: Assignment }
   /** The learner's file was saved, or the judge knows more about it. */
   | { readonly type: 'exercise-judged'; readonly assignment: Assignment; readonly attempt: Attempt }
   | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: Replay }
   | { readonly type: 'noticed'; readonly sentence: string | null }
-  | { readonly type: 'failed'; readonly sentence: string }
 
 export type Of<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 

@@ -133,13 +133,19 @@ export const coveredBy = ({ screens }: Model): Covered => {
 export const runOn = (screen: Screen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
-/** The file that an exercise watches, or the sweep or search that the sandbox is waiting for, even while another screen covers it. */
-export const backgroundTask = (model: Model): ManyRuns | NearestTask | Assignment | null => {
-  const exercise = model.screens.find(screen => screen.kind === 'exercise')
-  if (exercise !== undefined) return exercise.state.assignment
-  const mode = model.screens.find(screen => screen.kind === 'sandbox')?.state.mode
-  return mode !== undefined && 'task' in mode ? mode.task : null
+/** Long work that goes on for as long as a screen asks for it. It starts again when `task` becomes another object. */
+export type BackgroundWork =
+  | { readonly kind: 'judge'; readonly task: Assignment }
+  | { readonly kind: 'sweep'; readonly task: ManyRuns }
+  | { readonly kind: 'search'; readonly task: NearestTask }
+
+const workOf = (screen: Screen): readonly BackgroundWork[] => {
+  if (screen.kind === 'exercise') return [{ kind: 'judge', task: screen.state.assignment }]
+  return screen.kind === 'sandbox' && 'task' in screen.state.mode ? [screen.state.mode] : []
 }
+
+/** The work of the topmost screen that has any, even while another screen covers it. */
+export const backgroundWork = (model: Model): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
 /** Whether time has to flow: something on the screen plays. */
 export const isPlaying = (model: Model): boolean => {

@@ -14,19 +14,8 @@ import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import { Curtain } from './curtain.ts'
 import type { Message } from './message.ts'
-import { backgroundTask, isPlaying, type Model, shownScreen } from './model.ts'
+import { type BackgroundWork, backgroundWork, isPlaying, type Model, shownScreen } from './model.ts'
 import { isMenu, update } from './update.ts'
-
-// What happens when somebody presses `+` while a lab plays:
-//
-//   KeyReader       (terminal/key-reader.ts) makes a key of the bytes that the terminal sends
-//   RunningApp.key  hands it to `update`, or in a menu to Ink, which moves the cursor and sends a message about it
-//   update          (update.ts) makes the next model, and names the effects that are to be done at the edge: here, to keep the speed
-//                   (a key of one screen goes to that screen, and apply-turn.ts does what it asks for)
-//   App             (app.tsx) makes elements of the model; in them the picture of the run stands in rows that our own canvas has drawn
-//   FrameStream     (terminal/frame-stream.ts) takes the frame that Ink lays out, and writes the rows that changed
-//
-// While something plays, a clock sends `tick` the same way.
 
 /** What the app needs of the world outside. What throws is told in one sentence above the keys. */
 export interface Ports {
@@ -43,8 +32,8 @@ export interface Ports {
   nearest(task: NearestTask, stop: AbortSignal): AsyncIterable<NearestSoFar>
   /** Judges the learner's file after every save. */
   judge(task: Assignment, stop: AbortSignal, tell: (attempt: Attempt) => void): Promise<void>
-  /** Answers the effects that open something. */
-  open(effect: Exclude<AppEffect, { type: 'record' | 'keep-settings' | 'copy' | 'share' | 'quit' }>): Promise<Message>
+  /** Performs any other effect, and returns the message that answers it. */
+  answer(effect: Exclude<AppEffect, { type: 'record' | 'keep-settings' | 'copy' | 'share' | 'quit' }>): Promise<Message>
 }
 
 /** The app while it runs. */
@@ -78,7 +67,7 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly AppEffe
   let model = start
   let clock: NodeJS.Timeout | undefined
   let lastTickMs = 0
-  let work = { task: backgroundTask(start), stop: new AbortController() }
+  let work: { task?: BackgroundWork['task'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let queue = Promise.resolve()
   const curtain = new Curtain()
   const crash = (error: unknown): void => terminal.crash(error)
@@ -99,11 +88,11 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly AppEffe
         await ports.keepSettings(effect.settings)
       } else if (effect.type === 'share') {
         await nextTurn()
-        dispatch({ type: 'shared', sentence: await ports.share(effect) })
-      } else dispatch(await ports.open(effect))
+        dispatch({ type: 'noticed', sentence: await ports.share(effect) })
+      } else dispatch(await ports.answer(effect))
     } catch (error) {
       if (!(error instanceof Error)) throw error
-      dispatch({ type: 'failed', sentence: error.message })
+      dispatch({ type: 'noticed', sentence: error.message })
     }
   }
   const enqueue = (effects: readonly AppEffect[]): void => {
@@ -128,17 +117,17 @@ export const runApp = (terminal: Terminal, start: Model, first: readonly AppEffe
   }
   const draw = (isNewPage: boolean): void =>
     void curtain.show(() => renderer.render(<App model={model} send={dispatch} />), isNewPage).catch(crash)
-  /** A sweep or a search goes on for as long as the model asks for it. */
   const keepWorking = async (): Promise<void> => {
-    const task = backgroundTask(model)
-    if (task === work.task) return
+    const wanted = backgroundWork(model)
+    if (wanted?.task === work.task) return
     work.stop.abort()
-    work = { task, stop: new AbortController() }
-    if (task === null) return
+    work = { task: wanted?.task, stop: new AbortController() }
+    if (wanted === undefined) return
+    const { kind, task } = wanted
     const { signal } = work.stop
-    if ('exercise' in task)
+    if (kind === 'judge')
       return ports.judge(task, signal, attempt => dispatch({ type: 'exercise-judged', assignment: task, attempt }))
-    if ('finding' in task) {
+    if (kind === 'search') {
       for await (const soFar of ports.nearest(task, signal)) if (!signal.aborted) dispatch({ type: 'nearer', soFar })
     } else for await (const runs of ports.sweep(task, signal)) if (!signal.aborted) dispatch({ type: 'swept', runs })
   }

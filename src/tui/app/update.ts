@@ -44,11 +44,11 @@ import { onSpeed } from './speed.ts'
 
 /** The one transition function: pure, total, and the only thing that changes a model. */
 export const update = (model: Model, message: Message): Updated => {
-  const [next, effects] = updated(model, message)
+  const [next, effects] = onMessage(model, message)
   return [next === model ? model : facing(model, next, message.type === 'tick'), effects]
 }
 
-const updated = (model: Model, message: Message): Updated => {
+const onMessage = (model: Model, message: Message): Updated => {
   switch (message.type) {
     case 'key':
       return onTypedKey({ ...model, notice: null }, message)
@@ -103,8 +103,6 @@ const updated = (model: Model, message: Message): Updated => {
     case 'exercise-replayed':
       return onExercise(model, message)
     case 'noticed':
-    case 'shared':
-    case 'failed':
       return [{ ...model, notice: message.sentence }, []]
   }
 }

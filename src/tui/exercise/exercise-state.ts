@@ -39,8 +39,12 @@ export const isReading = ({ view }: ExerciseState): boolean => view === 'task' |
 export const isExercisePlaying = (state: ExerciseState): boolean =>
   !isReading(state) && state.playback?.isPlaying === true
 
+/** A pass over fewer runs than the exercise asks for may have met no bad day. */
+export const isFullTrial = ({ exercise, runs }: Assignment): boolean => runs >= exercise.runs
+
 export const hasPassed = ({ assignment, attempt }: ExerciseState, { exercises }: Progress): boolean =>
-  attempt.verdict.status === 'passed' || exercises.get(assignment.exercise.id)?.passed === true
+  (attempt.verdict.status === 'passed' && isFullTrial(assignment)) ||
+  exercises.get(assignment.exercise.id)?.passed === true
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
   ...state,
@@ -72,15 +76,16 @@ export const withOwnFault = (state: ExerciseState, text: string, replay: Replay)
   return { ...state, playback, earlier: [...state.earlier, state.playback] }
 }
 
-/** What a verdict adds to the learner's progress. The starter's failure is not theirs, and a pass over fewer runs does not count. */
+/** What a verdict adds to the learner's progress. The starter's failure does not count, nor does a file that could not be judged. */
 export const happeningsOf = (
-  { exercise, runs }: Assignment,
+  assignment: Assignment,
   { verdict, isStarter }: Attempt,
   progress: Progress,
 ): readonly Happening[] => {
+  const { exercise } = assignment
   const known = progress.exercises.get(exercise.id)
-  if (verdict.status === 'judging' || isStarter || known?.passed) return []
+  if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || known?.passed) return []
   const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? SLIP)
-  const counts = rule === null ? runs >= exercise.runs : rule !== known?.stoppedBy
+  const counts = rule === null ? isFullTrial(assignment) : rule !== known?.stoppedBy
   return counts ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
 }

@@ -6,7 +6,7 @@ import { sanitizeLine } from '../plain.ts'
 import type { Style } from '../theme.ts'
 import { Flowing } from '../words/prose.tsx'
 import { Say, useTheme } from '../words/say.tsx'
-import type { ExerciseState } from './exercise-state.ts'
+import { type ExerciseState, isFullTrial } from './exercise-state.ts'
 
 interface Props {
   readonly state: ExerciseState
@@ -56,6 +56,7 @@ const remarkOf = ({ assignment, attempt: { verdict }, playback, tip }: ExerciseS
   if (slip !== null) return ['bad', slipText({ ...slip, file: basename(slip.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
   if (verdict.status !== 'passed') return ['plain', '']
+  if (!isFullTrial(assignment)) return ['unknown', 'That is too few to count. Open the exercise without --runs.']
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }
 

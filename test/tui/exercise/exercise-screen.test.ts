@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
+import { findLab } from '../../../src/course/labs/labs.ts'
 import { openCompiled } from '../../../src/course/loading/load.ts'
 import { runJob } from '../../../src/exercise/process/run-job.ts'
+import { backgroundWork } from '../../../src/tui/app/model.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -37,7 +39,15 @@ it('progress keeps the rule that stopped somebody, and only a pass over all runs
   const verdict = { ...failed, status: 'passed', replays: [] }
   expect(progressAfter({ isStarter: true })).toBeUndefined()
   expect(progressAfter()).toEqual({ passed: false, stoppedBy: 'once' })
+  expect(progressAfter({ verdict: { ...verdict, status: 'unusable' } }).stoppedBy).toBe('once')
   expect(progressAfter({ verdict, runs: 5 }).passed).toBe(false)
+  expect(trial.press('s').screen.state.view).toBe('run')
   expect(progressAfter({ verdict }).passed).toBe(true)
   expect(progressAfter().passed).toBe(true)
+})
+
+it('a covered exercise does not hold up a sweep', () => {
+  const trial = judged(new Trial(course)).send({ type: 'lab-opened', lab: findLab(course, 'raft'), run: {} })
+  expect(backgroundWork(trial.press('w %').model).kind).toBe('sweep')
+  expect(backgroundWork(trial.press('%').model).kind).toBe('judge')
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { labOf } from '../../../src/course/loading/laboratory.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { makeRuns } from '../../../src/lab/sweep/lab-runs.ts'
-import { backgroundTask } from '../../../src/tui/app/model.ts'
+import { backgroundWork } from '../../../src/tui/app/model.ts'
 import { choicesOf, lettered } from '../../../src/tui/sandbox/sandbox-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
@@ -185,7 +185,7 @@ test('% tells broken promises from allowed behaviour, and warns of a command tha
 
 test('% shows how many of a thousand runs like this one have each finding, and any key goes back', () => {
   const trial = atRaft().press('p w %')
-  const task = backgroundTask(trial.model)
+  const task = backgroundWork(trial.model)?.task
   expect(trial.rows.join('\n')).toContain('0 of 1,000 runs')
   expect(task?.choice.commands).toHaveLength(2)
   if (task === null) return never()
@@ -193,24 +193,24 @@ test('% shows how many of a thousand runs like this one have each finding, and a
   const shown = stripVTControlCharacters(trial.rows.join('\n'))
   expect(shown).toMatch(/3 of 1,000 runs[\s\S]*a live machine does not serve +44 to 100 %/)
   // Reading the help does not stop it.
-  expect(backgroundTask(trial.press('?').model)).toBe(task)
+  expect(backgroundWork(trial.press('?').model)?.task).toBe(task)
   trial.press('escape b')
-  expect(backgroundTask(trial.model)).toBeNull()
+  expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('Bob asks n4')
 })
 
 test('* looks for the nearest run with a finding, which takes the place of the one on the stage', () => {
   const trial = atRaft().press('p w *')
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
-  const task = backgroundTask(trial.press('1').model)
+  const task = backgroundWork(trial.press('1').model)?.task
   expect(task).toMatchObject({ finding: 'stale-read', asked: [], alike: { choice: { commands: [{}, {}] } } })
   trial.send({ type: 'nearer', soFar: { doing: '1,234 situations so far', run: null, why: null } })
   expect(trial.rows.join('\n')).toContain('1,234 situations so far')
   trial.send({ type: 'nearer', soFar: { doing: '', run: { seed: 7 }, why: null } })
-  expect(backgroundTask(trial.model)).toBeNull()
+  expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.sandbox.running.session.seed).toBe(7)
   trial.press('* 2 escape')
-  expect(backgroundTask(trial.model)).toBeNull()
+  expect(backgroundWork(trial.model)).toBeUndefined()
 })
 
 test('* goes to the moment of a finding that the run on the screen shows already', () => {
@@ -218,7 +218,7 @@ test('* goes to the moment of a finding that the run on the screen shows already
   const { session } = trial.sandbox.running
   expect(trial.rows.join('\n')).toContain("Alice's change is overwritten unseen")
   trial.press('left left * 6')
-  expect(backgroundTask(trial.model)).toBeNull()
+  expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('It happens in this run, at 0.30 s.')
   expect(trial.rows.join('\n')).toContain("▸ 0.30 ◆ Alice's change is overwritten unseen")
   expect(trial.sandbox.running.session.commands).toEqual(session.commands)

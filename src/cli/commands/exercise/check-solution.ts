@@ -94,5 +94,7 @@ export const checkSolution = async (
   if (json) context.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
   if (verdict.status === 'unusable' && verdict.slip !== null) throw new UsageError(slipText(verdict.slip))
   if (!json) context.stdout.write(`${linesOf(result).map(sanitizeLine).join('\n')}\n`)
+  if (result.passed && runs < exercise.runs && !json)
+    context.warn(`so few runs can miss a bug; without --runs the judge makes ${exercise.runs}`)
   context.exitCode = result.passed ? 0 : 1
 }
