@@ -46,6 +46,10 @@ titles: ["Berlin   ", "Lisbon   ", "Chicago  "]
 called: { eu1: customers, us1: customers }
 cards:
   store: ["{likes} likes"]
+cardSets:
+  logins: { store: ["login {logins}"] }
+  carts: { store: ["cart {carts}"] }
+  balances: { store: ["${balances}"] }
 words: { nothing: "0", answered: OK ✓ }
 story:
   asks read: ""
@@ -73,14 +77,46 @@ charts:
         - { say: failed, measure: unserved of * }
         - { say: stale, measure: stale-reads of * }
       rows:
-        eu1: like a photo
-        us1: see the likes
-        eu2: log in or out
-        us2: check a login
-        eu3: fill a cart
-        us3: check out
-        eu4: pay
-        pia: see the balance
+        eu1: W like a photo
+        us1: R see the likes
+        eu2: W log in or out
+        us2: R check a login
+        eu3: W fill a cart
+        us3: R check out
+        eu4: W pay
+        pia: R see balance
+  - id: likes
+    title: likes today
+    table:
+      columns:
+        - { say: slowest, measure: latency of * max, unit: ms }
+        - { say: failed, measure: unserved of * }
+        - { say: stale, measure: stale-reads of * }
+      rows: { eu1: W like a photo, us1: R see the likes }
+  - id: logins
+    title: logins today
+    table:
+      columns:
+        - { say: slowest, measure: latency of * max, unit: ms }
+        - { say: failed, measure: unserved of * }
+        - { say: stale, measure: stale-reads of * }
+      rows: { eu2: W log in or out, us2: R check a login }
+  - id: carts
+    title: carts today
+    table:
+      columns:
+        - { say: slowest, measure: latency of * max, unit: ms }
+        - { say: failed, measure: unserved of * }
+        - { say: stale, measure: stale-reads of * }
+      rows: { eu3: W fill a cart, us3: R check out }
+  - id: balances
+    title: balances today
+    table:
+      columns:
+        - { say: slowest, measure: latency of * max, unit: ms }
+        - { say: failed, measure: unserved of * }
+        - { say: stale, measure: stale-reads of * }
+      rows: { eu4: W pay, pia: R see balance }
 keys:
   p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Chicago }
   h: { do: heal, label: heal, tells: The partition heals }
@@ -132,7 +168,7 @@ predictions:
     run: { knobs: { logins: all-one } }
     options:
       - id: they-are-refused
-        say: They fail for want of replicas
+        say: They fail with too few replicas
         why: A check needs one replica, and Chicago has one.
         truth: measure unserved of us2 >= 1
       - id: they-work-but-some-are-out-of-date
@@ -164,7 +200,7 @@ predictions:
 
 goals:
   - id: likes
-    say: Likes at once, every day
+    say: Instant likes, all day
     steps:
       - { say: the day is over, when: knob day=over }
       - { say: no answer took over 10 ms, when: measure latency of likes max <= 10 }
@@ -175,7 +211,7 @@ goals:
       - Press l until it says W1 R1, then space, and wait for the end of the day.
     solution: { knobs: { likes: one-one } }
     wrong:
-      - { because: "Two replicas are never in one city." }
+      - { because: "Waiting for two replicas means waiting for another city." }
       - { knobs: { likes: all-one }, because: "Then nobody can like anything during the partition." }
       - { knobs: { likes: one-all }, because: "Then nobody sees the likes during the partition." }
   - id: carts
@@ -194,7 +230,7 @@ goals:
       - { knobs: { carts: one-one }, because: "Some carts at the checkout are stale." }
       - { knobs: { carts: all-one }, because: "Then nobody can fill a cart during the partition." }
   - id: all-four
-    say: Everybody gets what they need
+    say: Meet every need
     steps:
       - {
           say: "likes: at once, always",
@@ -214,7 +250,7 @@ goals:
         }
     tips:
       - Ask of each one who must not wait, and who can.
-      - You have found three already. The balance must get by without Chicago.
+      - Logins and carts are right. Likes and balances must not wait for all three replicas.
       - Choose W1 R1 for likes, W3 R1 for logins, W1 R3 for carts and W2 R2 for balances. Then press space.
     solution: { knobs: { likes: one-one, logins: all-one, carts: one-all } }
     wrong:

@@ -25,13 +25,13 @@ items:
         right: true
         why: One replica is enough to read. A write needs all three, and one is gone.
       - say: Only writes
-        why: It is the other way round. Reading needs one replica, and changing needs three.
+        why: It is the other way round. Reading needs one replica, and writing needs three.
       - say: Neither
         why: The two machines that are left still answer reads.
         misconception: consistent-stores-stop
   - id: which-line
     kind: line
-    stem: The network is healthy. A customer pays, and then sees the stale balance. Which line do you change?
+    stem: The network is healthy. A customer pays, and then sees a stale balance. Which line do you change?
     language: yaml
     misconceptions: [copies-soon-agree]
     code: |
@@ -70,4 +70,4 @@ items:
       - say: Failed requests
         why: While all replicas are up and reachable, every request gets its answers.
       - say: Stale reads
-        why: The strictest setting has none. It pays with time.
+        why: A read that waits for all replicas sees every confirmed write.
