@@ -196,8 +196,8 @@ goals:
   - id: yes-and-no
     say: During a partition, n1
     steps:
-      - { say: accepts one write, when: alice.write ok after cut }
-      - { say: refuses another, when: alice.write fail after cut or alice.write unknown after cut }
+      - { say: confirms one write, when: alice.write ok after cut }
+      - { say: gives no OK for another, when: alice.write fail after cut or alice.write unknown after cut }
     tips:
       - How many replicas can Alice reach in a partition?
       - She reaches only n1. That is enough for ONE, but not for QUORUM.

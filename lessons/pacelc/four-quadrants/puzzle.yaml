@@ -71,7 +71,7 @@ puzzle:
   steps:
     - say: Bob and Carol read in 5 ms
       when: measure ok of bob,carol = 2 and measure latency of bob,carol max <= 5
-      now: "{ok of bob,carol} of 2, in {latency of bob,carol max} ms"
+      now: "{ok of bob,carol} served, slowest {latency of bob,carol max} ms"
     - { say: Bob's read is never stale, when: not see stale-read by bob, now: "{stale-reads of bob} stale" }
   tips:
     - Which replica is never behind, and who needs it nearby?

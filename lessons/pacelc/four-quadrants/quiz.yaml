@@ -28,12 +28,12 @@ items:
         misconception: products-have-one-class
       - say: PA/EL for likes, PC/EC for posts
         right: true
-        why: Each request says how many replicas it needs, so each has its own quadrant. QUORUM is only close to PC/EC, because clocks order its writes.
+        why: Each request says how many replicas it needs, so each has its own quadrant. QUORUM is only close to PC/EC, because reads can disagree about a write that got no OK.
       - say: PC/EL for likes, PA/EC for posts
         why: It is the other way round in a partition. Any replica answers for likes (PA), and posts can be refused (PC).
   - id: which-line
     kind: line
-    stem: The network is healthy. A customer changes her address, and the next page shows the old one. Which line does it?
+    stem: The network is healthy. A customer changes her address, and the next page shows the old one. Which line is the cause?
     language: yaml
     misconceptions: [consistency-costs-nothing-without-a-cut]
     code: |
