@@ -35,15 +35,15 @@ story:
   answered write: "{client} has an OK"
   asks read: "{client} bets $1"
   answered read: "{client}'s bet pays ${value}"
-  stale-read: That read is stale
+  stale-read: "{by} got a stale payout"
   new-then-old: The new payout, then the old one
   diverged: ""
   converged: ""
 keys:
   w:
     do: write(alice odds 2) read(bob odds)@when(alice.write#2 ok)+15 read(carol odds)@when(alice.write#2 ok)+15
-    label: a goal, and two bets
-    tells: Berlin scores
+    label: score, then bet
+    tells: The home team scores
 knobs:
   write:
     key: c

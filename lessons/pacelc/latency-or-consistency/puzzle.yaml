@@ -27,7 +27,7 @@ story:
   diverged: ""
   converged: ""
 keys:
-  s: { do: write(alice odds 2) read(carol odds)@when(alice ok)+1, label: Berlin scores }
+  s: { do: write(alice odds 2) read(carol odds)@when(alice ok)+1, label: The home team scores }
   j: { do: link(n1|n3 latencyMs=200), label: congestion, tells: The link from n1 to n3 slows down }
 knobs:
   write:

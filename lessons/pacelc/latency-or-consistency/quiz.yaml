@@ -9,7 +9,7 @@ items:
         misconception: consistency-costs-nothing-without-a-cut
       - say: 30 ms
         right: true
-        why: All are asked at the same time. After 30 ms the second answer is there.
+        why: All are asked at the same time. The second answer arrives after 30 ms.
       - say: "35 ms"
         why: The two are asked at the same time, so their times do not add up.
       - say: "200 ms"
@@ -50,9 +50,9 @@ items:
         right: true
         why: With 2 instead of 3 it goes on when the second replica has answered, after 40 ms.
       - line: 2
-        why: This is how long it takes to load a price. Saving does not get quicker.
+        why: This line decides how long a load takes, not a save.
       - line: 3
-        why: To compare the answers takes next to no time.
+        why: This line belongs to load, and waits for nothing.
   - id: who-waits
     kind: single
     stem: A price on three replicas is read 10,000 times for each write. Reads must be fast and fresh. Which setting fits?
