@@ -28,7 +28,7 @@ map:
 cards:
   page: ["no {left out}"]
   advertising: ["{role}"]
-  carts: ["{cartC}, {hint for n2}", "Ann: {cartA}", "Jo: {cartB}", "Mia: {cartC}"]
+  carts: ["Jo: {hint for n2}", "Ann: {cartA}", "Jo: {cartB}", "Mia: {cartC}"]
 words:
   nothing: ""
   no cartA: ""

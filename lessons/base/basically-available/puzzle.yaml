@@ -22,6 +22,7 @@ map:
 called: { shop: the shop, db: the database, ads: the ad server }
 cards:
   page: ["no {left out}"]
+  advertising: [up]
   prices: ["{price}"]
 words: { "20": $20, "25": $25, no left out: "", refused: no page, unanswered: no page }
 story:

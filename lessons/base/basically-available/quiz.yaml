@@ -15,7 +15,7 @@ items:
           return render(cart, ads)
     options:
       - line: 2
-        why: After a second it goes on without the ads. It is a later line that gives up the page.
+        why: This call times out after a second, as it should. A later line fails the page.
       - line: 7
         why: Without the cart there is nothing to show. But the carts work.
       - line: 4
@@ -30,7 +30,7 @@ items:
     misconceptions: [basically-available-is-available]
     options:
       - say: "Yes: most users are served"
-        why: CAP does not count shares. One unanswered request to a running node is enough.
+        why: CAP is not about percentages. One unanswered request to a running node is enough.
         misconception: basically-available-is-available
       - say: "Yes: dead nodes do not count against it"
         why: n2 is excused, because it is dead. But Jo asked the shop, and the shop runs.
@@ -50,7 +50,7 @@ items:
         right: true
         why: "This is load shedding: the other half gets normal service."
       - say: It pauses until the load drops
-        why: Then everybody is lost. It could have served half of them.
+        why: Then nobody is served, although half of them could have been.
   - id: stand-in
     kind: order
     stem: Jo adds ink to her cart. Its shard, n2, is dead, so n3 stands in. Put the steps in order.
@@ -63,7 +63,7 @@ items:
       - say: Jo hears that the ink is in her cart.
         why: Jo hears it as soon as n3 has the ink. She does not have to wait for n2.
       - say: n2 runs again and gets the ink from n3.
-        why: n2 gets the ink only when it runs again, and that can be hours after Jo's OK.
+        why: The handoff can come hours after Jo's OK.
   - id: which-cart
     kind: single
     stem: A shard has crashed, with its disk intact. A stand-in shows a customer an empty cart. What follows about her earlier items?
