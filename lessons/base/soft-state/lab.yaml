@@ -165,10 +165,10 @@ predictions:
 
 goals:
   - id: forgotten
-    say: t3 is off the list
+    say: The office forgets t3
     steps:
       - { say: t3 has gone home, when: t3 is down }
-      - { say: the office lists only t1 and t2, when: 'office shows taxi="t1 t2"' }
+      - { say: only t1 and t2 are listed, when: 'office shows taxi="t1 t2"' }
     tips:
       - Nobody will tell the office. What does it notice?
       - The heartbeats stop, and then the TTL has to run out.
@@ -205,6 +205,9 @@ goals:
       - { knobs: { scene: five }, do: x@21000, because: The offices go on telling each other of t1. }
       - { knobs: { scene: five, expiry: short }, do: x@21000, because: Gossip comes far more often than every 10 s. }
       - { knobs: { scene: five }, do: x@21000 e@21000, because: The other offices put t1 back on the empty list. }
+      - knobs: { scene: five, expiry: short }
+        do: x@21000 e@21000
+        because: Gossip refills the empty list, and restarts even a short TTL.
 
 claims:
   - id: forgets

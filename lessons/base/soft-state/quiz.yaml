@@ -18,7 +18,7 @@ items:
         why: This heartbeat works, and registers the service for 30 s.
       - line: 5
         right: true
-        why: The heartbeat comes every 60 s, but lasts for 30 s. Every 10 s would leave room for a lost one.
+        why: The entry expires after 30 s, but is refreshed only every 60 s. Every 10 s would allow for a lost heartbeat.
       - line: 6
         why: This line is reached only when the service stops. It is polite, and the entry would expire without it.
   - id: no-backup
