@@ -36,7 +36,7 @@ story:
   converged: The replicas have converged
   acked-write-lost: "{by}'s confirmed write is gone"
 keys:
-  w: { do: 'write(alice begins "8pm")', label: Alice moves it to 8 }
+  w: { do: 'write(alice begins "8pm")', label: Alice moves it to 8pm }
   # Alice has her OK by then, also when both keys are pressed at once.
   r: { do: read(bob begins)@2, label: Bob asks, tells: "" }
   p: { do: cut(n5), label: isolate n5, tells: A partition isolates n5 }
@@ -75,7 +75,7 @@ predictions:
         truth: bob.read fail or bob.read unknown
       - id: as-long-as-the-cable-is-cut
         say: Until the partition heals
-        why: After a minute n5 still says 7, and it would after ten hours.
+        why: After a minute n5 still says 7pm, and it would after ten hours.
         truth: bob.read ok ="7pm"
   - id: on-what
     ask: Alice moves a concert from 7pm to 8pm, and n1 confirms. Before it syncs, its disk is replaced by an empty one. What do the five replicas converge on?
@@ -99,7 +99,8 @@ predictions:
       - say: The old time, 7pm
         why: n5 does not need n1. Anti-entropy works with any replica.
         truth: n5 has begins="7pm"
-      - say: No time at all
+      - id: no-time-at-all
+        say: No value at all
         why: A replica keeps its value until it meets a newer one.
         truth: not n5 has begins="7pm" and not n5 has begins="8pm"
       - say: The new time, 8pm
@@ -111,20 +112,20 @@ goals:
     say: Cause a stale read
     steps:
       - { say: Alice's write is confirmed, when: alice.write ok min 2 }
-      - { say: "then Bob asks, and is told 7", when: see stale-read by bob }
+      - { say: "then Bob is told 7pm", when: see stale-read by bob }
     tips:
       - Bob has to ask after Alice's OK, and not before.
       - The news takes a few seconds to get to n5. Bob has to be faster.
       - Press w, then r, then space.
     solution: w@3500 r@3600
     wrong:
-      - { do: r@3500 w@3600, because: "When Bob asked it still was 7." }
+      - { do: r@3500 w@3600, because: "When Bob asked it was still 7pm." }
       - { do: w@3500 r@9000, because: "By then n5 had heard of the write." }
   - id: never-old
-    say: Bob is not told the old time
+    say: Prevent the stale read
     steps:
       - { say: Bob has asked, when: bob.read returned }
-      - { say: he was not told 7, when: bob.read fail }
+      - { say: he was not told 7pm, when: bob.read fail }
     lost:
       - { when: bob.read ok, because: "n5 reaches nobody, and no bound kept it from saying 7pm." }
     tips:
@@ -140,10 +141,10 @@ goals:
     say: Refuse only when needed
     steps:
       - { say: the first read is served, when: bob.read#1 ok }
-      - { say: the second is not stale, when: bob.read#2 fail }
+      - { say: the second is refused, when: bob.read#2 fail }
     lost:
       - { when: bob.read#1 fail, because: "Nothing has failed, but a round of syncs takes longer than the bound." }
-      - { when: bob.read#2 ok, because: "2.5 s is within the bound, so n5 still said 7pm." }
+      - { when: bob.read#2 ok, because: "No bound had run out after 2.5 s, so n5 still said 7pm." }
     tips:
       - How long does a healthy replica need to hear from all four peers?
       - The bound must be below 2.5 s, and a full round of syncs must fit into it.

@@ -19,7 +19,7 @@ cards:
 words: { nothing: "?" }
 story:
   asks write: "{client} moves it to {value}"
-  asks read: "{client} asks for the time"
+  asks read: "{client} asks when it begins"
   asks again: Bob tries the other replica
   applied: "{node} {has|have} {value}"
   stale-read: "{by}'s read is stale"
@@ -35,7 +35,7 @@ keys:
   p: { do: cut(n3), label: isolate n3, tells: n3 is cut off from n1 and n2 }
 
 puzzle:
-  say: Turn back Bob's time
+  say: Break monotonic reads
   steps:
     - { say: Bob reads 8pm, when: bob.read ok ="8pm" }
     - { say: then he reads 7pm, when: see new-then-old by bob }

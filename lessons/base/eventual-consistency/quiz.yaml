@@ -8,7 +8,7 @@ items:
         misconception: eventually-means-soon
       - say: Replicas agree some time after writes stop
         right: true
-        why: 'If they can talk, and that is the whole promise. "Usually in one second" only says how it is on good days.'
+        why: 'That is the whole promise, provided that they can communicate. "Usually in one second" only describes a good day.'
       - say: A replica that lags too far refuses to serve reads
         why: That is bounded staleness. Without a bound, a replica answers with what it has.
       - say: Replicas get each confirmed write in the end
@@ -47,7 +47,7 @@ items:
         why: Convergence has no deadline. The test should poll until the name appears.
         misconception: eventually-means-soon
       - line: 5
-        why: This line takes an answer from any replica, old or new. It counts on nothing.
+        why: Reading from any replica is fine, if the test allows for a stale answer.
       - line: 6
         why: With no failure and no other write, the name does become "Ada". The test only checks too early.
   - id: order
