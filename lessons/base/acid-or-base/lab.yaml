@@ -137,11 +137,11 @@ predictions:
         truth: servers has account=40
       - id: "20"
         say: -$20, with both applied
-        why: "$100 minus $60 minus $60. Nobody had looked whether there was enough for both."
+        why: "$100 minus $60 minus $60. Neither site checked whether there was enough for both."
         truth: servers has account=-20
       - id: "40-and-one-of-them-has-to-pay-back"
         say: $40, with one reversed
-        why: The bank could ask for that, but nobody has told this database to look.
+        why: The bank could ask for that, but nobody has told this database to reverse anything.
         truth: alice shows took="taken back" or bob shows took="taken back"
         misconceptions: [merging-keeps-the-rules]
   - id: stale-but-safe
@@ -160,7 +160,7 @@ predictions:
 
 goals:
   - id: both-paid
-    say: $120 out of an account with $100
+    say: Get both paid
     steps:
       - { say: Alice has $60, when: alice.txn ok }
       - { say: Bob has $60, when: bob.txn ok }

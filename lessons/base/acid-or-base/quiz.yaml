@@ -43,11 +43,11 @@ items:
     stem: Two clinics share ten doses. During a partition both book doses, and later they merge the bookings. What is certain?
     options:
       - say: At most ten are booked
-        why: Each clinic knows only its own promises. Together they may have promised fourteen.
+        why: Each clinic knows only its own bookings. Together they may have booked fourteen.
         misconception: merging-keeps-the-rules
       - say: No booking is lost
         right: true
-        why: They add up all promises. Only then do they see whether there are enough doses.
+        why: The merge keeps every booking. Only then do the clinics see whether there are enough doses.
       - say: The first ten patients get a dose
         why: Both clinics said yes to everybody. Who has to wait is decided afterwards, by a rule that somebody has to write.
   - id: now-or-never
