@@ -29,7 +29,7 @@ map:
   - "      n2     n5    bob "
 cards:
   store: ["{ticket}", "{hint for n3}", "{hint for n4}"]
-words: { 'ticket="Sunday"': Sunday, nothing: "", up: no data, unanswered: no answer, answered: OK }
+words: { 'ticket="Sunday"': Sunday, nothing: "", up: empty, unanswered: no answer, reads: sees }
 story:
   asks write: "{client} changes the ticket to {value}"
   answered write: "{client} gets her OK"
@@ -189,7 +189,6 @@ goals:
       - {
           say: Bob waits 50 ms at most,
           when: bob.read ok and measure latency of bob max <= 50,
-          now: "so far: {latency of bob max} ms",
         }
     lost:
       - { when: bob.read ok =Friday, because: "None of the replicas that answered Bob had the write yet." }
@@ -205,7 +204,7 @@ goals:
       - {
           knobs: { copies: five, writes: two, reads: two },
           do: w@1100 r@1100,
-          because: "Two and two of five need not meet.",
+          because: "With five replicas, two quorums of two need not overlap.",
         }
   - id: no-way-back
     say: Bob sees no older cart than Carol

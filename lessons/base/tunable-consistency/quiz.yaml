@@ -6,10 +6,10 @@ items:
     options:
       - say: W = 3, R = 3
         right: true
-        why: Three and three are six, and there are five replicas. So one is in both quorums.
+        why: 3 + 3 > 5, so at least one replica is in both quorums.
       - say: W = 1, R = 5
         right: true
-        why: Whoever asks all five also asks the one that has the write. But one dead replica stops all reads.
+        why: A read of all five includes the one that has the write. But one dead replica stops all reads.
       - say: W = 2, R = 3
         why: Two replicas can have the write while the read asks the three others.
       - say: W = 4, R = 1
@@ -54,20 +54,20 @@ items:
     answer: 5
     within: 1
     misconceptions: [overlap-is-enough]
-    why: Three and five are eight, one more than there are replicas. So at least one is in both quorums.
+    why: Four replicas may lack the write, so the read needs a fifth. 3 + 5 > 7.
     low: That is too few. The read could ask only those that do not have the write.
-    high: That is more than it needs. Three and five are already more than seven.
+    high: That is more than it needs. R + W only has to exceed 7.
   - id: reload
     kind: single
     stem: N = 3, W = 2, R = 2, and nothing fails. A price is changed just once. A customer sees the new price, reloads, and sees the old one. Why?
     misconceptions: [overlap-is-enough]
     options:
       - say: R + W is too small
-        why: Two and two are four, and there are three replicas. That is enough for every confirmed write.
+        why: 2 + 2 > 3, which is enough for every confirmed write.
       - say: The write is still in flight
         right: true
         why: It has reached one replica. The first read asked that one, and the second read asked the two others.
-      - say: Quorums rule this out
+      - say: "A bug: quorums rule this out"
         why: They share a replica once the write has its OK. Until then only one replica may have it.
         misconception: overlap-is-enough
       - say: The old price was written back
@@ -82,6 +82,6 @@ items:
         misconception: copies-soon-agree
       - say: Fewer stale reads
         right: true
-        why: No waiting time is long enough for every message. With R + W > N it would ask a replica that has the write.
+        why: More writes have arrived by then, but no pause is long enough for all of them.
       - say: As many stale reads
-        why: That was after 0.5 s. After 1 s more messages have arrived, so it is less.
+        why: That was after 0.5 s. After 1 s more messages have arrived, so fewer reads are stale.
