@@ -16,13 +16,16 @@ openAtMs: 300
 untilMs: 6000
 deadlineMs: 2000
 settlingMs: 400
+invariants: [{ keys: [tickets], atLeast: 0 }]
 map:
   - "    alice         bob    "
   - "                         "
   - "    oslo          rome   "
 called: { oslo: Oslo, rome: Rome }
 cards:
-  store: ["{cart}", "{cart set}", "Oslo: {cart from oslo}", "Rome: {cart from rome}", "{tickets} left", "{cart changes|wrap}", "{tickets changes}"]
+  store: ["{cart}", "{cart set}", "{tickets} left", "{cart changes|wrap}", "{tickets changes}"]
+cardSets:
+  vectors: { store: ["{cart}", "Oslo: {cart from oslo}", "Rome: {cart from rome}"] }
 words:
   {
     nothing: empty,
@@ -44,9 +47,12 @@ story:
   asks read: "{client} looks into the cart"
   answered add: "{client} gets an OK"
   answered read: ""
+  asks get: ""
+  answered get: "{client} now sees {value}"
   diverged: The replicas differ
   converged: The replicas agree again
   acked-write-lost: "{by}'s confirmed change is gone"
+  invariant-broken: The last ticket was sold twice
   lost-update: ""
   false-suspicion: ""
   stale-read: ""
@@ -96,17 +102,17 @@ predictions:
         truth: servers has cart=["TV","pan","mug"]
   - id: taken-out
     ask: A shop merges conflicting carts by taking their union. A shared cart holds a TV. The network is partitioned. Alice takes the TV out, and Bob adds a mug. The partition heals. What is in the cart?
-    run: { knobs: { rule: together }, do: 'p@290 d@1000 write(bob cart ["TV","mug"])@1500 h@2500', untilMs: 4000 }
+    run: { knobs: { rule: together }, do: 'p@290 d@1000 write(bob cart ["TV","mug"])@1500 h@2500 get(alice cart)@3500', untilMs: 4000 }
     options:
       - say: Only the mug
-        why: Bob's cart still had the TV in it, and the shop takes everything that is in one of the two.
+        why: Bob's cart still had the TV in it, and the shop takes everything that is in either cart.
         truth: servers has cart=["mug"]
       - say: The TV and the mug
-        why: Bob's cart had the TV and the mug, and the shop takes everything that is in one of the two.
+        why: Bob's cart had the TV and the mug, and the shop takes everything that is in either cart.
         truth: servers has cart=["TV","mug"]
       - id: nothing-because-alice-emptied-it
         say: Nothing at all
-        why: Alice's cart is empty, but the shop takes everything that is in one of the two.
+        why: Alice's cart is empty, but the shop takes everything that is in either cart.
         truth: servers has cart=[]
   - id: ten-tickets
     ask: A CRDT counter on two replicas says that 10 tickets are left. During a partition each sells one. Then they exchange their changes, again and again. How many are left?
@@ -118,7 +124,8 @@ predictions:
       - say: 9, because both replicas already agree on that
         why: Both show 9, but for different sales. They merge the changes, not the totals.
         truth: servers has tickets=9
-      - say: 8, because the two changes have different IDs
+      - id: 8-because-the-two-changes-have-different-ids
+        say: 8, because each sale is counted once
         why: Each replica adds the one change that it lacks, and ignores those that it has.
         truth: servers has tickets=8
       - say: 6, because both sales are counted twice
@@ -153,7 +160,7 @@ goals:
       - { say: both have an OK, when: alice.write ok min 2 and bob.write ok }
       - { say: the partition has healed, when: did heal }
       - say: only one change is left
-        when: 'alice.write ok min 2 and bob.write ok and (servers has cart=["TV","pan"] or servers has cart=["TV","mug"])'
+        when: 'alice.write ok min 2 and bob.write ok and see acked-write-lost and (servers has cart=["TV","pan"] or servers has cart=["TV","mug"])'
     tips:
       - Each replica says OK without asking the other one.
       - Let both of them add something before you heal the partition.
@@ -180,7 +187,6 @@ goals:
           knobs: { rule: both },
           because: "Bob had not seen Alice's cart yet, so the database still keeps two.",
         }
-      - { do: "p@290 w@800 b@800 h@1800", knobs: { rule: both }, because: "Nobody has put the two carts together." }
   - id: only-the-mug
     say: Both replicas hold only the mug
     when: 'servers has cart=["mug"]'

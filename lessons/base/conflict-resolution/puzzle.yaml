@@ -30,9 +30,9 @@ story:
   lost-update: ""
   stale-read: ""
 keys:
-  w: { do: read(alice tvs) write(alice tvs 1)@2, label: Alice sets 1, tells: Alice wants one TV }
-  d: { do: read(alice tvs) write(alice tvs 0)@2, label: Alice sets 0, tells: Alice wants no TV }
-  b: { do: read(bob tvs) write(bob tvs 1)@2, label: Bob sets 1, tells: Bob wants one TV }
+  w: { do: read(alice tvs) write(alice tvs 1)@2, label: "Alice: 1", tells: Alice wants one TV }
+  d: { do: read(alice tvs) write(alice tvs 0)@2, label: "Alice: 0", tells: Alice wants no TV }
+  b: { do: read(bob tvs) write(bob tvs 1)@2, label: "Bob: 1", tells: Bob wants one TV }
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
 

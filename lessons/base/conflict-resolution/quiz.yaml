@@ -14,13 +14,13 @@ items:
         why: Which of the confirmed writes survived depends on the rule and on the clocks.
   - id: likes
     kind: single
-    stem: Two data centres count the likes of a photo. Both keep counting during a partition. Which rule gives the right sum?
+    stem: Two data centres count the likes of a photo. Both keep counting during a partition. Which rule counts every like?
     options:
       - say: Keep the newest number.
         why: Then all likes that the other data centre counted during the partition are gone.
         misconception: newest-is-last
-      - say: Keep the larger number.
-        why: If there were 100 likes, and then 5 and 3 more, the larger number is 105. The right sum is 108.
+      - say: Keep the larger total.
+        why: If there were 100 likes, and then 5 and 3 more, the larger total is 105. The right sum is 108.
       - say: Sum what each added.
         right: true
         why: Each data centre keeps its own additions, and the sum has all of them. Such a counter is a CRDT.
@@ -28,7 +28,7 @@ items:
         why: Nothing is lost, but nobody has a sum until somebody adds up what is new in each.
   - id: which-line
     kind: line
-    stem: Customers say that things they removed come back. Which line does it?
+    stem: Customers say that things they removed come back. Which line is the cause?
     language: python
     misconceptions: [merging-keeps-the-rules]
     code: |
