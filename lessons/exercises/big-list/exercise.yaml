@@ -5,7 +5,7 @@ after: fallacies/bandwidth
 minutes: 10
 
 task: |
-  You run the app. Alice calls export {}, one at a time. Fetch her photos (0 to 50 of them), and answer { ids } within 10 s, in any order.
+  You run the app. Alice calls export {}, one at a time. Fetch her photos (0 to 50 at any moment), and answer { ids } within 10 s, in any order.
 
   The machine "db" takes list { after?, offset?, limit? } and answers { rows }, each a photo { id }, sorted by id. It starts with the first id greater than after, skips offset rows, and returns at most limit rows. Ids are positive integers, with gaps.
 

@@ -9,8 +9,22 @@ function album(random: Random, length: number): Day {
 
 export const goodDay = (random: Random): Day => album(random, random.int(2, 8))
 
+/** With a deletion behind the cursor and an insertion ahead of it, an export sees more photos than the list ever holds. */
+function turnover(random: Random): Day {
+  const event = { kind: 'event' as const, machines: ['db'] }
+  const atMs = random.int(100, 400)
+  const full = album(random, 50)
+  const ids = full.setup.ids.map((id: number) => 2 * id)
+  const faults = [
+    { ...event, atMs, type: 'delete', body: { index: 0 } },
+    { ...event, atMs: atMs + 50, type: 'add', body: { near: ids[45] } },
+  ]
+  return { ...full, setup: { ids }, faults }
+}
+
 export function day(random: Random): Day {
-  const length = random.pick([0, 1, 10, 12, 20, 25, random.int(11, 49), 50])
+  if (random.chance(0.07)) return turnover(random)
+  const length = random.pick([0, 1, 10, 12, 20, 25, random.int(11, 50)])
   // A burst of deletions at the front defeats offsets with overlapping pages.
   const burstMs = random.chance(0.3) ? random.int(50, 1500) : 0
   const faults = Array.from({ length: burstMs ? 11 : random.int(0, 4) }, (_, index): Fault => {

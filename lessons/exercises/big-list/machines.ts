@@ -9,6 +9,7 @@ export function database(machine: Machine<Messages>, world: World) {
   show()
 
   world.on('add', ({ near }) => {
+    if (ids.length >= 50) return
     let id = near
     while (used.has(id)) id++
     used.add(id)
