@@ -76,7 +76,11 @@ export const rules: Rules = {
       spent += bytes
       let budget = 1000 + Math.floor(atMs)
       for (const put of written) if (put.atMs <= atMs) budget += 500 + 3 * put.body.bytes
-      if (spent > budget) return { atMs, text: `${spent} bytes have been sent, but the budget so far is ${budget}` }
+      if (spent > budget)
+        return {
+          atMs,
+          text: `A message of ${bytes} bytes brings the total to ${spent}; the budget so far is ${budget}`,
+        }
     }
   },
 

@@ -57,7 +57,7 @@ tips:
   - All handlers have to share the wait. Keep one "not before" time and check it before every call, or send the emails through one queue.
 
 reasons: |
-  The limit belongs to another team, so any copy of it in your code will be wrong one day. The refusal carries the current truth, like the Retry-After header of an HTTP 429 response.
+  The limit belongs to another team, so any copy of it in your code will be wrong one day. The refusal says how long to wait under the current limit, like the Retry-After header of an HTTP 429 response.
 
   The limit applies to the app and not to one request, so all emails go through one queue. While the first one waits, so do the others, and they do not all rush at the mailer when the wait ends.
 

@@ -56,7 +56,7 @@ tips:
   - An order that was held back has an unused nonce, so check its age. With Alice's clock, 3 s can look like 5 s, and 10 s like 8 s.
 
 reasons: |
-  A signature proves who wrote a message, but not that it is new. The nonce exposes a copy, and the timestamp exposes an order that was held back. Both have to be signed, or Mallory would change them.
+  A signature proves who signed a message, but not that it is new. The nonce exposes a copy, and the timestamp exposes an order that was held back. Both have to be signed, or Mallory would change them.
 
   Expiry also keeps the list of nonces short. Once an order is too old to be accepted, its nonce can go. That time counts from signedAt and not from the arrival, because Alice's clock may be ahead.
 

@@ -62,7 +62,7 @@ tips:
   - Clients that fail together and wait equally long come back together. Multiply each pause by Math.random().
 
 reasons: |
-  A client cannot know how long an outage will last. With exponential backoff, it retries a short one quickly, and calls less and less often in a long one. The cap limits how long it sleeps on after the server is back.
+  A client cannot know how long an outage will last. With exponential backoff, it recovers quickly from a short one, and calls less and less often in a long one. The cap limits how long it stays asleep after the server is back.
 
   Backoff alone keeps the clients in step, so the server gets the same spike again and again. Jitter, a random share of each pause, spreads the calls out.
 
