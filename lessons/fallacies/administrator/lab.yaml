@@ -175,12 +175,12 @@ predictions:
         misconceptions: [contracts-repair-faults]
       - id: at-about-10-pm
         say: Tonight at 11 pm
-        why: The team calls in the evening, when the support has gone home.
+        why: The team calls in the evening, when support has gone home.
         truth: measure fact "outage h" of team >= 6 and measure fact "outage h" of team <= 14
         misconceptions: [contracts-repair-faults]
       - id: the-next-day-at-noon
         say: Tomorrow at noon
-        why: The team calls in the evening. The support begins at 9 am and needs three hours.
+        why: The team calls in the evening. Support begins at 9 am and needs three hours.
         truth: measure fact "outage h" of team >= 20
   - id: late-bank
     ask: Four companies rotate certificates by expand and contract, each waiting for its neighbours. The bank starts two days late, before the old ones expire. For how long do purchases fail?
@@ -241,7 +241,7 @@ goals:
     say: Recover the same day
     knobs: { scene: setting }
     steps:
-      - { say: it is fixed within 6 hours, when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 }
+      - { say: it is fixed within 6 hours, when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 and measure ok of customers >= 13 }
     lost:
       - { when: measure fail of customers >= 7, because: "Support has gone home, and the team has not called yet." }
     tips:

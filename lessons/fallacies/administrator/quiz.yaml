@@ -18,7 +18,7 @@ items:
         misconception: contracts-repair-faults
   - id: which-line
     kind: line
-    stem: A partner will soon show a certificate of a new issuer. Which line will break the connection?
+    stem: A partner will soon show a certificate from a new issuer. Which line will break the connection?
     language: yaml
     misconceptions: [all-can-switch-at-once]
     code: |
@@ -69,7 +69,7 @@ items:
         why: That happens when all switch at one moment. Here everybody accepts both.
         misconception: all-can-switch-at-once
       - say: Nothing fails, and the old can go as planned.
-        why: Then they would refuse the depot. They have to look first who still uses the old one.
+        why: Dropping the old version would cut that company off. Check first that nobody still uses it.
         misconception: all-can-switch-at-once
   - id: green
     kind: multiple
@@ -78,19 +78,19 @@ items:
     options:
       - say: a probe from outside
         right: true
-        why: It takes the customers' path and fails as they do.
+        why: A probe takes the customers' path and fails as they do.
       - say: an alarm for low sales
         right: true
         why: The shop sees no failures, but it sees that purchases are missing.
       - say: finer error rates
-        why: No failing request reached the shop, in any minute.
+        why: The error rate is zero, because no failing request reaches the shop.
         misconception: green-means-users-are-fine
       - say: a server health check
-        why: They are up. The purchases fail before they get there.
+        why: The servers are up. The purchases fail before they get there.
         misconception: green-means-users-are-fine
-      - say: the CDN's own metrics
+      - say: the CDN's count of refusals
         right: true
-        why: Monitoring a dependency shows what never reaches you.
+        why: The CDN sees the requests that never reach you.
   - id: credit
     kind: single
     stem: An SLA promises 99.9 % uptime, or a 10 % refund. The service fails for a day. What can you count on?

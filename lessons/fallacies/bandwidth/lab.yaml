@@ -30,14 +30,14 @@ untilMs: 12000
 deadlineMs: 11000
 openAtMs: 400
 paceMsPerS: 100
-titles: [one end, one link, the other]
+titles: [one end, one shared link, other end]
 map:
-  - "customers  n1     n2"
-  - "phone        shop n3"
-  - "backup            vault"
+  - "n1                            n2   "
+  - "customers phone        shop   n3   "
+  - "backup                        vault"
 cards:
   store: ["{role}"]
-  backup: ["{on the way} out"]
+  backup: ["{on the way} in flight"]
   vault: [backups]
   phone: ["{items}"]
   shop: [products]
@@ -47,12 +47,12 @@ story:
   completes the majority: ""
   asks write: ""
   answered write: ""
-  unanswered: "A request gets no answer // {times} requests get no answer"
+  unanswered: "An order gets no answer // {times} orders get no answer"
   refused-at-live-node: ""
   asks put: The backup starts
   answered put: The backup is done
   asks read: The phone asks for the page
-  answered read: The page is there
+  answered read: The page has loaded
 charts:
   - title: how long the page took
     id: page
@@ -126,7 +126,7 @@ predictions:
         misconceptions: [compression-always-helps]
       - id: it-is-voted-out-again
         say: It is voted out
-        why: The queue is as long as before, and the heartbeats stand in it.
+        why: The queue is as long as before, and the heartbeats wait in it.
         truth: n2 is leader or n3 is leader
       - id: it-breaks-down-under-the-work
         say: It crashes

@@ -22,13 +22,13 @@ deadlineMs: 10000
 paceMsPerS: 300
 workloads:
   calls: { clients: [alice], thinkMs: 100, mix: { read: 1 }, keys: [page] }
-titles: [one end, one link, the other]
+titles: [one end, one shared link, other end]
 map:
   - "alice      shop "
   - "upload     vault"
 cards:
   caller: [" "]
-  sender: ["{on the way} out"]
+  sender: ["{on the way} in flight"]
   api: ["calls {calls}"]
   receiver: ["{received}"]
 words: { nothing: "", no on the way: 0 kB }
@@ -61,10 +61,10 @@ knobs:
 puzzle:
   say: Share a link that changes
   days:
-    fast: { say: the link has 10 MB/s, do: put(upload file all)@1 }
-    slow: { say: it drops to 2 MB/s, do: s@1 put(upload file all)@1, untilMs: 2500 }
+    fast: { say: "day 1: 10 MB/s", do: put(upload file all)@1 }
+    slow: { say: "day 2: only 2 MB/s", do: s@1 put(upload file all)@1, untilMs: 2500 }
   steps:
-    - { say: calls within 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
+    - { say: calls in 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
     - { say: all sent in 1.3 s, when: upload.put ok, now: "{fact received of vault} kB", on: [fast] }
   tips:
     - No fixed rate suits both days. What else limits the queue?

@@ -11,7 +11,7 @@ items:
         right: true
         why: The same hour every night points to a job. Behind its data the heartbeats arrive too late.
       - say: Loss of small packets
-        why: Small packets stand in the same queue as large ones. They are late without being lost.
+        why: Small packets wait in the same queue as large ones. They are late without being lost.
         misconception: other-traffic-does-not-matter
       - say: An uncompressed backup
         why: A compressed backup fills the link as well, only for a shorter time.
@@ -32,7 +32,7 @@ items:
         keep: 14 days
     options:
       - line: 2
-        why: At another hour the leader would be voted out at another hour.
+        why: The job would fill the link at any other hour, too.
         misconception: full-lines-are-only-slow
       - line: 4
         why: The backup has to go to the other building. With a limit it may use the link.
@@ -48,7 +48,7 @@ items:
         misconception: full-lines-are-only-slow
   - id: how-long-queue
     kind: estimate
-    stem: 10 MB wait in front of a link of 100 Mb/s. How long does a small message behind them wait?
+    stem: 10 MB are queued for a link of 100 megabits a second. How long does a small message behind them wait?
     unit: ms
     answer: 800
     within: 1.3
@@ -63,22 +63,22 @@ items:
     options:
       - say: 500 orders as JSON
         right: true
-        why: Every row repeats the names of its fields.
+        why: JSON repeats the field names in every row.
       - say: 60 kB of HTML
         right: true
-        why: Words and tags come again and again.
+        why: HTML repeats words and tags.
       - say: a folder of JPEG photos
-        why: They are compressed already.
+        why: JPEG photos are compressed already.
         misconception: compression-always-helps
       - say: an encrypted text file
-        why: Encrypted data looks random, and nothing repeats. Compress first, then encrypt.
+        why: Encrypted data looks random, and nothing repeats.
         misconception: compression-always-helps
       - say: a server log
         right: true
-        why: Its lines are nearly all alike.
+        why: Log lines are nearly all alike.
       - say: an XML feed
         right: true
-        why: Every tag appears again and again.
+        why: XML repeats every tag.
   - id: first-cut
     kind: single
     stem: An API returns 15 names with photos, which takes 9 s. The phone shows only the names. What helps most?

@@ -52,7 +52,7 @@ story:
   asks write: "You order a refund of ${value}"
   asks get: "{key}'s orders are requested"
   asks append: Alice logs in
-  answered append: Alice gets a token
+  answered append: Alice is logged in
   gets a token: web gets her token
   answered read: "You get all {value}"
   answered write: refunds pays you $500

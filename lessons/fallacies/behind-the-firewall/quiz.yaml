@@ -28,7 +28,7 @@ items:
         why: What no rule allows is refused. That is right, but one rule allows too much.
   - id: captured
     kind: single
-    stem: All your services use mutual TLS. What can an attacker do who compromises one?
+    stem: All your services use mutual TLS. An attacker compromises one. What can they do?
     misconceptions: [inside-means-trusted, encrypted-means-safe]
     options:
       - say: nothing that needs a key
@@ -36,7 +36,7 @@ items:
         misconception: encrypted-means-safe
       - say: all that this service is allowed
         right: true
-        why: The others see no difference. So allow each service only what it needs.
+        why: The other services cannot tell the attacker from that service. So allow each service only what it needs.
       - say: read all internal traffic
         why: Their connections are encrypted with other keys.
         misconception: inside-means-trusted
@@ -53,12 +53,12 @@ items:
         why: The caller proves that it has the key, and the certificate says whose key it is.
       - say: an access token, checked
         right: true
-        why: It was issued for calls to this service, and says for whom they are made.
+        why: The token was issued for calls to this service, and says for whom they are made.
       - say: a name that the caller writes into the request
         why: Anybody can write a name.
         misconception: encrypted-means-safe
       - say: an address inside the company's network
-        why: It says at best where the message comes from. An attacker can be inside, too.
+        why: An address says at best where the message comes from. An attacker can be inside, too.
         misconception: inside-means-trusted
   - id: token-for-another
     kind: single
@@ -114,3 +114,15 @@ items:
         why: The service is who it claims to be.
       - say: Authorisation
         why: Every one of these calls is allowed.
+  - id: unused-permission
+    kind: single
+    stem: A forgotten rule lets the website read salaries. No call has ever used it. What can find it before an attacker does?
+    misconceptions: [inside-means-trusted]
+    options:
+      - say: A security audit
+        right: true
+        why: An audit compares what each service may do with what it needs.
+      - say: Intrusion detection
+        why: It watches traffic, and this rule has not caused any yet.
+      - say: An access log
+        why: The log shows the calls that were made, not those that would be allowed.

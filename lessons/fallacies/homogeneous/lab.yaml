@@ -35,7 +35,7 @@ cards:
   older: [old]
 cardSets:
   name: { server: ["{name}"] }
-  gifts: { server: ["gifts {gifts}"], older: ["gifts {gifts}"] }
+  gifts: { server: ["wrapped {gifts}"], older: ["wrapped {gifts}"] }
 words:
   {
     nothing: "",
@@ -65,8 +65,8 @@ story:
   lost answer: A packet is too big for the tunnel
   filtered: The firewall drops "too big"
   flow forgotten: The firewall forgets the connection
-  unknown flow: The firewall does not know her
-  field ignored: s2 ignores the gift
+  unknown flow: "The firewall drops her packet // The firewall drops {times} of her packets"
+  field ignored: s2 ignores the gift wrapping
   refused-at-live-node: ""
   dirty-read: "{by} reads what nobody wrote"
 knobs:
@@ -164,7 +164,7 @@ predictions:
         misconceptions: [same-protocol-same-behaviour]
       - id: nothing-comes
         say: The request times out
-        why: The firewall has forgotten the connection and drops what belongs to it.
+        why: The firewall has forgotten the connection and drops its packets.
         truth: alice.read#3 unknown
   - id: letters
     ask: Alice's app stores Müller in UTF-8. The server and Bob's old program assume Latin-1. What does Bob see?

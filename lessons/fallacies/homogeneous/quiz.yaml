@@ -40,7 +40,7 @@ items:
         why: A longer wait does not help, because the firewall drops the packets.
       - line: 5
         right: true
-        why: The program keeps a connection for 300 s, and the firewall forgets it after 60. With 50 the program lets go first.
+        why: The program keeps a connection for 300 s, and the firewall forgets it after 60. With 50, the program closes it first.
         misconception: same-protocol-same-behaviour
       - line: 6
         why: If the versions of TLS did not fit, every call would fail.
@@ -48,14 +48,14 @@ items:
         why: If the body were wrong, it would be wrong without a pause as well.
   - id: estimate-packets
     kind: estimate
-    stem: A server sends 6,000 bytes, 1,460 in a packet. Full packets do not fit into a tunnel. How many get lost?
+    stem: A server sends 6,000 bytes, up to 1,460 per packet. Full packets are too big for a tunnel. How many are lost on the first try?
     unit: packets
     answer: 4
     within: 1.2
     misconceptions: [ping-proves-the-path]
     why: 6,000 bytes fill four packets. The last 160 bytes travel in a small fifth one, and it passes.
     low: It is more. 6,000 bytes fill four packets, and none of them fits.
-    high: It is fewer. 6,000 bytes fill four packets, and the small rest passes.
+    high: It is fewer. 6,000 bytes fill four packets, and the small fifth one gets through.
   - id: rolling
     kind: single
     stem: Your new app sends a new field. Old servers refuse fields that they do not know. What do you update first?
@@ -68,7 +68,7 @@ items:
         right: true
         why: Then no old server ever sees the new field.
       - say: The mobile app
-        why: It is optional for new servers. Old ones do not know it and refuse the request.
+        why: The new app would reach old servers, which refuse its requests.
         misconception: both-ends-have-the-same-version
   - id: tolerant-price
     kind: multiple
@@ -77,15 +77,15 @@ items:
     options:
       - say: New requests succeed.
         right: true
-        why: That is what ignoring is good for.
+        why: The new field no longer causes an error.
       - say: Every server does what the new field says.
         why: Old servers drop the field and still answer OK.
         misconception: both-ends-have-the-same-version
       - say: A misspelt field goes unnoticed.
         right: true
-        why: For the server it is one more field that it does not know.
+        why: A misspelt field is just another unknown field.
       - say: The app gets a warning.
-        why: The answer looks the same as from a new server.
+        why: There is no warning, just the usual OK.
   - id: keep-alive-choice
     kind: single
     stem: A balancer forgets connections after 60 s. How long should a client keep an unused one?
@@ -96,9 +96,9 @@ items:
         misconception: same-protocol-same-behaviour
       - say: Up to 50 s
         right: true
-        why: The client lets go first, and opens a new connection after a pause.
+        why: The client closes it first, and opens a new one after a pause.
       - say: For ever
-        why: The balancer forgets unused connections in any version of HTTP.
+        why: After a pause of over 60 s, the next request would use a dead connection.
         misconception: same-protocol-same-behaviour
   - id: legacy-partner
     kind: multiple
@@ -107,11 +107,11 @@ items:
     options:
       - say: An adapter between them
         right: true
-        why: It translates in one place, and neither side has to change.
+        why: An adapter translates in one place, and neither side has to change.
       - say: Content negotiation
         why: Negotiation picks a format that both support, and here there is none.
       - say: Tolerant readers
-        why: They skip unknown fields, but cannot parse another format.
+        why: Tolerant readers skip unknown fields, but cannot parse another format.
       - say: Declaring the charset
         why: The characters are not the problem. The format is.
   - id: blocked-udp

@@ -41,8 +41,7 @@ items:
         right: true
         why: 2,000 times 0.5 ms, because each call waits for the one before.
       - say: About 0.5 s
-        why: That is the time for 1,000 calls. More bandwidth would not halve it either.
-        misconception: bandwidth-shortens-the-trip
+        why: That is the time for 1,000 calls, and the loop makes 2,000.
       - say: About 0.5 ms
         why: The 0.5 ms are paid for each of the 2,000 calls.
         misconception: remote-calls-are-like-local-calls
@@ -55,10 +54,10 @@ items:
     misconceptions: [remote-calls-are-like-local-calls]
     why: Ten times 100 ms is 1 s.
     low: It can make more. Ten calls fit into a second.
-    high: They do not fit. Each call waits for the one before, so the times add up.
+    high: It can make fewer. Each call waits for the one before, so the times add up.
   - id: what-helps
     kind: multiple
-    stem: A page fetches 500 products in a loop, 80 ms away. What makes it much faster?
+    stem: A page fetches 500 products in a loop, at 80 ms per round trip. What makes it much faster?
     misconceptions: [bandwidth-shortens-the-trip]
     options:
       - say: one batch call
@@ -66,9 +65,9 @@ items:
         why: One call takes the place of 500.
       - say: 50 concurrent calls
         right: true
-        why: Then 500 calls take only as long as ten.
+        why: With 50 at a time, 500 calls take only as long as ten.
       - say: ten times the bandwidth
-        why: The answers are small. Each call takes 80 ms on any link.
+        why: More bandwidth does not shorten a round trip.
         misconception: bandwidth-shortens-the-trip
       - say: compressing the answers
         why: Compression saves bytes. The time is lost in 500 calls.

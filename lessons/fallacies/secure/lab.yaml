@@ -127,7 +127,7 @@ predictions:
   - id: four-times
     ask: Alice signs her payment and encrypts it for the bank. You cannot read or change it, but you copy it and send it three more times. How many times does the bank pay?
     run:
-      knobs: { travel: sealed, signed: "yes" }
+      knobs: { travel: sealed, certificate: checked, signed: "yes" }
       do: w@200 append(you replay 1)@1500 append(you replay 1)@1500 append(you replay 1)@1500
       untilMs: 3500
     options:
@@ -181,8 +181,8 @@ goals:
   - id: recognised
     say: Stop the man in the middle
     steps:
-      - { say: you read nothing, when: you shows reads="nothing yet" }
-      - { say: her payment fails, when: alice.add fail }
+      - { say: the attacker reads nothing, when: you shows reads="nothing yet" }
+      - { say: her phone refuses to pay, when: alice.add fail }
     lost:
       - { when: measure applied of bank >= 1, because: "The phone encrypted the payment for your key, so you read it." }
     tips:

@@ -35,7 +35,7 @@ items:
     misconceptions: [encrypted-means-safe]
     options:
       - say: see only the sizes of messages
-        why: That is about all, if the sensor checks the certificate. Here it does not.
+        why: That would be true if the sensor checked the certificate.
         misconception: encrypted-means-safe
       - say: read, but not change them
         why: The attacker has a connection to each side, and can change what passes between them.
@@ -56,16 +56,16 @@ items:
         why: Encryption hides what a message says, but not its address or its length.
       - say: pay in her name
         right: true
-        why: You open a connection of your own, and the bank does not check who you are.
+        why: Anybody can connect to the bank and claim to be Alice.
       - say: alter her payment
-        why: The connection notices any change, and the message is refused.
+        why: TLS detects an altered message and rejects it.
         misconception: encrypted-means-safe
       - say: pose as the bank
-        why: For that you would need the bank's key. The phone checks that.
+        why: Posing as the bank takes the bank's private key.
         misconception: encrypted-means-safe
       - say: block her payments
         right: true
-        why: Encryption cannot make you pass a message on.
+        why: An attacker can drop messages without reading them.
   - id: recorded
     kind: single
     stem: Signed orders pass through a queue. Somebody copies one, and it is carried out twice. What was missing?
@@ -119,4 +119,4 @@ items:
       - say: signing the transfers
         why: She has her own key, so she can sign any amount.
       - say: a nonce in the transfer
-        why: She sends it only once.
+        why: A nonce stops replays, but she sends it only once.

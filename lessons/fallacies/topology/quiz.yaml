@@ -1,7 +1,7 @@
 items:
   - id: looked-up-once
     kind: line
-    stem: The kitchen moved an hour ago, and DNS knows. This program still calls the old address. Which line does it?
+    stem: The kitchen moved an hour ago, and DNS knows. This program still calls the old address. Which line is to blame?
     language: python
     misconceptions: [registries-know-who-is-alive, dns-changes-at-once, addresses-belong-to-one-service]
     code: |
@@ -34,6 +34,8 @@ items:
         why: n1 may have taken it. With a key that both recognise, the order counts once, wherever it arrives.
       - say: Only if DNS still lists n3
         why: That says where n3 is. It does not say what n1 did with the order.
+      - say: If it gets a new idempotency key
+        why: A new key makes it a new order, so both kitchens may bake it.
   - id: between
     kind: order
     stem: A busy machine dies. Its callers find it through a registry. What happens, in which order?
@@ -46,7 +48,7 @@ items:
       - say: the callers get a new list
         why: The registry tells them at once, but only after it has noticed.
       - say: all calls go to other machines
-        why: Only now is everything as before.
+        why: The callers avoid the dead machine only once they have the new list.
   - id: load
     kind: estimate
     stem: 600 busy servers call a service. You lower its TTL from 300 s to 5 s. How many lookups a second does DNS get?
@@ -64,7 +66,7 @@ items:
     options:
       - say: the caller checks the name in the certificate
         right: true
-        why: The other service cannot show a certificate for this name, so the caller says nothing.
+        why: The other service cannot show a certificate for this name, so the caller sends no order.
       - say: a health check calls the address every 2 s
         why: The other service is healthy and answers. The check asks whether somebody is there, not who.
         misconception: addresses-belong-to-one-service
@@ -72,7 +74,7 @@ items:
         right: true
         why: The other service can see that an order is not for it, and refuse.
       - say: the DNS record has a TTL of only 5 s
-        why: That makes mistakes shorter. It does not prevent them.
+        why: A short TTL ends the mistake sooner, but does not prevent it.
         misconception: registries-know-who-is-alive
   - id: name-or-address
     kind: single

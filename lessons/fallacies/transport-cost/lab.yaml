@@ -44,6 +44,24 @@ charts:
     bars:
       - { say: so far, measure: latency p99 }
       - { say: people get impatient, value: 100 }
+  - title: this month's bill for traffic
+    id: names
+    unit: usd
+    bars:
+      - { say: so far, measure: cost }
+      - { say: your budget, value: 5 }
+  - title: this month's bill for traffic
+    id: zones
+    unit: usd
+    bars:
+      - { say: so far, measure: cost }
+      - { say: the same traffic to the Internet, claim: all-cost }
+  - title: this month's bill for traffic
+    id: cached
+    unit: usd
+    bars:
+      - { say: so far, measure: cost }
+      - { say: your budget, value: 100 }
 # AWS, US East (N. Virginia), June 2026, on demand, past the free tier, times 125,000.
 prices:
   out: { usd: 11250, per: GB, links: [api>app] }
@@ -208,7 +226,7 @@ goals:
         }
     tips:
       - People ask for the same ten profiles again and again.
-      - A profile need not be compressed anew for each of them.
+      - A profile need not be compressed again for each of them.
       - Press z until it says "once per edit". Then space.
     solution: { knobs: { gzip: once }, untilMs: 400 }
     wrong:
@@ -252,7 +270,7 @@ goals:
           untilMs: 400,
           because: The app shows cached profiles that have changed since.,
         }
-      - { knobs: { who: edited, copies: asked }, untilMs: 400, because: What has changed is sent without compression. }
+      - { knobs: { who: edited, copies: asked }, untilMs: 400, because: Edited profiles are still sent uncompressed. }
       - {
           knobs: { who: edited, copies: asked, gzip: each },
           because: "The first answers arrive late, and until then whole profiles are sent again and again.",

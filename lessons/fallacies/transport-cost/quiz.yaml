@@ -1,7 +1,7 @@
 items:
   - id: which-line
     kind: line
-    stem: 2,000 requests a second ask for the same ten profiles, and all cores are busy. Which line is the reason?
+    stem: 2,000 requests a second ask for the same ten profiles, and all cores are busy. Which line is to blame?
     language: go
     misconceptions: [packing-data-is-free]
     code: |
@@ -56,18 +56,18 @@ items:
     options:
       - say: projection
         right: true
-        why: What nobody sees need not be sent.
+        why: Projection leaves out unused fields.
       - say: compression
         right: true
-        why: Less is sent, and the work is done only once.
+        why: Compression sends the same data in fewer bytes.
       - say: a cache with a 60 s TTL
-        why: Somebody can edit the profile within that minute.
+        why: A profile can change before its TTL runs out.
       - say: a cache with ETags
         right: true
-        why: A profile is sent only if it has changed.
+        why: With ETags, a profile is sent only if it has changed.
       - say: deltas
         right: true
-        why: Only the changes are sent, and the app still asks every time.
+        why: A delta holds only the changes, and the app still asks every time.
   - id: not-modified
     kind: single
     stem: A browser asks for a cached picture with its ETag. The picture has not changed. What does the server send?
@@ -77,20 +77,20 @@ items:
         why: The cached picture is current, so the picture is not sent again.
       - say: only the headers
         right: true
-        why: The question and the answer still have their headers. Only the content is saved.
+        why: The server answers "304 Not Modified", with headers but no body.
       - say: nothing at all
         why: The browser had to ask, and the API had to answer. Both have headers.
         misconception: only-the-content-is-sent
   - id: fresh-and-small
     kind: single
-    stem: A screen loads a report of 2 MB every second. It changes twice an hour and must never be stale. What helps?
+    stem: A screen loads a report of 2 MB every second. It changes twice an hour and must never be stale. What saves most?
     misconceptions: [packing-data-is-free]
     options:
       - say: a TTL of half an hour
         why: Then the screen can show a stale report for half an hour.
       - say: polling with an ETag
         right: true
-        why: A short question every second, and the report only twice an hour.
+        why: Each poll is tiny, and the report is sent only twice an hour.
       - say: compressing it
         why: The same report would be compressed and sent 3,600 times an hour.
         misconception: packing-data-is-free
