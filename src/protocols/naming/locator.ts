@@ -235,6 +235,7 @@ const tryAgain = (state: Locator, task: Task, reason: string, now: number, out: 
     return
   }
   task.attempts += 1
+  out.note('tries another', { op: task.call.id })
   out.setTimer(`attempt:${task.id}`, afterMs(config.timeoutMs))
   route(state, task, now, out)
 }

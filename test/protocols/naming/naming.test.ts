@@ -30,6 +30,7 @@ describe('fixed addresses', () => {
     run.crash('n2')
     calls(run, 10)
     expect(labels(run, 'app', 'n2', 'open')).toBe(1)
+    expect(run.notes('tries another')).toHaveLength(1)
   })
 })
 
