@@ -32,9 +32,9 @@ openAtMs: 400
 paceMsPerS: 100
 titles: [one end, one shared link, other end]
 map:
-  - "n1                            n2   "
-  - "customers phone        shop   n3   "
-  - "backup                        vault"
+  - "n1 phone                                                              shop n2   "
+  - "customers                                                                  n3   "
+  - "backup                                                                     vault"
 cards:
   store: ["{role}"]
   backup: ["{on the way} in flight"]

@@ -23,9 +23,9 @@ story:
   answered get: "{client} reads {value}"
   dirty-read: ""
 keys:
-  e: { do: set(encoding=new), label: move the server to UTF-8, tells: The server now uses UTF-8 }
-  w: { do: put(alice name "Müller"), label: Alice saves her name }
-  r: { do: get(alice name), label: she reads it }
+  e: { do: set(encoding=new), label: move to UTF-8, tells: The server now uses UTF-8 }
+  w: { do: put(alice name "Müller"), label: save her name }
+  r: { do: get(alice name), label: read it }
 knobs:
   encoding:
     values:
