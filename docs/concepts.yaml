@@ -207,8 +207,7 @@ fallacies/behind-the-firewall:
   Least privilege: [least privilege]
   Access tokens: [OAuth, JWT]
   Network segmentation: [network segmentation]
-  Defence in depth: [intrusion detection, penetration test]
-  Defence in depth (More): [security audit]
+  Defence in depth: [intrusion detection, penetration test, security audit]
   To remember: [zero trust]
 fallacies/topology:
   Ask for the name: [DNS]
@@ -230,9 +229,9 @@ fallacies/transport-cost:
   Send only the change: [differential update]
 fallacies/homogeneous:
   An MTU black hole: ["fallacy 8: the network is homogeneous", heterogeneity]
-  Character encodings: [character encoding]
+  Character encodings: [character encoding, adapter]
   A name for Bob: [protocol negotiation]
-  A tolerant reader: [version compatibility, adapter]
+  A tolerant reader: [version compatibility]
 onward/raft:
   One list, three logs: [Raft]
   Voters compare logs: [leader election]
