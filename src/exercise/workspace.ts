@@ -20,6 +20,8 @@ const TSCONFIG = {
     moduleResolution: 'bundler',
     strict: true,
     noImplicitAny: false,
+    // Without noImplicitAny, strict null checks would give `const calls = []` the type never[].
+    strictNullChecks: false,
     useUnknownInCatchVariables: false,
     noEmit: true,
   },
