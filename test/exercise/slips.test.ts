@@ -31,6 +31,7 @@ it.each([
   ['process.env', 1, 'no "process"'],
   ["return { paid: machine.call('bank', 'charge', charge) }", 1, 'a promise; is an "await" missing?'],
   ["machine.call('bank', 'charge', charge)", 1, 'nothing handles the rejection'],
+  ["const { rows } = machine.call('bank', 'charge', charge); rows.length", 1, 'Is an "await" missing on line 3?'],
   ["await machine.call('bank', 'charges', charge)", 1, 'did you mean "charge"?'],
   ["try { await machine.call('tank', 'charge') } catch {}", 1, 'did you mean "bank"?'],
   ["await machine.call('bank', 'charge', { customer })", 1, '"amount" must be of type number'],
@@ -51,6 +52,12 @@ it.each([
   expect(first).toContain(words)
   expect(first).toContain('mine.ts:3: ')
   expect(exit).toBe(code)
+})
+
+it('does not suspect a call that was awaited', async () => {
+  const { out } = await check(shopWith("const { rows } = await machine.call('bank', 'charge', charge); rows.length"))
+  expect(out).toContain('TypeError')
+  expect(out).not.toContain('"await"')
 })
 
 it('what the code prints or throws cannot act on the terminal', async () => {

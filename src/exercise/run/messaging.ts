@@ -2,7 +2,7 @@ import type { CallError } from '../../../lessons/exercises/netsplit.d.ts'
 import { SOLUTION } from '../../course/exercises/exercise.ts'
 import { suggestion } from '../../kernel/suggestion.ts'
 import { excerpt } from '../code/slip.ts'
-import { callError, sourceOf } from './call-error.ts'
+import { callError, sourceOf, uncaught } from './call-error.ts'
 import type { Instance } from './instance.ts'
 import { Exchange, Packet } from './packet.ts'
 
@@ -97,13 +97,22 @@ export class Messaging {
   }
 
   #handleFailure(packet: Packet, error: unknown): void {
-    const { cluster, id, fail } = this.#instance
+    const { cluster, id } = this.#instance
     const source = sourceOf(error)
     const { code = 'timeout', details } = source === undefined ? {} : (error as Partial<CallError>)
-    if (source === undefined) fail(error)
+    if (source === undefined) this.#reportThrown(error)
     // After a timeout the request may have happened, so a refusal would be a lie.
     else if (code === 'timeout') cluster.recorder?.did(id, `leaves ${packet.type} unanswered`, source.line)
     else this.#reply(packet, 'refusal', { code, details }, source.line)
+  }
+
+  /** A TypeError right after a call that is still pending suggests that the code took the promise for the answer. */
+  #reportThrown(error: unknown): void {
+    const { cluster, realm, module } = this.#instance
+    const { text, ...place } = uncaught(error, realm, module.file)
+    const call = [...this.#waiting.keys()].at(-1)
+    const isSuspect = text.includes('TypeError') && call?.atMs === cluster.nowMs && call.line !== null
+    realm.meter.report(place, isSuspect ? `${text} Is an "await" missing on line ${call.line}?` : text)
   }
 
   #reportUnknown({ from, type, line }: Packet): void {
