@@ -187,6 +187,7 @@ const personOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards'
   // A lab in which nothing is `""` has answers without a value.
   const got = op?.outcome === 'ok' && (op.kind === 'read' || op.kind === 'get') ? word(text(op.output)) : ''
   const read = got === '' ? undefined : `${word('reads')} ${got}`
+  const isStale = got !== '' && session.phenomena.some(({ name, ops }) => name === 'stale-read' && ops[0] === op?.id)
   const own = template === undefined ? undefined : filled(template, session.view(id), word)
   return {
     id,
@@ -197,7 +198,7 @@ const personOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards'
       session.status(id) === 'paused'
         ? 'frozen'
         : sanitizeLine(lab.words[state] ?? (own || (read ?? SAYS[state] ?? state))),
-    style: STYLES[state] ?? 'plain',
+    style: isStale ? 'bad' : (STYLES[state] ?? 'plain'),
     ...markOf(marks, { type: 'node', node: id }),
   }
 }
@@ -219,7 +220,7 @@ const peopleOf = (session: Session, marks: Marks, cards: Lab['cards']): readonly
     return {
       ...person,
       name: session.lab.called[first] ?? `${first}-${crowd.at(-1)}`,
-      says: `${waiting} wait`,
+      says: waiting === 0 ? 'idle' : `${waiting} ${waiting === 1 ? 'waits' : 'wait'}`,
       style: waiting > 0 ? 'unknown' : 'plain',
     }
   })
