@@ -32,6 +32,7 @@ const GoalBox = ({
     <Box flexDirection="column">
       <Hanging sign={<Say style={isReached ? 'ok' : 'plain'}>{`${sign} `}</Say>}>
         <Say style="strong">{goal.say}</Say>
+        {isReached && steps.some(({ done }) => !done) ? <Say style="old"> (done before)</Say> : null}
       </Hanging>
       {steps.map(({ say, done, now }, index) => (
         <Box key={say} paddingLeft={2} flexDirection="column">

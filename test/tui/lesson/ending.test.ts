@@ -20,3 +20,9 @@ it('the questions can be skipped only in a finished lesson', () => {
 it('a changed speed stays on the screen', () => {
   expect(new Trial(bundledCourse).openLesson(id).press('+ w').rows[0]).toContain('speed 2x')
 })
+
+it('a goal whose steps no longer hold says that it was reached before', () => {
+  const trial = new Trial(bundledCourse).openLesson(id, at('goal')).press('d w space').play()
+  expect(trial.rows.join()).not.toContain('(done')
+  expect(trial.press('!').rows.join()).toContain('(done')
+})
