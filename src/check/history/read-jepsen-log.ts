@@ -64,14 +64,25 @@ const entryOf = (row: string, line: number, file: string): Entry => {
   return { line, process, type, f, value: firstValue(rest, line, file) }
 }
 
+const messageOf = (row: string): string => {
+  const found = logger.exec(row)
+  return found === null ? '' : row.slice(found.index + found[0].length).trim()
+}
+
+/** Whether a line break has separated an operation from its logger, as in text that was copied from a terminal. */
+const isWrapped = (row: string, next = ''): boolean =>
+  !logger.test(next) && ['', ' '].some(gap => operationStart.test(messageOf(row + gap + next)))
+
 /** Reads the operations in Jepsen's log and skips its other messages. @throws BadHistory */
 export const readJepsenLog = (text: string, file: string): readonly Entry[] => {
   const entries: Entry[] = []
   let secondTest: number | undefined
-  for (const [index, row] of rowsOf(text).entries()) {
+  const rows = rowsOf(text)
+  for (const [index, row] of rows.entries()) {
     if (entries.length > 0 && testStart.test(row)) secondTest ??= index + 1
-    const found = logger.exec(row)
-    const message = found === null ? '' : row.slice(found.index + found[0].length).trim()
+    const message = messageOf(row)
+    if (/^[-:]?$/.test(message) && isWrapped(row, rows[index + 1]))
+      throw new BadHistory(file, index + 1, 'this operation continues on the next line; join the two lines')
     if (!operationStart.test(message) && !(operation.test(message) && /\bINFO\b/.test(row))) continue
     if (secondTest !== undefined)
       throw new BadHistory(file, secondTest, 'a second test starts here; check each test in a file of its own')

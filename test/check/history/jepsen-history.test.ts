@@ -211,3 +211,11 @@ describe('damaged and noisy files', () => {
       expect(check(writeNetsplit([op('a', kind, input, [0, 1])], 'register'))).toMatchObject(refusal(2, 'has to be'))
   })
 })
+
+test.each(['jepsen.print\n', 'jepsen.util -\n', 'jepsen.pr\nint '])(
+  'a log line wrapped as %j is not skipped',
+  logger => {
+    const log = `INFO jepsen.print 0 :invoke :read nil\nINFO ${logger}0 :ok :read 2\n`
+    expect(check(log)).toMatchObject(refusal(2, 'join the two lines'))
+  },
+)
