@@ -79,7 +79,7 @@ const isIntact = (code: string): boolean => code.slice(-5) === `-${checksum(code
 
 const fields = (text: string): readonly [string, string, string, string, string, string] => {
   // A screen breaks a long code into lines, and copying from there keeps the breaks.
-  const unquoted = text.trim().replace(/^['"`\u2018\u201c]|['"`\u2019\u201d]$/g, '')
+  const unquoted = text.trim().replace(/^['"`\u2018\u201c]|['"`\u2019\u201d.,;]{1,2}$/g, '')
   // Older codes have the path of their lab as it was typed, with its spaces and colons.
   const code = isIntact(unquoted) ? unquoted : unquoted.replace(/\s+/g, '')
   const format = /^netsplit([0-9]+):/.exec(code)?.[1]
