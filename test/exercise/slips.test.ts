@@ -39,6 +39,9 @@ it.each([
   ["machine.disk.set('seen', new Set())", 1, 'a Set, which is not JSON'],
   ["charge.self = charge; machine.send('bank', 'charge', charge)", 1, 'circular'],
   ['while (true) try { for (;;); } catch {}', 1, 'endless loop'],
+  ['while (true) try { await machine.cal() } catch {}', 1, 'machine.cal is not a function'],
+  ['while (true) try { amounts } catch (error) {}', 1, 'amounts is not defined'],
+  ['await machine.call(‘bank’)', 2, 'curly quotes'],
   ['while (true) await null', 1, 'endless loop'],
   ["while (true) machine.send('bank', 'charge', charge)", 1, 'floods the network'],
   ["while (true) machine.call('bank', 'charge', charge)", 1, 'floods the machine'],
@@ -64,6 +67,15 @@ it('what the code prints or throws cannot act on the terminal', async () => {
   const { out } = await check(shopWith("console.log('\\x1b[2J hello'); throw new Error('\\x1b]0;title\\x07')"))
   expect(out).toMatch(/shop prints: .*hello \(line 3\)/)
   expect(out.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u)
+})
+
+it('names a Markdown fence around pasted code', async () => {
+  const pasted = ['```ts', shopWith(''), '```'].join('\n')
+  expect(await check(pasted)).toMatchObject({ exit: 2, err: expect.stringContaining('code fence') })
+})
+
+it('lets code catch an occasional TypeError', async () => {
+  expect((await check(shopWith('try { order.a.b } catch {}'), '--runs', '5')).exit).toBe(0)
 })
 
 it('reads a file as Windows saves it', async () => {

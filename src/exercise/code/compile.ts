@@ -9,7 +9,7 @@ const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[
 
 const lineOf = (node: Node): number => node.loc?.start.line ?? 0
 
-/** Adds the calls of `Meter` to every loop, function and `return`, without moving anything to another line. */
+/** Adds the calls of `Meter` to every loop, function, `catch` and `return`, without moving anything to another line. */
 const instrument = (code: string, onImport: (name: string, line: number) => void): string => {
   const before = new Map<number, string>()
   const after = new Map<number, string>()
@@ -30,6 +30,11 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
       if (node.expression) wrap(node.body, `(${step},`, ')')
       else after.set(node.body.start + 1, `${step};`)
     },
+    // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
+    CatchClause: ({ param, body }) => {
+      if (!param) wrap(body, `(__error){__meter.caught(${lineOf(body)},__error);`, '}')
+      else if (param.type === 'Identifier') wrap(body, `{__meter.caught(${lineOf(body)},${param.name});`, '}')
+    },
     ReturnStatement: node => {
       if (node.argument) wrap(node.argument, ` __meter.returns(${lineOf(node)},(`, '))')
     },
@@ -48,6 +53,8 @@ export const compile = ({ file, text }: TextFile, imports: readonly string[] = [
   const refuse = (line: number | null, sentence: string): never => {
     throw new UnusableCode({ file, line, text: sentence })
   }
+  // A fence parses as template literals, so it would fail only later, with a baffling error.
+  if (text.trimStart().startsWith('```')) refuse(null, 'A Markdown code fence is not code; remove the lines with ```.')
   // Sucrase would drop a namespace without a word.
   const namespace = text.split('\n').findIndex(line => /^\s*(export\s+)?namespace\s+[\w.]+\s*\{/.test(line))
   if (namespace >= 0) refuse(namespace + 1, 'Namespaces are not supported; use plain functions or an object.')
@@ -65,6 +72,8 @@ export const compile = ({ file, text }: TextFile, imports: readonly string[] = [
   } catch (error) {
     if (error instanceof UnusableCode) throw error
     const { message, loc } = error as Error & { loc?: { line: number; column: number } }
+    if (/^Unexpected character '[\u2018-\u201e]/.test(message))
+      refuse(loc?.line ?? null, 'Syntax error: this line has curly quotes; replace them with straight ones.')
     const hasAwait = loc !== undefined && /\bawait\b/.test(text.split('\n')[loc.line - 1] ?? '')
     // Sucrase accepts a misplaced await. Only acorn, whose errors have `raisedAt`, stumbles over it.
     const hint = hasAwait && 'raisedAt' in (error as Error) ? '; "await" only works inside an async function' : ''

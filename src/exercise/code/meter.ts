@@ -1,8 +1,12 @@
-import type { Place, Slip } from './slip.ts'
+import { types } from 'node:util'
+import { excerpt, type Place, type Slip } from './slip.ts'
 
 /** Loop iterations and function calls that code may use in reaction to one event, and in a whole run. */
 const STEPS_PER_EVENT = 1_000_000
 const STEPS_PER_RUN = 50_000_000
+
+/** A retry loop that catches this many programming errors in reaction to one event is retrying a typo. */
+const CAUGHT_PER_EVENT = 1000
 
 /** The cells of the memory that the watchdog reads: a count of finished runs, and the line that the solution is in. */
 export const PULSE = { beat: 0, line: 1 } as const
@@ -14,6 +18,7 @@ const HALT = new Error('the run has ended')
 export interface Probes {
   step(line: number): void
   loop(line: number): void
+  caught(line: number, error: unknown): void
   returns(line: number, value: unknown): unknown
 }
 
@@ -24,6 +29,7 @@ export class Meter {
   /** The line that last returned each object. Only kept while a run is recorded. */
   returnedAt: WeakMap<object, number> | null = null
   #limit = 0
+  #caught = 0
   #loop: Place | null = null
   readonly #pulse: Int32Array
 
@@ -42,6 +48,7 @@ export class Meter {
   beginEvent(): void {
     this.#limit = Math.min(this.steps + STEPS_PER_EVENT, STEPS_PER_RUN)
     this.#loop = null
+    this.#caught = 0
   }
 
   report(place: Place, text: string): void {
@@ -70,6 +77,11 @@ export class Meter {
         const isNearLimit = this.steps > this.#limit - STEPS_PER_EVENT / 10
         if (isNearLimit && line < (this.#loop?.line ?? Infinity)) this.#loop = { file, line }
         step(line)
+      },
+      caught: (line, error) => {
+        if (!types.isNativeError(error) || !['TypeError', 'ReferenceError'].includes(error.name)) return
+        if (++this.#caught > CAUGHT_PER_EVENT)
+          this.halt({ file, line }, `This "catch" hides an error on every try: ${excerpt(error.message)}.`)
       },
       returns: (line, value) => {
         if (typeof value === 'object' && value !== null) this.returnedAt?.set(value, line)
