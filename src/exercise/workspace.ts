@@ -103,6 +103,7 @@ export const startAgain = (exercise: Exercise, file: string): string | null =>
     }
     const copy = existsSync(file) ? free(1) : null
     if (copy !== null) copyFileSync(file, copy, constants.COPYFILE_EXCL)
+    mkdirSync(dir || '.', { recursive: true })
     writeFileSync(file, starterText(exercise))
     return copy
   })

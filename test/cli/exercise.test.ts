@@ -1,6 +1,8 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { readExercise } from '../../src/course/exercises/read-exercise.ts'
+import { startAgain, starterText } from '../../src/exercise/workspace.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { netsplit } from './session.ts'
 
@@ -46,7 +48,21 @@ it('never overwrites what somebody has put into the folder', async () => {
   })
 })
 
+it('expands a tilde that the shell left alone, and quotes the path for every shell', async () => {
+  const HOME = temporary()
+  const { out } = await netsplit(['exercise', 'pay-once', '--dir=~/my work'], { env: { HOME } })
+  expect(out).toContain(`--check "${join(HOME, 'my work', 'pay-once.ts')}"`)
+})
+
+it('goes back to the starter after the folder was deleted', () => {
+  const [exercise, file] = [readExercise(PAY_ONCE), join(temporary(), 'gone', 'pay-once.ts')]
+  expect(startAgain(exercise, file)).toBeNull()
+  expect(readFileSync(file, 'utf8')).toBe(starterText(exercise))
+})
+
 it.each([
+  ['exercise.yaml', 'key: d,', 'key: 1,', /must be a string; put quotes around it/],
+  ['exercise.yaml', 'stormMs: 6000', 'latencyMs: [50, 5]', /put the smaller number first/],
   ['solution.ts', ', key: order', '', /solution.ts: it must pass, but run \d+ of seed 1 breaks "once"/],
   ['wrong/do-nothing.ts', 'answered', 'paid', /it must break "paid", but .* only breaks answered/],
   ['judge.ts', "machine: 'shop'", "machine: 'ship'", /judge.ts: There is no machine "ship"/],

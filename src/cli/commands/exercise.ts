@@ -1,3 +1,4 @@
+import { homedir } from 'node:os'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Course } from '../../course/loading/load.ts'
@@ -16,6 +17,10 @@ import { UsageError } from '../usage-error.ts'
 const MOST_RUNS = 1_000_000
 
 const idsOf = ({ index }: Course): readonly string[] => index.exercises.map(({ id }) => id)
+
+/** Shells leave the tilde of `--dir=~/work` alone, and a folder that is really named `~` is dangerous to remove. */
+const expandHome = (path: string, { env }: Context): string =>
+  path.replace(/^~(?=$|[/\\])/, () => env.HOME || homedir())
 
 const list = ({ index }: Course, json: boolean, context: Context): void => {
   const { exercises } = foldProgress(readProgress(configDirectory(context.env)).events)
@@ -52,8 +57,9 @@ export const exerciseCommand = defineCommand({
     ['$0 exercise pay-once --check mine.ts', 'judge a file from a script'],
   ],
   complete: idsOf,
-  handler: async ({ id, dir: folder = EXERCISE_FOLDER, file, check, json = false, ...args }, context) => {
+  handler: async ({ id, dir, file, check, json = false, ...args }, context) => {
     const course = await context.course()
+    const folder = expandHome(dir || EXERCISE_FOLDER, context)
     const seed = seedOf(args.seed)
     const runs = args.runs === undefined ? undefined : wholeNumber(args.runs, 'runs', MOST_RUNS, 0)
     if (id !== undefined) requireKnown('exercise', id, idsOf(course), 'netsplit exercise --list')

@@ -133,6 +133,8 @@ const remedy = (issue: z.core.$ZodIssue): string => {
     case 'unrecognized_keys':
       return `${name} has no key "${issue.keys[0] ?? ''}"; remove it or correct its spelling`
     case 'invalid_type':
+      if (issue.expected === 'string' && /received (number|boolean)/.test(issue.message))
+        return `${name} must be a string; put quotes around it`
       return `${name} must be ${article(issue.expected)}; ${issue.message.includes('undefined') ? 'add it' : 'change it'}`
     case 'invalid_value':
       return `${name} must be one of ${issue.values.map(value => String(value)).join(', ')}`
