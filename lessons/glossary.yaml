@@ -2,7 +2,7 @@
 entries:
   - id: access-token
     term: access token
-    says: A signed statement that its holder may ask a service for the data of a user, for some time. The service checks who issued it, that it is meant for this service, and that it has not expired.
+    says: A credential that lets its holder call a service on a user's behalf, for a limited time. The service checks who issued it, that it is meant for this service, and that it has not expired.
     see: [id-token, least-privilege]
     source: RFC 9068, section 4
   - id: acid
@@ -13,14 +13,22 @@ entries:
     term: acknowledgement
     says: A message that says that another one has arrived, or that its work is done. If it is lost, the sender sees the same as if the first message had been lost.
     see: [timeout, unknown-outcome]
+  - id: adapter
+    term: adapter
+    says: A component that translates between two formats or protocols, so that neither end has to change.
+    see: [content-negotiation]
   - id: adaptive-timeout
     term: adaptive timeout
     says: A timeout that follows recent answer times, or the gaps between heartbeats. It is their average plus a margin for how much they vary. It rises when a service gets slow, but does not help against overload.
     see: [timeout]
     source: RFC 6298
+  - id: administrative-domain
+    term: administrative domain
+    says: The part of a system that one owner runs, with its own rules and schedule.
+    see: [maintenance-window, sla]
   - id: amnesia
     term: amnesia
-    says: A machine comes back from a crash and has forgotten what it acknowledged or voted, but still counts. That is worse than one that stays dead.
+    says: A node comes back from a crash without what it acknowledged or voted for, but still counts towards a quorum. That is worse than staying dead.
     see: [crash-recovery, quorum]
   - id: anti-entropy
     term: anti-entropy
@@ -31,6 +39,10 @@ entries:
     term: AP
     says: Available in a partition. Every running node keeps answering, so reads may be stale and writes may conflict.
     see: [cap, cp]
+  - id: api-contract
+    term: API contract
+    says: The written interface of a service, which callers may rely on. As long as new versions keep it, each owner can deploy independently.
+    see: [expand-contract]
   - id: authentication
     term: authentication
     says: Checking who is asking or answering, for example by a password, a certificate or a signature.
@@ -50,18 +62,26 @@ entries:
     see: [jitter, retry]
   - id: bandwidth
     term: bandwidth
-    says: How many bytes a line takes in a second. It says how soon the last byte follows the first, not how long the first one takes.
+    says: How many bytes a link carries per second. It determines how soon the last byte follows the first, not how long the first one takes.
     see: [round-trip]
   - id: base
     term: BASE
     says: Basically available, soft state, eventually consistent. A design style in which a service keeps answering through failures and reconciles its replicas later. It is not a guarantee.
     see: [acid, soft-state, eventual-consistency]
+  - id: basically-available
+    term: basically available
+    says: A failure costs a feature or some users, but not the whole service. Answers may be partial or stale. This is weaker than availability in CAP.
+    see: [base, graceful-degradation]
   - id: batching
     term: batching
-    says: One call that asks for many things, so that they share one round trip. The first answer is then as late as the last, and a part that fails needs an answer of its own.
+    says: Asking for many things in one call, so that they share a round trip. The first result then arrives as late as the last, and each item needs its own error status.
     see: [pipelining, round-trip]
+  - id: binary-format
+    term: binary format
+    says: An encoding, such as Protocol Buffers, that packs data into bytes instead of readable text. It is usually smaller than JSON or XML.
+    see: [serialisation, compression]
   - id: black-box-probe
-    term: outside probe
+    term: probe (synthetic monitoring)
     says: A program that regularly makes a small request from where the customers are, through everything in between. It notices failures that no part of the path reports.
     source: Beyer et al., Site Reliability Engineering, chapter 6
   - id: blockchain
@@ -73,11 +93,11 @@ entries:
     says: Two complete environments, of which one gets the traffic. A release goes to the idle one, and switching the traffic activates it or takes it back.
   - id: bounded-staleness
     term: bounded staleness
-    says: An answer may be old, but not older than a limit. A machine that cannot tell has to refuse, so a limit costs availability.
+    says: A read may be stale, but only up to a limit. A replica that cannot be sure it is within the limit has to refuse, so the bound costs availability.
     see: [eventual-consistency]
   - id: bufferbloat
     term: bufferbloat
-    says: Queues in front of a line that are so long that they only add delay. A sender that slows down only when packets get lost keeps them full.
+    says: Delay caused by an oversized queue in front of a link. A sender that slows down only when packets are lost keeps that queue full.
     see: [bandwidth]
     source: Gettys, Nichols 2011
   - id: bulkhead
@@ -85,10 +105,14 @@ entries:
     says: A limit on how many workers or connections one service may hold, so that some are left for other work when it gets slow.
     see: [circuit-breaker, cascading-failure]
   - id: byzantine-fault
-    term: Byzantine fault
-    says: A node can do anything, even tell different nodes different things. Nobody has to hack it. A flipped bit or a bug is enough.
+    term: Byzantine failure
+    says: A failure in which a node may do anything, even tell different nodes different things. The cause can be an attacker, a bug or a flipped bit.
     see: [pbft, quorum]
     source: Lamport, Shostak, Pease 1982
+  - id: ca
+    term: CA
+    says: Consistent and available, but only while there is no partition. A replicated database cannot rule partitions out, so the label does not say what happens in one.
+    see: [cap]
   - id: cache
     term: cache
     says: A place that keeps answers so that they can be reused without fetching them again. It saves time and traffic, but its answers can be stale.
@@ -98,9 +122,13 @@ entries:
     says: A new version gets a small share of real traffic for a while, and is compared with the old one before it gets more.
   - id: cap
     term: CAP theorem
-    says: If messages between machines can be lost, no store can promise both linearizable reads and writes, and an answer from every running machine. The theorem says nothing about speed or about weaker promises.
+    says: If messages between nodes can be lost, no database can guarantee both linearizability and an answer from every running node. Also called Brewer's theorem. It says nothing about latency, weaker guarantees, or what you should build.
     see: [availability, linearizability, partition]
     source: Gilbert, Lynch 2002
+  - id: capability-detection
+    term: capability detection
+    says: Asking the other side which features it supports, instead of assuming them or using only what everybody has.
+    see: [content-negotiation]
   - id: cascading-failure
     term: cascading failure
     says: A failure that spreads, for example because the callers of a slow service run out of workers.
@@ -113,6 +141,10 @@ entries:
     term: content delivery network (CDN)
     says: Caches near the users, at the edge of the network. What they have arrives quickly. The first user who asks still waits, and changes show up late.
     see: [round-trip]
+  - id: centralized-logging
+    term: centralized logging
+    says: Collecting the logs of all nodes in one searchable place. Their timestamps still come from different clocks.
+    see: [correlation-id]
   - id: certificate
     term: certificate
     says: A statement that a key belongs to a name, signed by somebody whom the reader trusts. It helps only if the reader checks the signature, the name, and that the other side holds the key.
@@ -122,6 +154,10 @@ entries:
     term: chaos engineering
     says: Injecting faults into a running system on purpose, to find out whether it copes.
     see: [game-day]
+  - id: character-encoding
+    term: character encoding
+    says: The rule, such as UTF-8, that maps text to bytes. If the reader assumes a different one, the text is garbled, often without an error.
+    see: [content-negotiation]
   - id: check-quorum
     term: CheckQuorum
     says: A leader that has heard from no majority for an election timeout steps down, and nodes that hear a leader ignore candidates.
@@ -138,37 +174,53 @@ entries:
     source: Nygard, Release It!, 2007
   - id: clock-drift
     term: clock drift
-    says: A clock runs a little too fast or too slowly. So its offset changes until somebody sets it again.
+    says: The rate at which a clock gains or loses time. It makes clocks move apart between synchronisations.
     source: Cristian 1989
   - id: clock-offset
-    term: clock offset
-    says: How far a clock is ahead of another one, or behind it. Many papers call it clock skew.
+    term: clock skew (offset)
+    says: How far one clock is ahead of or behind another. NTP calls this the offset, and uses "skew" for a difference in speed.
     source: RFC 5905
   - id: coalescing
     term: request coalescing
     says: Asking once for what several clients want at the same time, and giving all of them the answer.
     see: [batching]
+  - id: coarse-grained-api
+    term: coarse-grained API
+    says: An interface that does a whole task in one call. A chatty one needs many round trips for the same task.
+    see: [batching, data-locality]
+  - id: collusion
+    term: collusion
+    says: Faulty nodes coordinate their lies. A BFT protocol tolerates that, as long as no more than f of its 3f + 1 replicas are faulty.
+    see: [pbft]
   - id: commit
     term: commit
-    says: In a replicated log, the moment after which an entry cannot be lost. In Raft, the leader that wrote it has got it onto a majority in that same term. That commits all earlier entries, too.
+    says: The point at which a transaction or log entry becomes permanent. A Raft entry is committed once the leader that created it has replicated it to a majority in the same term. That commits all earlier entries, too.
     see: [majority, term]
   - id: commit-wait
     term: commit wait
-    says: A machine holds back a write and its OK until the time stamp of the write is certainly in the past. Then every write that begins later gets a higher stamp.
+    says: A node holds back a write and its OK until the write's timestamp is certainly in the past. Any write that begins after that OK gets a higher timestamp.
     source: Corbett et al. 2012
   - id: compare-and-set
     term: compare-and-set
-    says: A write that only takes effect if the value, or its version, is still the one that the writer read. The store checks and writes in one step.
+    says: A write that takes effect only if the value, or its version, is still the one that the writer read. The database checks and writes in one atomic step.
   - id: compensation
     term: compensation
     says: A transaction that makes up for one that has already committed, such as a refund for an oversold item, or a cancellation that undoes a step of a saga.
     see: [saga]
     source: Garcia-Molina, Salem 1987
+  - id: compression
+    term: compression
+    says: Spending CPU time to make data smaller by removing repetition. It gains almost nothing on encrypted or already compressed data.
+    see: [bandwidth]
   - id: concurrent
     term: concurrent
     says: Two events are concurrent if neither happened before the other. No chain of messages connects them, however much time lies between them.
     see: [happened-before]
     source: Lamport 1978
+  - id: conflict-resolution
+    term: conflict resolution
+    says: Deciding what to keep after concurrent writes. The database can pick one, merge them by a fixed rule, or leave the merge to the application.
+    see: [lww, crdt, siblings]
   - id: connection-pool
     term: connection pool
     says: Connections that a client keeps open and reuses, to save setting one up for each request. An open connection does not look its name up again, so a pool should retire connections after a maximum age.
@@ -194,18 +246,26 @@ entries:
     term: CP
     says: Consistent in a partition. Answers stay linearizable, so nodes that cannot reach enough of the others refuse requests or leave them waiting.
     see: [ap, cap]
+  - id: crash-failure
+    term: crash failure
+    says: A node works correctly until it stops. To the others, it looks the same as a node that is slow or unreachable.
+    see: [crash-recovery, fail-stop]
   - id: crash-recovery
     term: crash-recovery
-    says: The model in which a crashed machine may come back with its disk, without the last writes, or with nothing. Real machines behave like this.
+    says: The model in which a crashed node may restart. It loses its memory, but keeps what it had synced to disk. In the crash-stop model, it never returns.
     see: [amnesia, fail-stop]
   - id: crdt
     term: CRDT
-    says: A conflict-free replicated data type, such as a counter, a set or a text. Copies can always be merged, in any order, and become equal. What becomes of two changes at the same time depends on the type. Merging alone keeps no rules beyond that, so a plain counter can fall below zero.
+    says: A conflict-free replicated data type, such as a counter or a set. Replicas can merge in any order, and are equal once they have the same updates. The type decides how concurrent updates combine, but does not enforce business rules such as "never below zero".
     see: [siblings, eventual-consistency]
     source: Shapiro et al. 2011
+  - id: data-locality
+    term: data locality
+    says: Keeping related data together and close to the code that uses it, so that few round trips are needed.
+    see: [round-trip]
   - id: deduplication
     term: deduplication
-    says: The receiver remembers which requests it has carried out and answers a repetition from memory. It needs a name for each request that the sender repeats unchanged.
+    says: The receiver remembers which requests it has carried out, and does not carry out a duplicate. Each request needs an ID that stays the same on every retry.
     see: [idempotency-key]
   - id: delta
     term: delta
@@ -224,6 +284,10 @@ entries:
     term: DNS
     says: The Domain Name System, which turns a name into addresses. Clients cache an answer for its time to live, and are not told when it changes.
     see: [ttl, service-discovery]
+  - id: dns-hijacking
+    term: DNS hijacking
+    says: An attacker makes a name resolve to their own address. A client that checks the certificate notices, unless the attacker has obtained a valid one too.
+    see: [dns, man-in-the-middle]
   - id: double-spend
     term: double spend
     says: Paying twice with one coin, on two branches of a blockchain. Only one branch survives, so one recipient ends up unpaid.
@@ -232,17 +296,25 @@ entries:
     term: duplicate delivery
     says: One message arrives twice, because the network copied it or, far more often, because the sender sent it again.
     see: [deduplication, retry]
+  - id: durability
+    term: durability
+    says: The guarantee that a confirmed write survives failures. Syncing it to disk covers a crash. Surviving the loss of that disk takes a copy elsewhere.
+    see: [acid]
+  - id: eavesdropping
+    term: eavesdropping
+    says: Reading other people's traffic without changing it, also called packet sniffing. Encryption hides the content, but not who talks to whom.
+    see: [tls]
   - id: egress
     term: egress
     says: Traffic that leaves a network. Cloud providers usually bill it by the gigabyte.
     see: [bandwidth]
   - id: election
-    term: election
+    term: leader election
     says: How a group chooses a new leader. In Raft, a follower that hears nothing for its election timeout asks for votes in a new term.
     see: [majority, term]
     source: Ongaro, Ousterhout 2014, section 5.2
   - id: end-to-end-count
-    term: counting at both ends
+    term: end-to-end count
     says: Compare how much one end has sent with how much the other end has kept. It finds a loss anywhere between the two.
     see: [checksum, omission, sequence-number]
     source: Saltzer, Reed, Clark 1984
@@ -251,9 +323,13 @@ entries:
     says: A name for one version of a resource. A client that has this version sends the name, and gets 304, not modified, instead of the content.
     see: [delta]
     source: RFC 9110, section 8.8.3
+  - id: escalation-path
+    term: escalation path
+    says: A list of whom to call when a dependency fails, and whom to call next if they do not respond.
+    see: [sla]
   - id: eventual-consistency
     term: eventual consistency
-    says: If nobody changes the data any more, all copies are equal some time after they can talk. It does not say when, and not which value they have then.
+    says: If writes stop and the replicas can communicate, they converge on the same value. There is no deadline, and no guarantee that every confirmed write survives.
     see: [anti-entropy, bounded-staleness, lww]
     source: Vogels 2009
   - id: expand-contract
@@ -262,7 +338,7 @@ entries:
     source: Sato, ParallelChange, 2014
   - id: fail-stop
     term: fail-stop
-    says: A machine stops, the others know it for certain, and what it had stored can still be read. A system has to be built for that. A power cut alone does not do it.
+    says: The model in which a failed node halts and the others learn of it for certain. Timeouts alone cannot give that certainty. The term is often used loosely for any crash.
     see: [crash-recovery, suspicion]
     source: Schlichting, Schneider 1983
   - id: failover
@@ -275,10 +351,10 @@ entries:
     see: [heartbeat, phi-accrual]
   - id: fallacies
     term: the eight fallacies
-    says: Eight assumptions about networks that everyone makes once. Joy and Lyon named four, Deutsch made them seven in 1994, Gosling added the eighth.
+    says: Eight false assumptions. The network is reliable, secure and homogeneous; latency and transport cost are zero; bandwidth is infinite; topology does not change; there is one administrator.
   - id: fallback
     term: fallback
-    says: What a program shows when no answer comes, for instance the last value that it saw. It keeps a page alive, but may be out of date. A write has none, unless it can be kept and carried out later.
+    says: What a program uses when a call fails, such as a default or the last value that it saw. It keeps a page working, but may be stale. It cannot replace a write, which has to fail or be queued for later.
     see: [circuit-breaker]
     source: Beyer et al., Site Reliability Engineering, chapter 22
   - id: feature-flag
@@ -286,12 +362,12 @@ entries:
     says: A setting that turns a code path on or off at run time, for some users or all, without a deployment.
   - id: fencing-token
     term: fencing token
-    says: A number that comes with a lease and is higher than all before. The store refuses a number below one that it has seen. So an owner whose time is over can change nothing once the next one has read or written.
+    says: A number that rises each time a lease is granted. The database refuses tokens below the highest it has seen, so an old holder can change nothing once the next one has read or written.
     see: [lease, split-brain]
     source: Burrows 2006, section 2.4 (sequencer)
   - id: finality
     term: finality
-    says: A decision can no longer be undone. Votes of more than two thirds guarantee that. Proof of work only makes it less and less likely to be undone.
+    says: The guarantee that a decision will not be undone. BFT voting gives it as long as fewer than a third of the voters are faulty. Proof of work only makes a reversal less and less likely.
     see: [pbft]
     source: Buterin, Griffith 2017
   - id: firewall
@@ -308,7 +384,7 @@ entries:
     source: Robbins et al., ACM Queue, 2012
   - id: gossip
     term: gossip
-    says: From time to time each machine tells another one what it knows. After a few rounds everybody knows it, and no machine is in charge. What has been deleted comes back, unless the deletion is told as well or old news can be recognised.
+    says: Each node regularly tells a few others what it knows, so news spreads without a coordinator. Deleted items come back unless deletions spread too, or old news can be recognised.
     see: [soft-state]
     source: Demers et al. 1987
   - id: graceful-degradation
@@ -320,7 +396,7 @@ entries:
     says: A release whose share of the traffic grows in steps. It stops or rolls back if errors or latency rise.
   - id: happened-before
     term: happened before
-    says: The order that messages make. Within a node, earlier comes before later; a message is sent before it is received; and so on along every chain. Two events with no chain between them are concurrent.
+    says: The order of possible cause and effect. An event happened before all later events on its node, sending a message happened before receiving it, and so on along any chain. Events with no chain between them are concurrent.
     source: Lamport 1978
   - id: hard-state
     term: hard state
@@ -332,11 +408,11 @@ entries:
     see: [sequence-number]
   - id: health-check
     term: health check
-    says: A program asks a server at regular times if it is there. A server that misses several in a row gets no more requests until it answers again. The check finds machines that are dead or cut off, and it can take a slow one for a dead one.
+    says: A regular request that tests whether a server responds. A server that fails several in a row gets no traffic until it passes again. The check can mistake a slow server for a dead one.
     see: [load-balancer, heartbeat]
   - id: heartbeat
     term: heartbeat
-    says: A small message sent at regular times. If it stops coming, the others can only guess why.
+    says: A small message that a node sends at regular intervals to show that it is alive. If it stops coming, the others can only guess why.
     see: [timeout]
   - id: heisenbug
     term: heisenbug
@@ -358,12 +434,28 @@ entries:
     source: OpenID Connect Core 1.0, section 2
   - id: idempotency-key
     term: idempotency key
-    says: A name for a request that all its retries carry, so that the server can tell a repetition from a new request.
+    says: A unique ID that a request and all its retries carry, so that the server can tell a retry from a new request.
     see: [deduplication, idempotent]
   - id: idempotent
     term: idempotent
     says: Doing it twice leaves the same result as doing it once. "Set x to 5" is; "add 5 to x" is not.
     see: [idempotency-key]
+  - id: input-validation
+    term: input validation
+    says: Checking on the server that every value from a client is well formed and allowed. An authenticated client can send bad values too.
+    see: [authentication]
+  - id: integration-test
+    term: integration test
+    says: A test that runs several components together. It covers only the timings that happen to occur, so it can miss a race condition.
+    see: [simulation-testing]
+  - id: intrusion-detection
+    term: intrusion detection
+    says: Watching traffic and hosts for known attacks or unusual behaviour, and raising an alarm.
+    see: [security-audit]
+  - id: invariant
+    term: invariant
+    says: A rule that the data must always obey, such as "the balance is never below zero".
+    see: [acid]
   - id: isolation-level
     term: isolation level
     says: How far a database shields concurrent transactions from each other. Read committed only hides uncommitted writes, so updates can be lost. Serializable makes transactions appear to run one at a time.
@@ -372,6 +464,10 @@ entries:
     term: jitter
     says: A random part of each wait, so that many clients do not act at the same instant.
     see: [backoff]
+  - id: jwt
+    term: JWT
+    says: JSON Web Token, a common format for access tokens. It is usually signed but not encrypted, so its holder can read it, but cannot change it unnoticed.
+    see: [access-token, oauth]
   - id: keep-alive
     term: keep-alive
     says: A small packet on an idle connection, so that devices on the way remember it, and one side notices if the other is dead. In HTTP it means keeping a connection for the next request.
@@ -381,6 +477,18 @@ entries:
     says: A logical clock with one counter, which grows with every event and jumps past the stamp of every message received. A cause has a lower stamp than its effect, but a lower stamp does not prove a cause.
     see: [happened-before]
     source: Lamport 1978
+  - id: latency
+    term: latency
+    says: The time from sending a request to getting its answer. It includes travel, queueing and the work itself.
+    see: [round-trip, percentile]
+  - id: lazy-loading
+    term: lazy loading
+    says: Fetching something only when it is needed, such as a photo that scrolls into view.
+    see: [pagination]
+  - id: leader
+    term: leader (primary)
+    says: The replica that puts writes in order. The others, its followers, copy them.
+    see: [election, failover]
   - id: leap-second
     term: leap second
     says: An extra second that keeps our clocks in step with the Earth. Many computers repeat a second for it.
@@ -392,12 +500,12 @@ entries:
     source: Gray, Cheriton 1989
   - id: least-privilege
     term: least privilege
-    says: Everybody may do what their task needs and no more, and what no rule allows is refused. It does not prevent a break-in, but it limits what the attacker gets.
+    says: Each user or service gets only the permissions that its job needs. That does not prevent a break-in, but it limits the damage.
     see: [zero-trust]
     source: Saltzer, Schroeder 1975
   - id: linearizability
     term: linearizability
-    says: Every operation seems to happen at one instant between its call and its answer, in the order of real time. It is a property of what clients saw. Copies may differ at any moment.
+    says: Every operation appears to take effect at one instant between its call and its answer, as if there were a single copy. Replicas may differ, as long as clients cannot tell. This is the C of CAP, often called strong consistency.
     source: Herlihy, Wing 1990
   - id: load-balancer
     term: load balancer
@@ -408,22 +516,26 @@ entries:
     says: An overloaded server rejects some requests at once, so that it can answer the others in time.
     see: [timeout, graceful-degradation]
   - id: lww
-    term: last write wins
-    says: Of two conflicting values the store keeps the one with the later time stamp, and drops the other without telling anybody. Time stamps come from clocks, and clocks can be wrong.
+    term: last write wins (LWW)
+    says: Of two conflicting values, the database keeps the one with the higher timestamp and silently drops the other. With clock skew, the older write can win.
     see: [siblings]
   - id: maintenance-window
     term: maintenance window
     says: The hours in which an owner changes its systems. Every owner has its own, on its own clock.
   - id: majority
     term: majority
-    says: More than half. Any two majorities of one group share a member, so they cannot decide against each other. Whoever waits for a majority waits for the faster half.
+    says: More than half of all members. Any two majorities of a group share a member, so they cannot make conflicting decisions as long as each member votes only once and remembers its vote.
     see: [quorum]
   - id: man-in-the-middle
     term: man in the middle
     says: An attacker who sits between two parties and poses as each to the other, in order to read or change their messages.
     see: [certificate]
+  - id: membership
+    term: membership
+    says: The set of nodes that currently belong to a cluster or service. Nodes learn of changes at different times.
+    see: [service-discovery]
   - id: message-loss
-    term: message loss
+    term: message loss (packet loss)
     says: A message that never arrives. The sender cannot tell it from a slow one, from a dead receiver, or from a lost answer.
     see: [timeout, unknown-outcome]
   - id: message-queue
@@ -432,9 +544,13 @@ entries:
     see: [ack, deduplication]
   - id: metastable
     term: metastable failure
-    says: An overload that stays after its cause has gone, because the overload feeds itself, for instance through retries.
+    says: An overload that continues after its cause has gone, because it feeds itself, for instance through retries.
     see: [retry, retry-budget]
     source: Bronson et al., HotOS 2021
+  - id: metrics
+    term: metrics
+    says: Numbers recorded over time, such as the request rate, error rate and latency. Dashboards and alerts are built on them.
+    see: [observability]
   - id: model-checking
     term: model checking
     says: Trying every order of the steps of a small system, to find one that breaks a rule.
@@ -461,6 +577,10 @@ entries:
     says: TLS in which the caller shows a certificate as well, so that both sides know whose key is at the other end. What the caller may do is a separate question.
     see: [certificate, least-privilege]
     source: RFC 8446, section 4.3.2
+  - id: network-segmentation
+    term: network segmentation
+    says: Dividing a network with internal firewalls, so that an intruder in one segment cannot freely reach the others.
+    see: [firewall]
   - id: nines
     term: nines
     says: Uptime, counted by the nines in its percentage. Three nines (99.9 %) allow 8.8 hours of downtime a year, and each further nine a tenth as much.
@@ -480,13 +600,17 @@ entries:
     term: NTP
     says: The Network Time Protocol. A machine asks servers for the time, and assumes that each answer took half the round trip. If one way is slower, its clock ends up wrong by half the difference.
     source: RFC 5905
+  - id: oauth
+    term: OAuth
+    says: A protocol by which an application gets an access token to act for a user, without learning the user's password. It provides authorisation; OpenID Connect adds login.
+    see: [access-token, id-token]
   - id: observability
     term: observability
     says: How well you can tell what a system is doing from its logs, metrics, traces and profiles.
     see: [distributed-tracing]
   - id: omission
     term: omission failure
-    says: A process that is up leaves out part of what it should send or receive. It does not crash, and health checks say that it is alive.
+    says: A running process fails to send some messages (send omission) or to receive them (receive omission). It may still pass its health checks.
     see: [end-to-end-count]
     source: Perry, Toueg 1986
   - id: optimistic-concurrency
@@ -521,8 +645,8 @@ entries:
     source: Alquraan et al. 2018
   - id: partition
     term: network partition
-    says: Some nodes cannot reach some others. Nobody is told; each side sees only silence. It may be one way, and it may leave a third node that reaches both.
-    see: [cap]
+    says: Some nodes cannot reach some others. Nobody is told; each side sees only silence. A symmetric partition blocks both directions, and an asymmetric one blocks only one.
+    see: [cap, partial-partition, simplex-partition]
   - id: partition-tolerance
     term: partition tolerance
     says: A system tolerates partitions if its promises hold however many messages the network loses. It may refuse requests, unless it promised to answer them all.
@@ -532,14 +656,22 @@ entries:
     says: A sender starts with the size of its own link and shrinks its packets when a router says that one was too big. If a firewall drops that message, large packets vanish (a black hole).
     see: [mtu, mss]
     source: RFC 1191, RFC 8201; RFC 4821 without such messages
+  - id: paxos
+    term: Paxos
+    says: A consensus protocol built on overlapping majorities. Any node may lead, but it must first ask a majority what they have accepted, and adopt the value with the highest proposal number, if there is one.
+    see: [consensus, raft]
   - id: pbft
     term: PBFT
-    says: A replicated log on 3f+1 replicas of which f may lie. The primary proposes, all prepare, all commit, each with 2f+1 votes; a client believes what f+1 replicas say, or 2f+1 if it reads from them without that order. Slow messages cost time, but never agreement.
+    says: Practical Byzantine Fault Tolerance, a protocol that replicates a log on 3f + 1 replicas, of which f may lie. The leader proposes, two rounds each need 2f + 1 votes, and the client waits for f + 1 matching replies. Delays can stall it, but cannot make honest replicas disagree.
     see: [byzantine-fault, majority]
     source: Castro, Liskov 1999
+  - id: penetration-test
+    term: penetration test
+    says: An attack that the owner of a system commissions, to find out which weaknesses can really be exploited.
+    see: [security-audit]
   - id: percentile
     term: percentile (p95, p99)
-    says: 95, or 99, of 100 answers take less than this time. Calls that were given up are not in it, so count them separately.
+    says: The time within which 95 %, or 99 %, of requests are answered. It shows the slow end, or tail latency. Requests that timed out are often left out, so count them separately.
     see: [timeout]
   - id: pessimistic-locking
     term: pessimistic locking
@@ -550,34 +682,46 @@ entries:
     says: A failure detector that says how unusual a silence is, judged by recent gaps between heartbeats. At phi 1 it expects one gap in 10 to be this long, at phi 2 one in 100.
     see: [heartbeat, suspicion]
   - id: pipelining
-    term: pipelining
-    says: Sending the next call before the answer to the last has come. It needs calls that do not depend on one another's answers.
+    term: asynchronous calls
+    says: Sending the next call before the previous one is answered, so that their round trips overlap. On one connection, this is called pipelining. The calls must not depend on one another's answers.
     see: [batching, round-trip]
   - id: pre-vote
     term: PreVote
-    says: Before it raises its term, a machine asks whether it could win an election. So one that hears nobody does not disturb the others. PreVote alone can keep a leader that only one machine hears. CheckQuorum makes that leader step down.
+    says: Before it raises its term, a Raft node asks whether a majority would vote for it. So a node that cannot win does not disturb the others. Use it with CheckQuorum, or a leader that has lost its majority may never be replaced.
     see: [check-quorum, election]
     source: Ongaro 2014, section 9.6
+  - id: profiling
+    term: profiling
+    says: Measuring which code uses the time or memory. A trace finds the slow service, and a profile finds the slow function in it.
+    see: [distributed-tracing]
   - id: projection
     term: projection (sparse fieldset)
     says: The client names the fields it wants, and gets no others.
     see: [pagination]
+  - id: proof-of-stake
+    term: proof of stake
+    says: A way to run a blockchain in which votes are weighted by the coins deposited for them, so inventing identities gains nothing.
+    see: [proof-of-work]
   - id: proof-of-work
     term: proof of work
-    says: Whoever wants to write the next block has to solve a puzzle by guessing. So computing power counts, and not the number of machines, and the longest chain is the one that took the most work.
+    says: To add a block, a miner has to find a rare hash by trial and error. So influence depends on computing power, not on the number of identities. Nodes follow the valid chain with the most work, usually the longest.
     see: [finality]
     source: Nakamoto 2008
   - id: quorum
     term: quorum
-    says: How many nodes must take part before something counts. With N copies, W for a write and R for a read, R + W > N makes every read ask at least one node that took the latest finished write.
+    says: The nodes that must take part for an operation to succeed. If a write waits for W of N replicas and a read for R, then R + W > N makes every read meet each confirmed write on at least one replica.
     see: [majority]
   - id: race-condition
     term: race condition
     says: A bug in code that is right in only some of the orders in which its steps can run.
     see: [non-determinism]
+  - id: raft
+    term: Raft
+    says: A consensus protocol in which an elected leader replicates a log to a majority. Nodes vote only for a candidate whose log is at least as up to date as their own.
+    see: [consensus, commit, term]
   - id: read-repair
     term: read repair
-    says: A reader that finds old copies sends them the newest value that it has seen. After the answer, this makes the copies agree sooner. Before the answer, it keeps later readers from getting an older value.
+    says: A read that finds stale replicas sends them the newest value. In the background, this only speeds up convergence. If the read waits until a write quorum has the value, later quorum reads cannot return an older one.
     see: [quorum, replica]
     source: Attiya, Bar-Noy, Dolev 1995
   - id: redundancy
@@ -586,11 +730,11 @@ entries:
     see: [failover, single-point-of-failure]
   - id: reordering
     term: reordering
-    says: A message overtakes an earlier one. One connection hides that. A new one, a retry or a second path brings it back.
+    says: A message overtakes an earlier one. TCP hides this within one connection, but not across connections or an application's retries.
     see: [sequence-number]
   - id: replay
-    term: replay
-    says: A genuine message that somebody records and sends again. Encryption and signatures do not stop it, but a nonce and a timestamp in each message do.
+    term: replay attack
+    says: An attacker records a genuine message and sends it again. Encrypting or signing the message does not prevent that. The receiver has to check a nonce or a sequence number, as TLS does within a connection.
     see: [deduplication]
     source: Denning, Sacco 1981
   - id: replica
@@ -598,7 +742,7 @@ entries:
     says: One of several copies of the same data, each on a node of its own.
   - id: retry
     term: retry
-    says: Sending a request again because no answer came. It turns losses into duplicates, and a slow server into a slower one.
+    says: Sending a request again after an error or a timeout. It recovers from lost messages, but can cause duplicates, and adds load to a server that may already be overloaded.
     see: [backoff, idempotency-key, retry-budget]
   - id: retry-budget
     term: retry budget
@@ -607,11 +751,11 @@ entries:
     source: Beyer et al., Site Reliability Engineering, chapter 21
   - id: rollback
     term: rollback
-    says: When two histories meet, one is undone, acknowledged or not, so that the copies agree.
+    says: Undoing a transaction, a release or a replica's writes. After a failover, the old leader rolls back writes that the new one lacks, even if it had confirmed them.
     see: [siblings, split-brain]
   - id: round-trip
     term: round trip
-    says: The time there and back, the least that a question and its answer take. Distance sets it, not bandwidth.
+    says: A request's journey to a server and the answer's journey back. Distance sets a minimum for the time that it takes, whatever the bandwidth.
     see: [bandwidth]
   - id: saga
     term: saga
@@ -622,6 +766,10 @@ entries:
     term: scalability
     says: The ability to handle more load by adding resources. Scaling up (vertically) means a bigger node. Scaling out (horizontally) means more nodes.
     see: [load-balancer]
+  - id: security-audit
+    term: security audit
+    says: A review of settings, permissions and code against what they should be. It can find a weakness that nobody has used yet.
+    see: [penetration-test]
   - id: sequence-number
     term: sequence number
     says: A number that grows with each message of a sender. A gap means that a message is lost or late, and a number that comes twice means a duplicate. The number alone prevents nothing. The receiver has to remember which ones it has had.
@@ -636,15 +784,19 @@ entries:
     see: [bandwidth]
   - id: service-discovery
     term: service discovery
-    says: How a caller finds out which addresses serve a name just now, from a registry that instances keep up to date or from DNS. Its answer is always about the past.
+    says: How a caller finds the addresses of a service by its name, through a registry or DNS. The answer can always be out of date.
     see: [heartbeat, ttl]
+  - id: session-guarantees
+    term: session guarantees
+    says: Four guarantees for one client. It sees its own writes (read your writes), and never goes back to an older state (monotonic reads). Its writes are applied in order (monotonic writes), and after the writes that it has read (writes follow reads).
+    see: [causal-consistency, monotonic-reads]
   - id: shard
     term: shard
     says: One part of a data set that is split over several nodes by key. Shards hold different data, whereas replicas hold the same.
     see: [replica]
   - id: siblings
     term: siblings
-    says: Concurrent values that a store keeps side by side until a reader merges them.
+    says: Concurrent values that a database keeps side by side until the application merges them.
     see: [lww]
     source: DeCandia et al. 2007
   - id: signature
@@ -665,7 +817,7 @@ entries:
     says: A part that the service needs and that has no spare. The service is down whenever this part is.
     see: [redundancy]
   - id: sla
-    term: service level agreement
+    term: service level agreement (SLA)
     says: A contract about a service. It says what you get when the service falls short, usually a credit. It repairs nothing.
     source: Beyer et al., Site Reliability Engineering, chapter 4
   - id: sloppy-quorum
@@ -674,20 +826,24 @@ entries:
     see: [quorum, hinted-handoff]
   - id: soft-state
     term: soft state
-    says: What a machine can lose without harm, because others keep repeating it. Without repetition it expires. A list of who is online is soft state, and a paid order is not.
+    says: State that its source keeps refreshing and that expires otherwise, such as a list of who is online. If it is lost, it is rebuilt. In BASE, the term often just means that a replica can change without a new write, as it catches up.
     see: [heartbeat, ttl]
     source: Clark 1988
   - id: split-brain
     term: split brain
-    says: Two nodes each act as the only one in charge, and both are obeyed. Two that merely believe it do no harm.
+    says: Two parts of a system each act as if they alone were in charge, and both confirm writes. Two nodes that merely believe that they lead are harmless if every operation needs a majority.
     see: [election, majority]
+  - id: state-space-explosion
+    term: state space explosion
+    says: The number of possible states and orders grows at least exponentially with the number of nodes, so only small systems can be checked exhaustively.
+    see: [model-checking]
   - id: structured-logging
     term: structured logging
     says: Logging named fields, often as JSON, instead of prose, so that lines can be searched and grouped.
     see: [correlation-id]
   - id: suspicion
     term: suspicion
-    says: After a silence the others suspect a crash. In the end they suspect every dead machine, and some live ones.
+    says: A failure detector's guess that a silent node has crashed. Suspecting a live node is a false positive, and trusting a dead one is a false negative.
     see: [heartbeat, timeout]
     source: Chandra, Toueg 1996
   - id: synchronous-replication
@@ -703,11 +859,11 @@ entries:
     says: Many clients react to the same event at the same instant, and overload a server that could have served them one after another.
   - id: timeout
     term: timeout
-    says: How long somebody waits for an answer. When the time is over, the work at the other end may be done, still going on, or never have begun.
+    says: How long a caller waits for an answer. When it expires, the work at the other end may be finished, still running, or not yet started.
     see: [unknown-outcome]
   - id: timing-failure
     term: timing failure
-    says: An answer, an action or a clock outside the time that was promised, too late or too early. Where no time was promised there is none.
+    says: An answer, an action or a clock is too late or too early for its specification. It can occur only in a system that promises time limits.
     see: [lease, omission]
     source: Cristian 1991
   - id: tls
@@ -715,8 +871,8 @@ entries:
     says: Transport Layer Security, the protocol that encrypts connections such as those of HTTPS. It stops a man in the middle only if the client checks the server's certificate.
     see: [certificate, mutual-tls]
   - id: token-bucket
-    term: token bucket
-    says: A limit on a rate. A bucket fills evenly, and each message takes something out. If it is empty, the sender waits or is refused. Its size is the largest burst.
+    term: rate limit (token bucket)
+    says: A cap on requests or bytes per second. In the usual design, a bucket fills with tokens at a steady rate, and each message spends some. When it is empty, the sender waits or is refused, so its size limits a burst.
     see: [bandwidth]
     source: Turner 1986
   - id: tolerant-reader
@@ -728,13 +884,29 @@ entries:
     term: tombstone
     says: A record that something was deleted. Without it, a replica that still has the item would bring it back in the next merge.
     see: [crdt]
+  - id: topology
+    term: topology
+    says: Which nodes exist and how they are connected. It changes whenever one is added, moved or lost.
+    see: [service-discovery]
+  - id: transaction
+    term: transaction
+    says: A group of reads and writes that commits as a whole or not at all.
+    see: [acid, two-phase-commit]
+  - id: truetime
+    term: TrueTime
+    says: The clock service behind Google's Spanner. It returns an interval that contains the true time, and keeps it narrow with GPS and atomic clocks.
+    see: [commit-wait]
   - id: ttl
     term: time to live (TTL)
-    says: How long an answer may be kept and used without asking again. Whoever holds an answer sees a change only when it has expired.
+    says: How long an entry stays valid unless it is refreshed. A client that caches an answer may not see a change until the TTL runs out.
     see: [service-discovery]
     source: RFC 1034, section 3.6
+  - id: tunable-consistency
+    term: tunable consistency
+    says: Choosing how many replicas each read or write waits for, to trade freshness against latency and availability.
+    see: [consistency-level, quorum]
   - id: two-phase-commit
-    term: two-phase commit
+    term: two-phase commit (2PC)
     says: A coordinator asks all machines whether they can commit, and then tells them its decision. Whoever has voted yes has to wait for it.
     see: [saga]
     source: Gray 1978
@@ -749,12 +921,12 @@ entries:
     source: Fidge 1988; Mattern 1989
   - id: version-vector
     term: version vector
-    says: A list of how many changes of each machine went into a value. Two lists show whether one value replaces the other, or whether they are in conflict. Somebody else has to solve the conflict.
+    says: A count, for each replica, of the writes that went into a value. Comparing two vectors shows whether one value supersedes the other or they conflict. It does not resolve the conflict.
     see: [siblings, lww]
     source: Parker et al. 1983
   - id: witness
     term: witness
-    says: A machine that votes but stores no data. It decides when a cable between two sites breaks. It cannot replace a site that is lost, because the data may be lost with it.
+    says: A node that votes but stores no data. It breaks the tie in a partition between two sites, but cannot restore data that is lost with a site.
     see: [majority]
   - id: zero-trust
     term: zero trust

@@ -4,7 +4,7 @@ addresses-belong-to-one-service:
   belief: If somebody answers at the address, it is the right service.
   fact: An address can get a new owner, so check the name as well, for example in the certificate.
 agreeing-means-up-to-date:
-  belief: If all copies are equal, they have the latest confirmed value.
+  belief: If all replicas are equal, they have the latest confirmed value.
   fact: They may have agreed on an older value, because agreeing is all that was promised.
 all-can-switch-at-once:
   belief: Everybody can switch to the new version at an agreed moment.
@@ -22,10 +22,10 @@ both-ends-have-the-same-version:
   belief: Both ends are ours, so they have the same version.
   fact: During every update, old and new versions run side by side.
 both-sides-have-a-leader:
-  belief: After a cut, each side can have a leader that confirms writes.
+  belief: After a partition, each side can have a leader that confirms writes.
   fact: Such a leader needs more than half of all machines, and only one side can have them.
 careful-writes-are-enough:
-  belief: If a write waits for enough copies, everybody reads the new value.
+  belief: If a write waits for enough replicas, everybody reads the new value.
   fact: While the write is under way, one reader can get the new value and the next one the old value.
 checksums-find-what-is-missing:
   belief: Checksums and acknowledgements show when a message is missing.
@@ -38,7 +38,7 @@ clocks-only-go-forward:
   fact: The time of day can jump back, at a leap second or when the clock is corrected.
 committed-means-everywhere:
   belief: Once a transaction is committed, everybody sees it.
-  fact: It is committed in one database, and copies of it may hear of it later.
+  fact: It is committed in one database, and replicas of it may hear of it later.
 committed-means-undisturbed:
   belief: In an ACID database, transactions cannot disturb each other.
   fact: They cannot at the level serializable, but many databases start at a lower one.
@@ -49,22 +49,22 @@ compression-always-helps:
   belief: If you compress everything, the line has room again.
   fact: Photos and encrypted data do not get smaller, and a compressed backup still fills the line while it runs.
 consistency-costs-nothing-without-a-cut:
-  belief: As long as no cable is cut, consistency costs nothing.
+  belief: As long as there is no partition, consistency costs nothing.
   fact: Machines that ask each other before they answer take longer, on every request.
 consistent-in-a-cut-means-up-to-date:
-  belief: A store that refuses requests during a cut never shows an old value.
-  fact: It refuses so that the copies do not contradict each other, and reads may be as old as on any other day.
+  belief: A database that refuses requests during a partition never shows an old value.
+  fact: It refuses so that the replicas do not contradict each other, and reads may be as old as on any other day.
 consistent-stores-stop:
-  belief: When the network is cut, a store that stays consistent stops working.
+  belief: In a partition, a database that stays consistent stops working.
   fact: The side with more than half of the machines goes on, and only the others have to wait.
 contracts-repair-faults:
   belief: With a contract, the others repair a fault in time.
   fact: A contract pays you afterwards, and it repairs nothing.
 copies-are-always-equal:
-  belief: In a consistent store, all copies are equal at every moment.
-  fact: Copies may differ, as long as the answers look as if there were only one.
+  belief: In a consistent database, all replicas are equal at every moment.
+  fact: Replicas may differ, as long as the answers look as if there were only one.
 copies-soon-agree:
-  belief: The copies soon agree again, and nothing is lost.
+  belief: The replicas soon agree again, and nothing is lost.
   fact: Nobody promises how soon, and if two confirmed writes contradict each other, one of them may be dropped.
 crashes-are-noticed:
   belief: When a machine crashes, the others know it.
@@ -88,7 +88,7 @@ encrypted-means-safe:
   belief: If a connection is encrypted, nobody else can read or change what I send.
   fact: It is encrypted for whoever answered, and only the certificate shows who that is.
 eventually-means-soon:
-  belief: Eventually consistent copies agree within a second or so.
+  belief: Eventually consistent replicas agree within a second or so.
   fact: They agree some time after they can talk again, and nobody promises when.
 four-survive-more-than-three:
   belief: Four machines survive more crashes than three.
@@ -154,14 +154,14 @@ one-number-for-every-network:
   belief: A network is slower than memory by one fixed factor.
   fact: "It depends on the distance: half a millisecond within a building, 150 across an ocean."
 one-ok-means-safe-everywhere:
-  belief: Once a write is confirmed, every copy has it.
+  belief: Once a write is confirmed, every replica has it.
   fact: Only the machines for which the confirmation waited have it. The others may get it later.
 one-spare-is-enough:
   belief: Two machines are enough to survive the crash of one.
   fact: The one that is left cannot know whether the other has crashed or is cut off, so it takes a third.
 one-way-cuts-lose-writes:
-  belief: If a connection fails in one direction, a majority store loses writes or mixes them up.
-  fact: Two majorities always share a machine, so confirmed writes are safe, but the store may stand still.
+  belief: If a connection fails in one direction, a database with majority quorums loses writes or mixes them up.
+  fact: Two majorities always share a machine, so confirmed writes are safe, but the database may stand still.
 only-hackers-cause-wrong-data:
   belief: A machine sends wrong data only if somebody has hacked it.
   fact: A flipped bit or a bug is enough.
@@ -185,7 +185,7 @@ only-what-is-used-is-sent:
   fact: Many APIs send everything that they know, and the program throws most of it away.
 overlap-is-enough:
   belief: With R + W > N every read sees the newest value.
-  fact: It sees every confirmed write, if no others stand in for the copies, but two reads during a write can go back in time.
+  fact: It sees every confirmed write, if no others stand in for the replicas, but two reads during a write can go back in time.
 packing-data-is-free:
   belief: It costs nothing to pack and unpack data.
   fact: Writing, compressing and reading keep the processors busy, sometimes longer than the transfer takes.
@@ -193,8 +193,8 @@ partition-means-split-brain:
   belief: A partition always leads to split brain.
   fact: Split brain needs two sides that both confirm writes, and with a vote by majority only one side can.
 pick-two-of-three:
-  belief: "A store picks two of three: consistency, availability and partition tolerance."
-  fact: Nobody can choose to have no partitions, and during one no store can promise both of the others.
+  belief: "A database picks two of three: consistency, availability and partition tolerance."
+  fact: Nobody can choose to have no partitions, and during one no database can promise both of the others.
 ping-proves-the-path:
   belief: If a ping comes back, the network is fine.
   fact: A ping is a small packet, and large ones can get lost on the same path.
@@ -206,7 +206,7 @@ rare-faults-do-not-matter:
   fact: A process that freezes or restarts looks the same to the others, and that happens far more often.
 products-have-one-class:
   belief: A database is either consistent or available, and that is part of the product.
-  fact: Many databases let you choose for each request, and during a cut they may behave otherwise than before it.
+  fact: Many databases let you choose for each request, and during a partition they may behave otherwise than before it.
 registries-know-who-is-alive:
   belief: Service discovery shows which machines work right now.
   fact: It shows which machines reported a while ago, and it needs time to notice a crash.
@@ -254,7 +254,7 @@ tcp-is-enough:
   fact: It does so within one connection, and after a new connection messages can be missing or come twice.
 the-right-timeout-is-never-wrong:
   belief: With the right timeout you can tell a crashed machine from a slow one.
-  fact: A delay or a cut can outlast any timeout, so you only trade quick alarms against false ones.
+  fact: A delay or a partition can outlast any timeout, so you only trade quick alarms against false ones.
 three-outvote-a-liar:
   belief: Three machines can outvote one that lies.
   fact: It can tell each of the others something different, even in signed messages, so such systems have at least four machines.
