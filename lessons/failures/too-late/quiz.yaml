@@ -80,3 +80,15 @@ items:
         why: It is slow, not dead. With less load it keeps serving and passes its checks.
       - say: Retrying every request that it is slow to answer
         why: Retries add to the load that makes it slow.
+  - id: p99-improves
+    kind: single
+    stem: A dashboard shows the p99 latency of successful requests. You halve the timeout, and p99 drops. What should you suspect?
+    misconceptions: [late-is-harmless]
+    options:
+      - say: The slowest requests now fail.
+        right: true
+        why: Requests that time out drop out of the statistic. Count them next to the percentile.
+      - say: The server hurries to meet the timeout.
+        why: A timeout only decides how long the caller waits.
+      - say: Fewer requests are retried.
+        why: A shorter timeout tends to cause more retries.

@@ -126,3 +126,29 @@ items:
         why: It watches traffic, and this rule has not caused any yet.
       - say: An access log
         why: The log shows the calls that were made, not those that would be allowed.
+  - id: stolen-jwt
+    kind: single
+    stem: An attacker finds Alice's OAuth access token, a signed JWT, in a log. The API requires only a valid token. What can the attacker do?
+    misconceptions: [encrypted-means-safe]
+    options:
+      - say: Act as Alice until it expires
+        right: true
+        why: The token works for anybody who holds it. So keep tokens short-lived, and out of logs.
+      - say: Edit it to act as another user
+        why: The signature covers the name of the user, so the API would refuse it.
+      - say: Extend it by a year
+        why: The signature covers the expiry time, too.
+      - say: Nothing without her password
+        why: The token is used in place of the password, which the API never sees.
+  - id: try-the-defences
+    kind: single
+    stem: On paper, your zero-trust rules are right, and no alarm has ever rung. What shows whether an intruder would be stopped and noticed?
+    misconceptions: [inside-means-trusted]
+    options:
+      - say: A review of the rules
+        why: It shows what should happen, but not whether the running services enforce it.
+      - say: A penetration test
+        right: true
+        why: A real attempt exercises both the defences and the alarms.
+      - say: A year of logs
+        why: Quiet logs may mean that nobody tried, or that nobody was noticed.

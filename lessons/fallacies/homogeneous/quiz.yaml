@@ -126,3 +126,15 @@ items:
         why: The lowest common denominator works, but holds everybody else back.
       - say: Use it wherever a ping succeeds.
         why: A ping says nothing about other kinds of packets.
+  - id: can-it-wrap
+    kind: single
+    stem: Each shop runs its own version of your server, and only some can wrap gifts. What lets the app offer wrapping exactly where it works?
+    misconceptions: [both-ends-have-the-same-version]
+    options:
+      - say: A tolerant reader
+        why: An old server would accept the order and silently skip the wrapping.
+      - say: The lowest common denominator
+        why: Then no shop would offer wrapping, not even those that can do it.
+      - say: Capability detection
+        right: true
+        why: The app asks each server what it supports, and hides the option where it is missing.
