@@ -155,16 +155,19 @@ const kvStep = (op: Operation): Step | undefined => {
   }
 }
 
+/** Fractions are rounded, because a sum of floats depends on its order, and 0.1 + 0.2 has to equal 0.3. */
+const counterState = (total: number): ObjectState => String(Number.isInteger(total) ? total : Number(total.toFixed(9)))
+
 const counterStep = (op: Operation): Step | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'read') {
     if (op.outcome !== 'ok') return undefined
-    const saw = String(Number(op.output ?? 0))
+    const saw = counterState(Number(op.output ?? 0))
     return observation(state => state === saw, `r${saw}`, saw)
   }
   if (op.kind !== 'add') return undefined
   const amount = Number(op.input ?? 1)
-  return { apply: state => String(Number(state) + amount), observes: amount === 0, label: `+${amount}` }
+  return { apply: state => counterState(Number(state) + amount), observes: amount === 0, label: `+${amount}` }
 }
 
 /** A set's state: its elements as canonical JSON, sorted, one a line (JSON text holds no line break). */

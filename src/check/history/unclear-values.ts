@@ -40,6 +40,10 @@ export const refuseUnclearValues = (pairs: readonly Pair[], appended: ReadonlySe
       const reason = `this ${kind} is called with ${plain(ednText(asked))}; call it with nil, or as a transaction [[:r key nil]]`
       throw new BadHistory(file, call.line, reason)
     }
+    if (kind === 'add' && isGiven(call.value) && ednText(asked) !== ednText(value)) {
+      const reason = `this add is called with ${plain(ednText(asked))} but returns another value; record what was added in both entries`
+      throw new BadHistory(file, line, reason)
+    }
     if (reads && transactional && (call.key === undefined || keyed)) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new BadHistory(file, line, reason)

@@ -219,3 +219,11 @@ test.each(['jepsen.print\n', 'jepsen.util -\n', 'jepsen.pr\nint '])(
     expect(check(log)).toMatchObject(refusal(2, 'join the two lines'))
   },
 )
+
+test('a counter adds fractions, and refuses an add that returns the new total', () => {
+  const judged = (...entries) => check(Object.values(forms)[0](entries.flat()), { model: 'counter' })
+  const adds = [...done('add', '0.1'), ...done('add', '0.2')]
+  expect(judged(adds, done('read', 'nil', '0.3')).exit).toBe(0)
+  expect(judged(adds, done('read', 'nil', '0.31')).exit).toBe(1)
+  expect(judged(done('add', '1'), done('add', '1', '2'))).toMatchObject(refusal(4, 'returns another value'))
+})
