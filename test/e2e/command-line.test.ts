@@ -38,6 +38,7 @@ describe('without a terminal', () => {
       'claims',
       'status',
       'teaches',
+      'puzzles',
     ])
     expect(first).toMatchObject({
       id: 'trial/letters',

@@ -63,10 +63,10 @@ const lessonEntry = (lesson: LessonSummary, { progress, theme }: Context): Entri
   about: aboutOf(lesson),
 })
 
-/** The lesson to go on with, in one row of the list: a long title stands alone. */
+/** The lesson to go on with, in one row of the list: without its subtitle, and a long title stands alone. */
 const continueLabel = (lesson: LessonSummary, { progress, theme, size }: Context): string => {
   const isNew = lessonProgress(progress, lesson.id).status === 'new'
-  const label = `${isNew ? 'Next:' : 'Continue'} ${lesson.title}`
+  const label = `${isNew ? 'Next:' : 'Continue'} ${lesson.title.replace(/: .*/, '')}`
   return label.length <= layoutOf(size).wordColumns - 2 ? label : `${signOf(lesson, progress, theme)} ${lesson.title}`
 }
 
