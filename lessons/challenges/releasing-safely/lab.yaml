@@ -29,12 +29,11 @@ story:
   answered read: ""
   refused: "A page fails // {times} pages fail"
   after restart: "{node} {is|are} up"
-  after configure: "{node} {runs|run} v1 again"
   lost request: ""
   cannot reach: ""
   refused-at-live-node: ""
 workloads:
-  visits: { clients: [users], ratePerS: 8, every: even, mix: { read: 1 }, keys: [page], endMs: 30000 }
+  visits: { clients: [users], ratePerS: 8, every: even, mix: { read: 1 }, keys: [page] }
 knobs:
   deployed:
     label: servers on v2
@@ -119,6 +118,8 @@ goals:
       - { say: v2 fails a page, when: measure fail >= 1 }
       - { say: then all run v1 again, when: measure fail >= 1 and knob deployed=none }
       - { say: at most 12 pages fail, when: measure fail <= 12, now: "{fail} so far" }
+    lost:
+      - { when: measure fail >= 13, because: "Too many pages failed. Expose fewer users, or roll back sooner." }
     tips:
       - How many pages does each v2 server fail during the rollback?
       - One server is enough to see the fault.
@@ -142,9 +143,11 @@ goals:
         untilMs: 3000
         because: Blue was not up yet. The way back is instant only while blue keeps running.
   - id: flag
-    say: Release what recs can bear
+    say: Use recs without overload
     steps:
-      - { say: 15 of 40 pages use recs, when: measure calls of recs >= 15 and measure ok >= 40, now: "{calls of recs} of {operations}" }
+      - say: at least 15 of 40 pages use recs
+        when: measure calls of recs >= 15 and measure ok >= 40
+        now: "{calls of recs} so far"
       - { say: no page fails, when: measure fail = 0 }
     lost:
       - when: measure ok >= 40 and measure calls of recs <= 14
@@ -166,3 +169,7 @@ claims:
     say: A gradual rollout meets the overload at the third server and rolls back.
     run: { do: c@100 h@1500 m@3000 b@when(users fail), untilMs: 7000 }
     expect: knob deployed=none and measure fail >= 1 and measure fail <= 15
+  - id: late-switch
+    say: Blue still gets requests if the switch comes long after its start.
+    run: { knobs: { deployed: green, live: green }, do: z@0 s@100 l@31000, untilMs: 33000 }
+    expect: measure calls of n1,n2 >= 8 and measure unserved = 0
