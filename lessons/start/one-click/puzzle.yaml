@@ -50,4 +50,5 @@ puzzle:
   wrong:
     - { do: d@0 w@0, because: "The retry came after 20 s, and the bank still had the key." }
     - { do: d@0 w@0 k@1000, because: "The keys are on disk, so they survive a reboot." }
+    - { do: d@0 w@0 p@0, because: "The shop froze before it asked the bank. Let the first charge happen." }
     - { do: p@0 d@0 w@0, because: "The key's minute only starts with the first charge." }

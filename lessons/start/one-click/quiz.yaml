@@ -14,7 +14,7 @@ items:
         why: A lost request, a lost answer and a slow bank all look the same from here.
   - id: whose-no
     kind: single
-    stem: Alice has no ticket yet. When can she buy one in another shop and be sure not to pay twice?
+    stem: Alice clicks Pay, but gets no ticket. Which of these proves that she was not charged?
     misconceptions: [no-answer-means-not-done]
     options:
       - say: The bank declines the payment.
