@@ -41,7 +41,7 @@ items:
       - say: A larger pool of workers
         why: The extra workers get stuck in the same way.
       - say: Idempotency keys
-        why: They make a retry safe, but end no wait.
+        why: They make a retry safe, but the workers would still be waiting.
   - id: midnight-spike
     kind: single
     stem: A million devices report at midnight. Most fail, and return in spikes 1, 3 and 7 s later. What helps?
@@ -61,7 +61,7 @@ items:
         right: true
         why: It waits for hundreds of round trips in a row. Fetch the data in a few queries.
       - say: Bandwidth is infinite
-        why: 40 kB fill no link, and the links are idle.
+        why: The report is small, and the links are idle.
       - say: Transport cost is zero
         why: Serialisation would show up as busy CPUs.
   - id: loop-of-calls
@@ -108,7 +108,7 @@ items:
         why: The same route is quick again once the backup ends.
   - id: fetch-everything
     kind: single
-    stem: This single call gets slower every month, above all on phones. Which fallacy is behind it?
+    stem: This single call gets slower every month, especially on phones. Which fallacy is behind it?
     code: |
       const orders = await api.get('/orders')
       render(orders.slice(0, 10))

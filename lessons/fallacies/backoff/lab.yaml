@@ -119,6 +119,8 @@ goals:
       - { say: all 32 served within 3 s, when: measure ok >= 32 and measure latency max <= 3000, now: "{ok} served" }
       - { say: at most 120 requests, when: measure messages of phones <= 120, now: "{messages of phones} sent" }
     lost:
+      - when: measure unserved >= 1 and knob jitter=on and knob backoff=off
+        because: Without backoff there is no wait to randomise.
       - { when: measure unserved >= 1, because: A phone has run out of retries. }
     tips:
       - What does jitter do to a wait of zero?

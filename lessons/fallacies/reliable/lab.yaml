@@ -143,14 +143,14 @@ predictions:
         why: The retries wait in the bank's queue, so every answer comes too late, and that causes more retries.
         truth: measure ok of crowd <= 74
   - id: fallback
-    ask: Alice has viewed her bill of $30. The bank freezes, and she reloads it. orders gives up after 600 ms and uses the last answer that it saw. The gateway waits 700 ms. What does she see?
+    ask: Alice has viewed her bill of $30. The bank freezes, and she reloads it. The order service gives up after 600 ms and uses the last answer that it saw. The gateway waits 700 ms. What does she see?
     run: { knobs: { fallback: "on" }, do: w@0 read(alice charged)@100 x@200 read(alice charged)@300, untilMs: 1500 }
     options:
       - say: $30, at once
-        why: That would be a cache. orders tries the bank first.
+        why: That would be a cache. The order service tries the bank first.
         truth: alice.read#2 ok and measure latency of alice max <= 100
       - say: $30, after 0.6 s
-        why: orders answers from memory just before the gateway would time out.
+        why: The order service answers from memory just before the gateway would time out.
         truth: alice.read#2 ok =30 and measure latency of alice max >= 600 and measure latency of alice max <= 700
       - say: An error, after 0.7 s
         why: The gateway has an answer before its timeout, and never learns of the fault.
@@ -182,7 +182,7 @@ goals:
     say: The shop recovers
     steps:
       - { say: 100 orders are paid, when: did pause and calm and measure ok of crowd >= 100, now: "{ok of crowd} so far" }
-      - { say: under 60 are left hanging, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
+      - { say: under 60 get no answer, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
     lost:
       - { when: measure unknown of crowd >= 60, because: "60 people got no answer, not even a no." }
     tips:

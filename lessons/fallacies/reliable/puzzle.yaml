@@ -63,7 +63,7 @@ puzzle:
     outage: { say: the bank stays down, do: k@1 }
   steps:
     - { say: she pays, when: alice ok, on: [wifi] }
-    - { say: in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
+    - { say: paid in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
     - { say: at most 6 bank calls, when: 'measure fact "calls made" of orders <= 6', now: '{fact "calls made" of orders}' }
   tips:
     - Which layer can notice each fault, and how soon?

@@ -58,10 +58,10 @@ items:
     options:
       - say: one retry for ten calls at most
         right: true
-        why: Retries add a tenth of load at most, and the service can handle that.
+        why: This is a retry budget. It adds at most 10 % to the normal load.
       - say: pausing after five failures
         right: true
-        why: This is a circuit breaker. While nobody calls, the service works off what is waiting.
+        why: This is a circuit breaker. While nobody calls, the service drains its queue.
       - say: a longer queue
         why: Everybody waits longer in it, gives up, and retries.
         misconception: retries-cost-nothing
@@ -96,3 +96,14 @@ items:
       - say: Buy a better network.
         why: A service that restarts loses answers on the best network, too.
         misconception: good-networks-lose-nothing
+  - id: fallback-fits
+    kind: single
+    stem: A service is down. For which call is its last known answer a safe fallback?
+    options:
+      - say: Reserving a seat
+        why: An old confirmation reserves nothing, so the seat may be sold twice.
+      - say: Listing bestsellers
+        right: true
+        why: It is a read, and a stale list does no harm.
+      - say: Checking access rights
+        why: It is a read, but a stale yes lets in somebody whose access was revoked.
