@@ -17,7 +17,7 @@ items:
     misconceptions: [partition-means-split-brain]
     options:
       - say: The two logs are merged.
-        why: Raft never merges. Where logs differ, that of the newer leader counts.
+        why: Raft never merges. Where logs differ, the newer leader's log wins.
       - say: The entry is committed.
         why: A node refuses every message from an earlier term.
       - say: The old leader steps down.
@@ -52,7 +52,7 @@ items:
       - say: No, her entry will be erased.
         why: A later leader that has her entry can commit it along with its own first one.
         misconception: no-answer-means-not-done
-      - say: Yes, if a later leader commits it.
+      - say: Yes, if all later leaders have it.
         right: true
         why: A leader that has her entry commits it along with one of its own term. A leader that lacks it overwrites it.
       - say: Yes, if a majority ever stores her entry.

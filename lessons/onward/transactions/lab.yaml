@@ -37,6 +37,9 @@ story:
   asks write: "{client} asks to book"
   answered write: "{client} gets an OK"
   waits for the decision: ""
+  promises: "{node} {locks|lock} and {votes|vote} yes"
+  airline decided: "The airline {value}s and unlocks"
+  hotel decided: "The hotel {value}s and unlocks"
   asks read: "{client} looks at the seat"
   answered read: "{client} finds {value} on the seat"
   duplicate recognised: "{node} repeats its first answer"
@@ -56,7 +59,7 @@ keys:
   r: { do: read(bob trip), label: Bob looks }
   c: { do: write(carol trip Carol), label: Carol takes the room }
   k: { do: crash(agency), label: kill the agency, tells: The agency crashes }
-  K: { do: restart(agency), label: restart it, tells: The agency is back }
+  K: { do: restart(agency), label: restart the agency, tells: The agency is back }
   x: { do: crash(airline), label: kill the airline, tells: The airline crashes }
   X: { do: restart(airline), label: restart the airline, tells: The airline restarts }
   p: { do: cut(agency|airline) drop(replicate to airline), label: cut off the airline, tells: The airline is cut off }
