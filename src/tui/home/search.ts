@@ -9,6 +9,16 @@ export type Hit =
   | { readonly kind: 'entry' | 'system'; readonly id: string; readonly title: string; readonly says: string }
   | { readonly kind: 'key'; readonly title: string; readonly says: string }
 
+/** One hit for each key, with all that it does on different screens. */
+const keyHits = (): readonly Hit[] => {
+  const meanings = new Map<string, Set<string>>()
+  for (const { keys, says } of keymap) {
+    const title = keys.map(shownKey).join(' ')
+    meanings.set(title, (meanings.get(title) ?? new Set<string>()).add(says))
+  }
+  return [...meanings].map(([title, says]) => ({ kind: 'key', title, says: [...says].join('\n') }))
+}
+
 /** Everything that can be found, lessons first. */
 export const searchable = (
   course: CourseIndex,
@@ -20,7 +30,7 @@ export const searchable = (
   ),
   ...atlas.map(({ id, name, about }): Hit => ({ kind: 'system', id, title: name, says: about })),
   ...glossary.map((entry): Hit => ({ kind: 'entry', id: entry.id, title: entry.term, says: entry.says })),
-  ...keymap.map((binding): Hit => ({ kind: 'key', title: binding.keys.map(shownKey).join(' '), says: binding.says })),
+  ...keyHits(),
 ]
 
 const rank = (hit: Hit, words: readonly string[]): number => {
