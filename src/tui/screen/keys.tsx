@@ -38,7 +38,7 @@ export const placeOtherValues = (
     : {
         hints: hints.map(({ others: _, ...hint }) => hint),
         text: hints
-          .flatMap(({ key, others = [] }) => (others.length === 0 ? [] : `${key} → ${others.join(' / ')}`))
+          .flatMap(({ key, others = [] }) => (others.length === 0 ? [] : `press ${key} for ${others.join(' / ')}`))
           .join(' · '),
       }
 
