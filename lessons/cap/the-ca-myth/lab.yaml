@@ -137,7 +137,7 @@ predictions:
 
 goals:
   - id: keep-c
-    say: Keep consistency
+    say: A consistent run
     lost:
       - { when: knob store=primary and see stale-read, because: "Bob's read is stale, and the isolated n1 has stopped answering." }
     steps:
@@ -149,11 +149,11 @@ goals:
       - Press m until it says "majority", then space.
     solution: { knobs: { store: log }, do: p@500 w@600 }
     wrong:
-      - { do: p@500 w@600, because: "All three have to agree, so Bob gets no answer." }
+      - { do: p@500 w@600, because: "Silence is consistent, too. But another setting gives Bob an answer." }
       - { knobs: { store: everyone }, do: p@500 w@600, because: "Alice has her OK, and Bob still hears 9:00." }
       - { knobs: { store: log }, do: w@600, because: "There was no partition." }
   - id: keep-a
-    say: Keep availability
+    say: An available run
     lost:
       - { when: knob store=primary and bob.read ok, because: "Alice was just in time. An isolated primary soon stops answering." }
     steps:
@@ -171,11 +171,13 @@ goals:
     say: Nobody is let down
     steps:
       - { say: the partition has healed, when: did cut and calm }
-      - { say: "Alice waited, and has her OK", when: alice.write#2 ok and measure latency of alice max >= 300 }
+      - { say: "Alice waited, and has her OK", when: alice.write#2 ok and measure latency of alice max >= 80 }
       - { say: Bob's read is not stale, when: bob.read ok and linearizable holds }
     knobs: { store: log }
     lost:
       - { when: alice.write#2 unknown, because: "Alice gave up before her write could reach a majority." }
+      - { when: alice.write#2 ok and not did cut, because: "Alice had her OK before any partition." }
+      - { when: did cut and calm and not alice.write#2 invoked, because: "The partition healed before Alice wrote." }
     tips:
       - Alice waits for four seconds before she gives up.
       - Partition the network, let Alice ask, and heal it while she waits.
@@ -186,6 +188,10 @@ goals:
       - { knobs: { store: log }, do: w@600 p@1000 h@1800, because: "Alice had her OK before the partition." }
 
 claims:
+  - id: brief-partition
+    say: Even a brief partition makes Alice wait for longer than a round trip.
+    run: { knobs: { store: log }, over: { heal: ["451", "620"] }, do: p@450 w@450 h@$heal, untilMs: 2000 }
+    expect: alice.write#2 ok and measure latency of alice max >= 80
   - id: never-both
     say: With the cable cut, no database of this lab keeps both promises.
     run: { over: { store: [all, log, everyone, primary] }, do: "p@500 w@600 read(alice ferry)@2000" }

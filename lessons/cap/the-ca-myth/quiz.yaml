@@ -24,7 +24,7 @@ items:
       - say: "Yes: it refuses in a partition"
         why: Refusing is not enough. A CP database never loses a confirmed write, and this one can.
         misconception: consistent-stores-stop
-      - say: "No: it loses confirmed writes"
+      - say: "No: it can lose confirmed writes"
         right: true
         why: The others may not have heard of these writes, and go on without them.
       - say: "No: it is AP"
