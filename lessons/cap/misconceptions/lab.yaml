@@ -91,7 +91,7 @@ predictions:
         misconceptions: [consistent-stores-stop]
         truth: not carol.read ok
   - id: lease
-    ask: The network works, and the database is linearizable. The leader n1 holds a lease. Alice posts at n1 and then reads there. Which of the two waits for another node?
+    ask: The network works, and the database is linearizable. The leader n1 holds a lease. Alice posts at n1 and then reads there. Which request waits for another node?
     run: { knobs: { store: log }, do: 'write(alice news "new job!")@600 read(alice news)@900', untilMs: 1200 }
     options:
       - id: nothing-as-long-as-no-line-is-cut
@@ -132,7 +132,7 @@ goals:
     tips:
       - Bob's reply must not appear before the news.
       - Make the board causal, let Alice post during a partition, and heal it.
-      - Press m, p, w and space. When Carol has looked twice, press h.
+      - Press m, p, w and space. When Carol has found nothing, press h.
     solution: { knobs: { replies: after }, do: p@500 w@600 h@1300 }
     wrong:
       - { do: p@500 w@600 h@1300, because: "The reply appeared at once, and Carol saw it without the news." }
@@ -166,6 +166,10 @@ goals:
         because: "One order still fits: Carol posts, Carol reads, Alice posts."
 
 claims:
+  - id: stale-but-sequential
+    say: One missed post breaks linearizability, but not sequential consistency.
+    run: { knobs: { replies: after }, do: i@440 c@500 read(alice photo)@600, untilMs: 800 }
+    expect: linearizable violated and sequential holds
   - id: uncaused
     say: With the line from n1 to n3 cut, Carol reads the reply without the news.
     run: { do: p@500 w@600, untilMs: 1500 }

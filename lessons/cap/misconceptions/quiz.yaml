@@ -75,3 +75,16 @@ items:
       - say: Some requests have to be refused.
         why: Without a partition everybody is answered. What it costs is time.
         misconception: consistent-stores-stop
+  - id: strongest-model
+    kind: single
+    stem: Alice changes x from 0 to 1 and gets an OK. Then Bob reads 0, and later 1. What is the strongest model that allows this?
+    options:
+      - say: Linearizability
+        why: Bob's first read began after Alice's OK, so it would have to return 1.
+      - say: Causal consistency
+        why: The run is causal, but a single order also explains every answer, and that is stronger.
+      - say: Sequential consistency
+        right: true
+        why: The order "Bob reads 0, Alice writes, Bob reads 1" explains it, although it does not follow real time.
+      - say: Only eventual consistency
+        why: Bob never goes back to an older value, so stronger models allow this run, too.
