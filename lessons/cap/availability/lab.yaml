@@ -175,10 +175,10 @@ goals:
     wrong:
       - { do: p@500 w@1000, because: "n1 needs another node and reaches none." }
   - id: hour
-    say: Down for less than an hour a year
+    say: Reach the shop's target
     knobs: { who: visitors }
     steps:
-      - { say: down for an hour at most, when: measure downtime of visitors <= 3600000 }
+      - { say: down for at most an hour a year, when: measure downtime of visitors <= 3600000 }
     tips:
       - Which parts does every request depend on?
       - The web server and the balancer each need a spare.

@@ -84,7 +84,7 @@ items:
       - say: "No: a majority cannot reach five nines"
         why: It can, if few requests come to a node that is cut off.
         misconception: consistent-stores-stop
-      - say: "No: an isolated node must always refuse"
+      - say: "No: an isolated node can never answer"
         right: true
         why: CAP asks whether every running node would answer, in every possible case.
       - say: Yes, if it usually refuses quickly
