@@ -81,8 +81,8 @@ story:
   asks read: ""
   answered read: ""
   leaves out: ""
-  asks add: "An order comes from {client}"
-  answered add: "The order from {client} is done"
+  asks add: ""
+  answered add: ""
   unanswered read: "A reader gives up // {times} readers give up"
   unanswered add: "A buyer gives up // {times} buyers give up"
   split-brain: "Split brain: two lock holders wrote"
@@ -90,7 +90,7 @@ story:
   reads: "{node} takes the lock and reads {value}"
   lease ran out: The lease expires
   circuit open: The breaker opens
-  circuit closed: The breaker closes
+  circuit closed: "The test call works: breaker closed"
   fenced off: "The ledger refuses token {token} < {fence}"
   acked-write-lost: "{by}'s order is missing"
   refused-at-live-node: ""
@@ -151,7 +151,7 @@ knobs:
       short: { label: 0.5 s, set: { locks.termMs: 500 } }
 keys:
   h: { do: set(reviews=repaired), label: repair reviews, tells: The reviews are repaired }
-  w: { do: add(alice sold 1) add(bob sold 1)@200, label: both order }
+  w: { do: add(alice sold 1) add(bob sold 1)@200, label: both order, tells: "Alice orders, and Bob 0.2 s later" }
   z:
     do: pause(n1 1800)@when(delivered acknowledge like "value" to n1)+100
     label: freeze n1
@@ -240,7 +240,7 @@ goals:
       - { when: alice ok and bob ok and ledger has sold=1, because: "n1 woke up and overwrote n2's sale." }
     tips:
       - Bob waits until n1's lease is over. What makes it safe to end a lease early?
-      - With fencing, an expired holder can do no harm. So the lease can be short.
+      - With fencing, an expired holder cannot overwrite the next one. So the lease can be short.
       - Press l twice and e. Then z, w and space.
     solution: { knobs: { scene: failover, fence: "on", lease: short }, do: z@0 w@0 }
     wrong:
