@@ -110,7 +110,7 @@ predictions:
         why: It has seen long gaps that meant nothing.
         truth: measure fact silence of m1 <= 1.2 and measure fact silence of m2 >= 1.5
       - id: neither-both-get-a-heartbeat-a-second
-        say: Neither
+        say: Both the same
         why: The average is the same, but the gaps on Wi-Fi vary more.
         truth: measure fact silence max <= 1.2
   - id: steady-delay

@@ -52,7 +52,7 @@ puzzle:
       when: proxy,standby shows seems=dead and measure fact silence of proxy <= 1.5 and measure fact silence of standby <= 6
       now: "{fact silence of proxy} s, {fact silence of standby} s"
       on: [crash]
-    - { say: no alarm, when: not see false-suspicion, on: [uneven] }
+    - { say: no alarm at all, when: not see false-suspicion, on: [uneven] }
     - { say: no failover, when: measure fact mistakes of standby = 0, on: [pause] }
   tips:
     - Which trouble can a monitor learn from past gaps, and which comes without warning?

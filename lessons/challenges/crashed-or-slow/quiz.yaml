@@ -24,7 +24,7 @@ items:
     kind: single
     stem: False alarms wake you every night, so you raise the timeout from 2 s to 20 s. What do you get?
     options:
-      - say: Longer false negatives
+      - say: False negatives that last longer
         right: true
         why: A dead machine now looks fine for 20 s. In return, false positives become rarer.
       - say: An end to false positives

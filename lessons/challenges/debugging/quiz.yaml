@@ -63,7 +63,7 @@ items:
     kind: single
     stem: Traces show that one service computes for 900 ms of each request, without calling anybody. What tells you why?
     options:
-      - { say: A profile of it, right: true, why: Profiling shows which code the time goes to. }
+      - { say: A profile of it, right: true, why: Profiling shows where the code spends its time. }
       - { say: A metric of its latency, why: "A metric shows how slow it is and since when, but not which code is slow." }
       - { say: Its structured log, why: Even a structured log only has the events that somebody thought of logging. }
       - { say: An integration test with its callers, why: "The time is spent inside one service, not between the parts." }
