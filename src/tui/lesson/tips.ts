@@ -3,7 +3,7 @@ import { completeSettings } from '../../lab/definition/lab-spec.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { type Advice, adviceFor } from '../../lab/tasks/advice.ts'
-import { whyLost } from '../../lab/tasks/lost-goal.ts'
+import { attemptGoal, whyLost } from '../../lab/tasks/lost-goal.ts'
 
 /** Whether a text speaks of a key: `Press p, then w.` Neither the word "a" nor the s of "n1's" or "2 s" is one. */
 const names = (text: string, key: string): boolean =>
@@ -44,14 +44,19 @@ const inWords = (advice: Advice): string => {
 const actsOf = (commands: readonly ScheduledCommand[]): string => JSON.stringify(commands.map(one => one.do))
 
 /** Why this run did not reach the goal, if it is one of the wrong attempts that the goal knows. */
-const mistakeIn = ({ wrong }: Goal, { lab, initialSettings: settings, commands }: Session): string | null => {
-  const [first, ...others] = wrong.filter(attempt => {
+const mistakeIn = (goal: Goal, session: Session): string | null => {
+  const { lab, initialSettings: settings, commands } = session
+  const [first, ...others] = goal.wrong.filter(attempt => {
     const given = completeSettings(lab, attempt.settings)
     return (
       actsOf(attempt.commands) === actsOf(commands) && lab.knobs.every(({ name }) => given[name] === settings[name])
     )
   })
-  return first === undefined || others.length > 0 ? null : first.because
+  if (first === undefined || others.length > 0) return null
+  // The same keys at other times can end differently, so an attempt that is lost cannot explain a run that is not.
+  const endsDifferently =
+    commands.length > 1 && whyLost(goal, session) === null && whyLost(goal, attemptGoal(lab, goal, first).run) !== null
+  return endsDifferently ? null : first.because
 }
 
 /** What to say once nothing moves any more and the goal is still open. */

@@ -3,6 +3,7 @@ import { allLessons } from '../../../src/course/catalogue/course.ts'
 import type { Goal } from '../../../src/lab/definition/lab.ts'
 import { type Advice, adviceFor } from '../../../src/lab/tasks/advice.ts'
 import { pageOf } from '../../../src/tui/lesson/lesson-state.ts'
+import { stuckWords } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -37,6 +38,20 @@ it('once nothing moves any more the screen says by itself whether the goal can s
   const trial = atGoal('start/one-click').press('d space').play()
   expect(trial.model.notice).toMatch(/^Your turn/)
   expect(trial.press('! w space').play().model.notice).toMatch(/start again/)
+})
+
+it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {
+  const trial = atGoal('cap/the-ca-myth')
+  while (!pageOf(trial.lesson).keys.includes('h')) next(trial)
+  const words = () => {
+    const { session } = trial.lesson.running
+    return stuckWords(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
+  }
+  trial.press('p w space').play().press('h')
+  expect(words()).toMatch(/^Alice gave up before the partition healed/)
+  trial.press('! p w h space').play()
+  expect(words()).not.toMatch(/gave up/)
+  expect(trial.press('! p w right h space').play().lesson.task.reached).toEqual(['mended'])
 })
 
 const follow = (trial: Trial, advice: Advice): void => {
