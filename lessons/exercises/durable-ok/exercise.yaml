@@ -5,7 +5,7 @@ after: failures/crash
 minutes: 10
 
 task: |
-  You run the store. Clients call put { key, value } (two strings; answer {}) and get { key } (answer { value }, null for a new key). They do not retry.
+  You run the store. Clients call put { key, value } (two non-empty strings; answer {}) and get { key } (answer { value }, null for a new key). They do not retry, but two of them may put the same value.
 
   Once you have confirmed a value or shown it to a reader, it must stay until another put replaces it. Puts that overlap may take effect in either order. A put without an answer may be lost, and one that you refuse must have no effect.
 
@@ -13,7 +13,7 @@ task: |
 
   What can go wrong:
   - The store can crash at any moment, and more than once. It restarts with only what machine.disk.sync() had finished saving.
-  - This disk is slow, so other requests arrive during a sync.
+  - A sync takes 250 ms, and up to 7 other requests can arrive during it.
 
 machines:
   alice: { runs: client, client: true, at: store }

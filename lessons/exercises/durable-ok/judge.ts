@@ -59,8 +59,26 @@ function twoKeys(random: Random): Day {
   }
 }
 
+/** A value is put again during its sync. It finds stores that confirm an unchanged value at once. */
+function sameValue(random: Random): Day {
+  return {
+    requests: [put('door', 'red', 0), { ...put('door', 'red', random.int(20, 200)), by: 'bob' }],
+    faults: [{ kind: 'crash', machine: 'store', after: 'answer', forMs: 50 }],
+    finalRequests: [get('door')],
+  }
+}
+
+/** A read falls between the ends of two syncs. It finds stores that take a key to be saved after the first one. */
+function betweenSyncs(random: Random): Day {
+  return {
+    requests: [put('door', 'red', 0), put('door', 'blue', random.int(100, 200)), get('door', 300)],
+    faults: [{ kind: 'crash', machine: 'store', after: 'answer', type: 'get', forMs: 50 }],
+    finalRequests: [get('door')],
+  }
+}
+
 export const day = (random: Random): Day =>
-  random.pick([busyDay, busyDay, busyDay, overlap, overlap, twoCrashes, twoKeys])(random)
+  random.pick([busyDay, busyDay, busyDay, overlap, overlap, twoCrashes, twoKeys, sameValue, betweenSyncs])(random)
 
 const clientCalls = (run: Run) => run.calls.filter(({ from }) => from !== 'store')
 const contentOf = (call: Call) => (call.type === 'put' ? call.body : call.answer)?.value
@@ -71,11 +89,12 @@ function setback(run: Run, type: string, verb: string) {
   const calls = clientCalls(run)
   for (const read of calls.filter(call => call.type === 'get' && call.outcome === 'ok')) {
     const { key } = read.body
-    const putOf = (call: Call) => calls.find(({ body }) => body.key === key && body.value === contentOf(call))
-    const source = putOf(read)
+    const putsOf = (call: Call) => calls.filter(({ body }) => body.key === key && body.value === contentOf(call))
+    const sources = putsOf(read)
     for (const earlier of calls.filter(call => call.type === type && call.body.key === key && precedes(call, read))) {
-      const promised = putOf(earlier)
-      if (promised && (!source || precedes(source, promised)))
+      const promised = type === 'put' ? [earlier] : putsOf(earlier)
+      if (promised.length === 0 || contentOf(earlier) === contentOf(read)) continue
+      if (sources.every(source => precedes(source, earlier) || promised.every(write => precedes(source, write))))
         return {
           atMs: read.endMs,
           text: `store ${verb} ${key} = ${contentOf(earlier)}, but now it answers ${contentOf(read)}`,
