@@ -13,9 +13,9 @@ task: |
   - A single call is refused, after at least two good ones. Only that page may go without stars.
   - An outage, of any length and more than once: every call is refused, or gets no answer.
 
-  You have 2 s to react after the fifth call of an outage. From then on, in any one second, at most two calls may reach ratings, and at most two new pages may take over 100 ms.
+  You have 2 s to react after the fifth call of an outage, however far apart the five are. From then on, in any one second, at most two calls may reach ratings, and at most two new pages may take over 100 ms.
 
-  Once ratings has been back for 10 s, the next page and those within 1 s of it are the last that may lack stars. No message is lost, and the shop never crashes.
+  Once ratings has been back for 10 s, only the next page and those within 1 s of it may still lack stars. No message is lost, and the shop never crashes.
 
 machines:
   alice: { runs: visitor, client: true, at: shop }
@@ -40,7 +40,7 @@ story:
   event flaky: ratings begins to refuse a call now and then
   note back: ratings works again
   call page: "{from} opens {product}"
-  call rating: "{from} asks ratings about {product}"
+  call rating: "{from} calls ratings: {product}"
   answer rating: ""
   answer page: "{to} gets a page with stars: {stars}"
 
@@ -58,3 +58,5 @@ reasons: |
   The breaker is closed while calls succeed. Three failures in a row open it: pages fail fast, and the service gets room to recover. A single failure does not, because any success resets the count.
 
   After a pause, the breaker is half-open and lets one trial call through. That call books the next trial before it waits, so pages that arrive in the meantime do not follow it. If it succeeds, the breaker closes.
+
+  Many libraries use the failure rate in a sliding window instead. That also catches a service that fails only some calls, but it needs enough traffic to fill the window.

@@ -52,12 +52,16 @@ const twoOutages = (random: Random) =>
 const longOutage = (random: Random) =>
   dayOf(random, [...series(10, 5, 20), ...series(4000, 7, 9000), ...recovery(59_000)], [outage(random, 0, 59)])
 
+/** Few pages come before the crowd. It finds breakers that forget failures without having seen a success. */
+const quietOutage = (random: Random) =>
+  dayOf(random, [...series(10, 5, 6000), ...series(26_500, 3, 20)], [outage(random, 0, 28)])
+
 /** Finds breakers that open too easily. */
 const flakyDay = (random: Random) =>
   dayOf(random, series(10, 17, 320), [{ kind: 'event', machines: ['ratings'], type: 'flaky' }])
 
 export const day = (random: Random): Day =>
-  random.pick([goodDay, oneOutage, oneOutage, oneOutage, twoOutages, longOutage, flakyDay])(random)
+  random.pick([goodDay, oneOutage, oneOutage, oneOutage, twoOutages, longOutage, quietOutage, flakyDay])(random)
 
 const outagesOf = (run: Run) => run.faults.filter(({ kind, atMs, endMs }) => kind === 'event' && endMs > atMs)
 const callsOf = (run: Run) => run.messages.filter(({ to }) => to === 'ratings')
