@@ -9,9 +9,9 @@ task: |
 
   Users call post { text } (answer {}) and read {} (answer { texts }, oldest first). No two texts are the same. Answer within 100 ms. The messages between the servers are yours to change.
 
-  A post must never stand above one that its author had already read or written. It may show while that earlier post is still on its way.
+  A post must never appear above one that its author had already read or written. It may appear while that earlier post is still on its way.
 
-  A post shows on its own server at once. After 3 s without a post or a fault, all servers must show every post once, in the same order.
+  A post appears on its own server at once. After 3 s without a post or a fault, all servers must show every post once, in the same order.
 
   What can go wrong:
   - A server's clock can be wrong by any amount, and can jump either way.
@@ -40,8 +40,8 @@ links:
 settleMs: 3000
 
 rules:
-  causal: A post stands below what its author knew
-  complete: Every post shows exactly once
+  causal: A post appears below what its author had seen
+  complete: Every post appears exactly once
   agree: All servers end with the same order
   fast: Every server answers within 100 ms
 

@@ -55,6 +55,12 @@ const answered = (run: Run, type: string) =>
 
 const isFinal = (run: Run, call: Call) => call.atMs >= run.requests.at(-1)!.atMs
 
+function clockClue(run: Run, untilMs: number) {
+  const fault = run.faults.find(({ kind, atMs }) => kind === 'clock' && atMs <= untilMs)
+  if (fault?.kind !== 'clock') return ''
+  return `; ${fault.machine}'s clock ${fault.byMs < 0 ? 'lost' : 'gained'} ${Math.abs(fault.byMs) / 1000} s`
+}
+
 export const rules: Rules = {
   causal(run) {
     const reads = answered(run, 'read')
@@ -70,7 +76,10 @@ export const rules: Rules = {
       for (const [index, text] of texts.entries()) {
         const cause = texts.slice(index + 1).find(other => known.get(text)?.has(other))
         if (cause)
-          return { atMs: endMs, text: `"${text}" was written after seeing "${cause}", but ${to} shows it first` }
+          return {
+            atMs: endMs,
+            text: `"${text}" was written after seeing "${cause}", but ${to} shows it first${clockClue(run, endMs!)}`,
+          }
       }
     }
   },

@@ -34,10 +34,14 @@ export const rules: Rules = {
   kept(run) {
     const done = accesses(run).filter(({ outcome }) => outcome === 'ok')
     for (const read of done.filter(({ type }) => type === 'read'))
-      for (const { from, body } of done.filter(({ type, endMs }) => type === 'write' && endMs! < read.atMs)) {
+      for (const { from, body, atMs } of done.filter(({ type, endMs }) => type === 'write' && endMs! < read.atMs)) {
         const word = body.text.split(' ').at(-1)
-        if (!read.answer.text.includes(word))
-          return { atMs: read.endMs, text: `${from}'s "${word}" was confirmed, but it is gone from the text` }
+        if (read.answer.text.includes(word)) continue
+        const other = done.find(call => call.body.text === read.answer.text && call.endMs! > atMs)
+        const fate = other
+          ? `${other.from} (token ${other.body.token}) never saw it and wrote "${other.body.text}"`
+          : 'it is gone from the text'
+        return { atMs: read.endMs, text: `${from}'s "${word}" (token ${body.token}) was confirmed, but ${fate}` }
       }
   },
 

@@ -9,7 +9,7 @@ task: |
 
   Alice stands in for the election timer. She calls campaign { term } on a server, which answers { leader: true } if it has won that term, and { leader: false } otherwise. Terms are positive integers. Several servers can get the same term, or an old one, but no server gets a term twice. The messages between the servers are yours to change.
 
-  A campaign must win within 5 s if its term is higher than that of every other so far, and nothing goes wrong meanwhile, except that one other server may be down or cut off.
+  A campaign must win within 5 s if its term is higher than that of every other campaign so far, and nothing goes wrong meanwhile, except that one other server may be down or cut off.
 
   What can go wrong:
   - Any server can crash at any moment. If it restarts, it has only what machine.disk.sync() had finished saving.

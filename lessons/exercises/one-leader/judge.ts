@@ -84,11 +84,17 @@ const victimsOf = (fault: Fault) =>
 
 export const rules: Rules = {
   one(run) {
-    const leaders = new Map<number, string>()
-    for (const { data, atMs } of run.notes.filter(({ type }) => type === 'won')) {
-      if (leaders.has(data.term))
-        return { atMs, text: `${leaders.get(data.term)} and ${data.server} have both won term ${data.term}` }
-      leaders.set(data.term, data.server)
+    const wins = run.notes.filter(({ type }) => type === 'won')
+    for (const win of wins) {
+      const { server, term } = win.data
+      const first = wins.find(({ data }) => data.term === term)!
+      if (first === win) continue
+      const startMs = run.requests.find(({ body }) => body.term === term)!.atMs
+      const restart = run.faults.find(
+        ({ kind, atMs, endMs }) => kind === 'crash' && atMs >= startMs && endMs < win.atMs,
+      )
+      const clue = restart ? `; ${victimsOf(restart)[0]} crashed and restarted during the voting` : ''
+      return { atMs: win.atMs, text: `${first.data.server} and ${server} have both won term ${term}${clue}` }
     }
   },
 
