@@ -5,7 +5,7 @@ after: fallacies/homogeneous
 minutes: 10
 
 task: |
-  You run v1 of a profile service. Alice calls move { city }. Store the city in her profile, change nothing else, and answer { theme } within 3 s. Her screen can only show "light" or "dark", so answer "light" for any other theme.
+  You run v1 of a profile service. Alice calls move { city }. Store the city in her profile, change nothing else, and then answer { theme } within 3 s. Her screen can only show "light" or "dark", so answer "light" for any other theme.
 
   The machine "db" takes load {} and answers { profile }. It also takes save { profile }, which replaces the whole profile, and answers {}. To v1, a profile is { name, theme, address: { street, city } }, all strings.
 
@@ -35,7 +35,7 @@ rules:
 starter: { breaks: kept }
 
 story:
-  call move: "{from} tells {to} that she moves to {city}"
+  call move: "{from} tells {to} that she is moving to {city}"
   call set: "{from} uses {to} to set {path} to {value}"
   call unset: "{from} uses {to} to remove {path}"
   call load: "{from} loads the profile"

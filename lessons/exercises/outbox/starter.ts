@@ -6,7 +6,8 @@ export default function shop(machine: Machine<Messages>) {
     while (true) {
       try {
         return await machine.call(to, type, body)
-      } catch {
+      } catch (error) {
+        if (error.code !== 'timeout') throw error
         // No answer. A repeat does no harm, so try again.
       }
     }
