@@ -1,5 +1,4 @@
 import { blankLine, type Line, line, plainText, truncate } from '../line.ts'
-import { sanitizeLine } from '../plain.ts'
 import type { Context } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { drawMap } from '../stage/map.ts'
@@ -8,28 +7,16 @@ import { placeCards, roomIn } from '../stage/place-cards.ts'
 import { drawTimeline } from '../stage/stage.ts'
 import { drawStory, readStory, type StoryView } from '../stage/story-rows.ts'
 import type { Theme } from '../theme.ts'
+import { drawCode } from './code-rows.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { type Playback, timeUs } from './playback.ts'
 import { lanesOfReplay, mapOfReplay, storyOfReplay } from './replay-views.ts'
 
-/** The learner's code around a line, without the indentation that all of it shares. */
-const drawCode = (text: string, at: number, width: number, height: number, theme: Theme): Line[] => {
-  const first = Math.max(1, at - Math.floor(height / 2))
-  const rows = text
-    .split('\n')
-    .slice(first - 1, first - 1 + height)
-    .map(row => sanitizeLine(row.slice(0, 300).replaceAll('\t', '  ')))
-  const indent = Math.min(...rows.map(row => row.search(/\S/)).filter(column => column >= 0))
-  return rows.map((row, index) => {
-    const isCurrent = first + index === at
-    const margin = `${isCurrent ? theme.glyph.now : ' '}${`${first + index}`.padStart(3)} `
-    return truncate(line(margin + row.slice(indent), isCurrent ? 'accent' : 'old'), width, theme)
-  })
-}
+const LEAST_STORY_ROWS = 4
 
 const titleOf = ({ earlier, chosen }: ExerciseState, { replay }: Playback): string => {
   if (earlier.length > 0) return 'the run with your faults'
-  if (replay.rule === null) return 'a bad day that it survives'
+  if (replay.rule === null) return replay.plan.faults.length > 0 ? 'a bad day that it survives' : 'a run that it passes'
   return chosen === 0 ? 'the smallest run that breaks it' : 'another run that breaks it'
 }
 
@@ -57,7 +44,9 @@ export const exerciseStage = (state: ExerciseState, { size, theme }: Context): L
   const { rows, stageColumns: width, wide } = layoutOf(size)
   if (playback === null) {
     const { slip } = attempt.verdict
-    return slip?.line && slip.file === assignment.file ? drawCode(attempt.text, slip.line, width, 9, theme) : []
+    return slip?.line && slip.file === assignment.file
+      ? drawCode(attempt.text, slip.line, width, 9, theme).slice(0, rows)
+      : []
   }
   const { replay, position } = playback
   if (theme.isRead) return readStory(storyOf(state, playback, Infinity), theme)
@@ -74,12 +63,17 @@ export const exerciseStage = (state: ExerciseState, { size, theme }: Context): L
   const needed = Math.max(5, 3 * levels(map.cards) + 1, levels(map.people) > 1 ? 7 : 0)
   const mapRows = Math.min(wide ? needed + 4 : needed, Math.ceil(rows / 2))
   const codeRows = wide ? 7 : rows - mapRows > 10 ? 3 : 1
-  const storyRows = rows - mapRows - codeRows - 1
   const at = replay.steps.findLast((step, index) => index <= position && step.line !== null)?.line
+  const code = at ? drawCode(attempt.text, at, width, codeRows, theme).slice(0, rows - LEAST_STORY_ROWS) : []
+  // A long line of code takes the blank row first, then rows of the story, and finally the place of the map.
+  const overflows = code.length > codeRows
+  const rowsLeft = rows - Math.max(code.length, codeRows + 1)
+  const hasMap = !overflows || rowsLeft - mapRows >= LEAST_STORY_ROWS
+  const storyRows = hasMap ? rowsLeft - mapRows : rowsLeft
   return [
-    ...drawFittedMap(map, width, mapRows, theme),
+    ...(hasMap ? drawFittedMap(map, width, mapRows, theme) : []),
     ...drawStory(storyOf(state, playback, (width - 16) * Math.min(3, storyRows - 3)), width, storyRows, theme),
-    blankLine,
-    ...(at ? drawCode(attempt.text, at, width, codeRows, theme) : []),
+    ...(overflows ? [] : [blankLine]),
+    ...code,
   ]
 }

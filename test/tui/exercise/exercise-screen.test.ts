@@ -11,11 +11,11 @@ const [exercise] = course.exercises()
 const source = exercise.files.starter
 const failed = await runJob({ kind: 'judge', exercise, source, seed: 1, runs: 40 })
 
-const judged = (trial, { verdict = failed, runs = exercise.runs, isStarter = false } = {}) => {
+const judged = (trial, { verdict = failed, runs = exercise.runs, isStarter = false, text = source.text } = {}) => {
   const assignment = { exercise, file: source.file, seed: 1, runs }
   return trial
     .send({ type: 'exercise-opened', assignment })
-    .send({ type: 'exercise-judged', assignment, attempt: { version: 1, text: source.text, isStarter, verdict } })
+    .send({ type: 'exercise-judged', assignment, attempt: { version: 1, text, isStarter, verdict } })
 }
 
 const textOf = trial => trial.rows.join('\n')
@@ -25,6 +25,32 @@ it('a small screen shows the verdict and the run in turn', () => {
   expect(textOf(trial)).toContain('✗ No order is charged twice')
   expect(textOf(trial.press('tab').play())).toMatch(/took \$60[\s\S]*▸.*charged twice[\s\S]*machine.call/)
   expect(textOf(trial.press('t'))).toContain('Tip 1 of 3')
+})
+
+it.each([
+  [60, 18],
+  [80, 24],
+  [120, 40],
+])('wraps the current line of code at %i x %i', (columns, rows) => {
+  const slip = { file: source.file, line: 9, text: 'Syntax error.' }
+  for (const verdict of [failed, { ...failed, status: 'unusable', replays: [], slip }])
+    for (const length of [20, 60, 150, 400]) {
+      const text = source.text.replace('500 })', `500 }) // ${'Z'.repeat(length)}`)
+      const trial = judged(new Trial(course, { columns, rows }), { text, verdict })
+      if (columns === 60) trial.press('tab')
+      if (verdict === failed) expect(textOf(trial.play())).toMatch(/▸.*charged twice/)
+      if (verdict === failed || columns > 60) expect(textOf(trial).match(/Z/g)).toHaveLength(length)
+    }
+})
+
+it('calls a passing run a bad day only if it has faults', () => {
+  const [replay] = failed.replays
+  const screenWith = faults => {
+    const replays = [{ ...replay, rule: null, plan: { ...replay.plan, faults } }]
+    return textOf(judged(new Trial(course), { verdict: { ...failed, status: 'passed', replays } }))
+  }
+  expect(screenWith(replay.plan.faults)).toContain('a bad day that it survives')
+  expect(screenWith([])).toContain('a run that it passes')
 })
 
 it('draws in ASCII', () => {

@@ -1,0 +1,34 @@
+import { type Line, line, plainText, truncate } from '../line.ts'
+import { sanitizeLine } from '../plain.ts'
+import type { Theme } from '../theme.ts'
+import { wrap } from '../wrap.ts'
+
+/** More characters than the stage can show. A minified file may be a single line of 1 MB. */
+const LONGEST_LINE = 10_000
+
+/**
+ * The learner's code around line `at`, without the indentation that all of it shares. That line is wrapped: it displaces its
+ * neighbours first, and exceeds `height` if that is not enough.
+ */
+export const drawCode = (text: string, at: number, width: number, height: number, theme: Theme): Line[] => {
+  const first = Math.max(1, at - Math.floor(height / 2))
+  const rows = text
+    .split(/\r?\n/)
+    .slice(first - 1, first - 1 + height)
+    .map(row => sanitizeLine(row.slice(0, LONGEST_LINE).replaceAll('\t', '  ')))
+  const indent = Math.min(...rows.map(row => row.search(/\S/)).filter(column => column >= 0))
+  const margin = (mark: string, number: number): string => `${mark}${`${number}`.padStart(3)} `
+
+  const code = rows[at - first]?.slice(indent) ?? ''
+  const lead = margin(theme.glyph.now, at) + ' '.repeat(Math.min(code.length - code.trimStart().length, width / 4))
+  const current = wrap(code.trim(), width - lead.length, Infinity).map((part, index) =>
+    line((index === 0 ? lead : ' '.repeat(lead.length)) + plainText(part), 'accent'),
+  )
+
+  const others = rows.map((row, index) =>
+    truncate(line(margin(' ', first + index) + row.slice(indent), 'old'), width, theme),
+  )
+  const spare = Math.max(0, height - current.length)
+  const above = others.slice(Math.max(0, at - first - Math.ceil(spare / 2)), at - first)
+  return [...above, ...current, ...others.slice(at - first + 1).slice(0, spare - above.length)]
+}
