@@ -14,7 +14,7 @@ export const main = async ([out]: readonly string[]): Promise<void> => {
   terminal.send('\r')
   await terminal.until('n another run')
   terminal.send('\r ')
-  await terminal.until(/▸.*Alice sends/)
+  await terminal.until(/▸.*sends order/)
   const title = 'netsplit: a retry charges twice, until the code is given an idempotency key'
   const svg = await film(terminal, title, /▸.*Every rule holds/, async pause => {
     await terminal.until(/▸.*charged twice/)

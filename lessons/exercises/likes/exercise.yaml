@@ -7,7 +7,7 @@ minutes: 15
 task: |
   n1, n2 and n3 all run this file. Together they count the likes of one video.
 
-  Users call like {} (answer {}) and count {} (answer { likes }). Every like counts, even from the same user. Answer within 100 ms, also during a partition. The messages between the servers are yours to change.
+  Users call like {} (answer {}) and count {} (answer { likes }). Every like counts, even from the same user or at the same moment. Answer within 100 ms, also during a partition. The messages between the servers are yours to change.
 
   A server's count may lag, but it includes the likes that this server took, never goes down and is never too high. After 3 s without a like or a fault, it must be exact.
 

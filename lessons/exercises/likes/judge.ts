@@ -41,8 +41,15 @@ function overtaking(random: Random): Day {
   }
 }
 
+/** Everybody likes the video at one server at once. It finds timestamps that are used as ids. */
+function burst(random: Random): Day {
+  const like = request(random.int(0, 2), 'like')
+  return { requests: USERS.map(by => ({ ...like, by })), finalRequests }
+}
+
 export function day(random: Random): Day {
   if (random.chance(0.15)) return overtaking(random)
+  if (random.chance(0.09)) return burst(random)
   const spreadMs = random.pick([0, 200, 2500])
   const requests = Array.from({ length: random.int(2, 8) }, () =>
     request(random.int(0, 2), random.pick(['like', 'like', 'count']), random.int(0, spreadMs)),

@@ -13,7 +13,7 @@ task: |
 
   - A save must be on the primary and answered within 1 s.
   - A load must be at least as new as the replica was when it began.
-  - A load may take 100 ms if the replica has all that this user has saved or seen, and 10 s otherwise.
+  - A load must be answered within 100 ms if the replica has all that this user has saved or seen, and within 10 s otherwise.
 
   What can go wrong: updates reach the replica up to 5 s late. Nothing is lost, and nothing crashes.
 

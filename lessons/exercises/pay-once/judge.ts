@@ -17,6 +17,9 @@ export function day(random: Random): Day {
     const after = random.pick(['send', 'send', 'answer', 'write', 'sync'] as const)
     faults.push({ kind: 'crash', machine: 'shop', after, chance: 0.5, times: 2, forMs: random.int(20, 600) })
   }
+  // A longer outage catches a shop that is more patient. A single order keeps the run short.
+  if (random.chance(0.06))
+    return { requests: requests.slice(0, 1), faults: [{ kind: 'cut', machines: ['bank'], forMs: 16_000 }] }
   return { requests, faults }
 }
 
@@ -38,6 +41,13 @@ export const rules: Rules = {
   },
 
   paid(run) {
+    // A false confirmation counts even if it is lost, or the customer has stopped waiting for it.
+    for (const { kind, type, to, body, atMs } of run.messages) {
+      if (kind !== 'answer' || type !== 'buy' || body?.paid !== true) continue
+      const orders = run.requests.filter(order => order.by === to && order.atMs <= atMs)
+      if (orders.length > 0 && orders.every(order => chargesFor(run, order, atMs) === 0))
+        return { atMs, text: `${orders.map(order => order.body.order).join(' or ')} is confirmed, but not paid` }
+    }
     for (const order of run.requests) {
       const atMs = order.endMs
       if (atMs === null) continue

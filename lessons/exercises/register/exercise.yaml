@@ -59,6 +59,6 @@ tips:
 reasons: |
   This is the ABD algorithm, named after Attiya, Bar-Noy and Dolev, in its form for several writers. Every operation asks a majority for the newest version, and then stores a version on a majority.
 
-  Majorities overlap, so an operation sees everything that finished before it began. That includes reads, because they write back what they return.
+  Majorities overlap, so an operation sees everything that finished before it began. That includes reads, because they write back what they return. Versions are counters because real clocks disagree: with timestamps, a later write could lose to an earlier one.
 
   A machine only ever replaces its copy with a newer one, so late and duplicated messages do no harm, and lost ones can be sent again. No leader and no consensus are needed. Compare-and-set would need consensus.

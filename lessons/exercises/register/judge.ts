@@ -83,6 +83,26 @@ function comeback(random: Random): Day {
   }
 }
 
+/** A long cut in the middle of a write. It finds machines that give up and refuse a write that has had an effect. */
+function abandonedWrite(random: Random): Day {
+  const writer = random.pick(SERVERS)
+  return {
+    requests: [request('alice', writer, 0, 1)],
+    faults: [{ kind: 'cut', machines: [writer], atMs: random.int(18, 36), forMs: 16_000 }],
+    finalRequests: [request('bob', writer, 0)],
+  }
+}
+
+/** A write starts during a read on the same machine, and gets stuck. It finds reads that return a newer value than they wrote back. */
+function overtakenRead(random: Random): Day {
+  const writer = random.pick(SERVERS)
+  const others = SERVERS.filter(id => id !== writer)
+  return {
+    requests: [request('bob', writer, 0), request('alice', writer, 12, 1), request('bob', random.pick(others), 20)],
+    faults: [{ kind: 'delay', from: [writer], to: others, atMs: 25, untilMs: 200, byMs: 800 }],
+  }
+}
+
 function request(by: string, to: string, atMs: number, value?: number, timeoutMs = PATIENCE_MS): Request {
   return { by, type: value === undefined ? 'read' : 'write', body: { to, value, timeoutMs }, atMs }
 }
@@ -92,7 +112,20 @@ function reads(random: Random, by: string, atMs: number): Request[] {
 }
 
 export const day = (random: Random): Day =>
-  random.pick([busyDay, busyDay, racingWrites, racingWrites, stuckWrite, isolatedWriter, comeback, comeback])(random)
+  random.pick([
+    busyDay,
+    busyDay,
+    racingWrites,
+    racingWrites,
+    racingWrites,
+    racingWrites,
+    stuckWrite,
+    isolatedWriter,
+    comeback,
+    comeback,
+    abandonedWrite,
+    overtakenRead,
+  ])(random)
 
 export const rules: Rules = {
   linearizable: run =>

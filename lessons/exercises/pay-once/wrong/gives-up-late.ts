@@ -1,0 +1,19 @@
+// breaks: paid
+// Confirms after ten attempts, when the customer has already stopped waiting.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+export default function shop(machine: Machine<Messages>) {
+  machine.on('buy', async ({ order, customer, amount }) => {
+    for (let attempt = 0; attempt < 10; attempt++) {
+      try {
+        const charge = { customer, amount, key: order }
+        await machine.call('bank', 'charge', charge)
+        return { paid: true }
+      } catch {
+        // No answer. Try again.
+      }
+    }
+    return { paid: true }
+  })
+}

@@ -1,0 +1,50 @@
+// breaks: linearizable
+// Refuses after five attempts, even if the write has already been stored somewhere.
+import type { Messages } from './messages'
+import type { Machine } from './netsplit'
+
+type Copy = { count: number; writer: string; value: number | null }
+
+function isNewer(a: Copy, b: Copy) {
+  return a.count === b.count ? a.writer > b.writer : a.count > b.count
+}
+
+export default function register(machine: Machine<Messages>) {
+  let copy: Copy = { count: 0, writer: '', value: null }
+
+  function keep(other: Copy) {
+    if (isNewer(other, copy)) copy = other
+    machine.show(copy.value)
+  }
+
+  // This machine and either of its peers are a majority.
+  async function askPeer(type: string, body: object) {
+    const ask = (to: string) => machine.call(to, type, body)
+    for (let attempt = 0; attempt < 5; attempt++) {
+      try {
+        return await Promise.any(machine.peers.map(ask))
+      } catch {
+        // Neither has answered. Both messages are safe to repeat.
+      }
+    }
+    throw machine.refuse('cut-off')
+  }
+
+  machine.on('query', () => copy)
+  machine.on('store', keep)
+
+  machine.on('write', async ({ value }) => {
+    keep(await askPeer('query', {}))
+    // No await between reading the count and raising it: it is unique.
+    keep({ count: copy.count + 1, writer: machine.id, value })
+    await askPeer('store', copy)
+    return {}
+  })
+
+  machine.on('read', async () => {
+    keep(await askPeer('query', {}))
+    const found = copy
+    await askPeer('store', found)
+    return { value: found.value }
+  })
+}
