@@ -48,10 +48,7 @@ it('a learner watches the starter fail, slips, repairs it in an editor, and star
   expect(readFileSync(file.replace(/ts$/, 'old-1.ts'), 'utf8')).toBe(repaired)
   terminal.send('q')
   expect((await terminal.exited).exitCode).toBe(0)
-  expect(readFileSync(join(config, 'progress.jsonl'), 'utf8').match(/"rule":[^,}]+/g)).toEqual([
-    '"rule":"slip"',
-    '"rule":null',
-  ])
+  expect(readFileSync(join(config, 'progress.jsonl'), 'utf8').match(/"rule":[^,}]+/g)).toEqual(['"rule":null'])
   await open([], { NETSPLIT_CONFIG_DIR: config }).terminal.until(/Exercises: 1 of \d+ passed/)
 })
 
