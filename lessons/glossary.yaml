@@ -892,7 +892,7 @@ entries:
     term: transaction
     says: A group of reads and writes that commits as a whole or not at all.
     see: [acid, two-phase-commit]
-  - id: truetime
+  - id: true-time
     term: TrueTime
     says: The clock service behind Google's Spanner. It returns an interval that contains the true time, and keeps it narrow with GPS and atomic clocks.
     see: [commit-wait]

@@ -88,3 +88,31 @@ items:
         why: The order "Bob reads 0, Alice writes, Bob reads 1" explains it, although it does not follow real time.
       - say: Only eventual consistency
         why: Bob never goes back to an older value, so stronger models allow this run, too.
+  - id: own-post
+    kind: single
+    stem: "You post, reload, and your post is missing: another replica answered. What gives you the session guarantee \"read your writes\"?"
+    misconceptions: [copies-soon-agree]
+    options:
+      - say: Reading from the nearest replica
+        why: The nearest replica need not be the one that took your post.
+      - say: Waiting a second before reading
+        why: That usually works, but replication has no deadline.
+      - say: Staying with the same replica
+        right: true
+        why: The replica that took your post has it. If you have to move, the new one must catch up first.
+      - say: Syncing more often
+        why: That shortens the lag, but a read can still arrive first.
+  - id: what-to-build
+    kind: single
+    stem: "\"We need 99.99 % uptime, so CAP tells us to build an AP system.\" What does CAP really say about that target?"
+    misconceptions: [up-means-available]
+    options:
+      - say: It takes an AP system.
+        why: A CP system can reach it, if partitions are rare or users can reach the majority side.
+      - say: Nothing either way.
+        right: true
+        why: CAP only rules out linearizable answers from every node during a partition. Uptime depends on what fails, and how often.
+      - say: It takes CA.
+        why: No design can rule out partitions.
+      - say: Any AP system meets it.
+        why: An AP system can still be down because of crashes, overload or a bad release.

@@ -58,3 +58,17 @@ items:
       - say: Yes, if a majority ever stores her entry.
         why: An entry of an earlier term can be erased even though a majority has it.
         misconception: majority-means-committed
+  - id: paxos-leader
+    kind: single
+    stem: Unlike Raft, Paxos lets a node lead even if it has missed committed entries. How do those entries survive?
+    misconceptions: [partition-means-split-brain]
+    options:
+      - say: The old leader hands them over.
+        why: The old leader may be dead, and consensus has to work without it.
+      - say: The clients send them all again.
+        why: A client that has its OK does not retry.
+      - say: It learns them from a majority.
+        right: true
+        why: A majority accepted each of them, and any two majorities overlap. The new leader asks before it proposes anything.
+      - say: It waits for every node's log.
+        why: Then one dead node would stop the cluster. A majority is enough.
