@@ -12,12 +12,18 @@ all-can-switch-at-once:
 an-answer-is-complete:
   belief: If a service answers, its answer is complete.
   fact: A machine that stands in for another one tells what it knows, and that may be only a part.
+backoff-spreads-clients:
+  belief: Exponential backoff keeps clients from retrying at the same moment.
+  fact: Clients that fail together wait equally long and return together, unless you add jitter.
 bandwidth-shortens-the-trip:
   belief: With more bandwidth every call is faster.
   fact: More data fits through at once, but the way there and back takes as long as before.
 basically-available-is-available:
   belief: A basically available service answers every request.
   fact: It promises that a failure costs a part of the page or some customers, and not everything.
+blockchains-count-nodes:
+  belief: In a public blockchain, each node has one vote.
+  fact: Anybody can invent nodes, so influence depends on something scarce, such as computing power or stake.
 both-ends-have-the-same-version:
   belief: Both ends are ours, so they have the same version.
   fact: During every update, old and new versions run side by side.
@@ -33,6 +39,9 @@ checksums-find-what-is-missing:
 choose-acid-or-base:
   belief: A company has to choose between ACID and BASE.
   fact: Each request can be treated in its own way, by what an apology would cost.
+clean-canary-means-safe:
+  belief: If the canary shows no errors, the release is safe.
+  fact: A canary misses faults that need more load or more time than it was given.
 clocks-only-go-forward:
   belief: On one machine, a later event has a later time.
   fact: The time of day can jump back, at a leap second or when the clock is corrected.
@@ -225,6 +234,9 @@ retries-cost-nothing:
 retry-is-harmless:
   belief: You can send a request again until it works.
   fact: The first request may have done its work, and then the work is done twice.
+rollback-undoes-everything:
+  belief: Rolling back a release undoes what it did.
+  fact: It brings back the old code, but the data that the new code wrote stays.
 running-machines-lose-nothing:
   belief: A machine that is up does not lose anything.
   fact: It can drop messages while its heartbeats go on.
@@ -264,6 +276,9 @@ timeouts-end-a-promise:
 timing-bugs-are-luck:
   belief: Timing bugs are bad luck and cannot be reproduced.
   fact: Injected faults provoke them, and a simulation repeats them from a seed.
+traces-explain-everything:
+  belief: A trace shows why a request was slow.
+  fact: It shows which step was slow, and a profile shows which code in that step used the time.
 traffic-inside-the-cloud-is-free:
   belief: The cloud bills only what goes out to the Internet.
   fact: Some clouds also bill what goes from one zone to another, even on both sides.
