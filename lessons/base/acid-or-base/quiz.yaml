@@ -69,6 +69,7 @@ items:
   - id: outgrown
     kind: single
     stem: A ledger has outgrown the biggest machine, and is split over ten. What happens to ACID transfers between them?
+    misconceptions: [consistency-costs-nothing-without-a-cut]
     options:
       - say: They become impossible
         why: ACID databases can scale out. The machines agree on each commit that spans them.
@@ -79,4 +80,4 @@ items:
       - say: They take longer to commit
         right: true
         why: Scaling out keeps ACID, but the machines involved have to coordinate.
-  - { id: stale-but-safe-run, kind: run, prediction: stale-but-safe }
+  - { id: stale-but-safe-run, kind: run, prediction: stale-but-safe, misconceptions: [committed-means-everywhere] }

@@ -77,4 +77,4 @@ items:
       - say: They may be on the shard
         right: true
         why: The stand-in never had them. When the node is back, the cart is whole again.
-  - { id: two-failures-run, kind: run, prediction: two-failures }
+  - { id: two-failures-run, kind: run, prediction: two-failures, misconceptions: [basically-available-is-available] }

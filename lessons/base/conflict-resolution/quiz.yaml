@@ -70,6 +70,7 @@ items:
   - id: vectors
     kind: multiple
     stem: A cart has the version vector Oslo 2, Rome 1. Which of these versions conflict with it?
+    misconceptions: [earlier-means-known]
     options:
       - say: Oslo 1, Rome 3
         right: true

@@ -62,6 +62,7 @@ items:
   - id: which-tool
     kind: single
     stem: Traces show that one service computes for 900 ms of each request, without calling anybody. What tells you why?
+    misconceptions: [traces-explain-everything]
     options:
       - { say: A profile of it, right: true, why: Profiling shows where the code spends its time. }
       - { say: A metric of its latency, why: "A metric shows how slow it is and since when, but not which code is slow." }

@@ -69,7 +69,7 @@ items:
       - say: Under any kind of load.
         why: Starting again takes time, too, and it keeps the server busy.
         misconception: optimistic-is-faster
-  - { id: both-sides, kind: run, prediction: both-sides }
+  - { id: both-sides, kind: run, prediction: both-sides, misconceptions: [merging-keeps-the-rules] }
   - id: deterministic
     kind: multiple
     stem: Three replicas each run the same commands in the same order. Which commands can make them differ?

@@ -68,10 +68,11 @@ items:
       - say: They carry on exactly as before
         why: A clock begins to drift as soon as it is set, and the machine has to allow for that.
         misconception: synchronised-means-equal
-  - { id: equally-wrong, kind: run, prediction: equally-wrong }
+  - { id: equally-wrong, kind: run, prediction: equally-wrong, misconceptions: [wrong-clocks-tell-nothing] }
   - id: skew-spoils
     kind: multiple
     stem: One server's clock is 5 s behind. What can go wrong?
+    misconceptions: [synchronised-means-equal]
     options:
       - { say: Its cache expires late, right: true, why: Its cache reaches an expiry time set by another machine 5 s late. }
       - { say: It misses fresh writes, right: true, why: A read "up to now" skips writes that seem to be in the future. }

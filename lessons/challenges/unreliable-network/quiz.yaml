@@ -82,6 +82,7 @@ items:
   - id: retry-waves
     kind: single
     stem: A thousand phones time out at the same moment. Their retries hit the server in bursts, 1, 3 and 7 s later. What is missing?
+    misconceptions: [backoff-spreads-clients]
     options:
       - { say: Exponential backoff, why: "The waits already double: 1, 2 and 4 s. But they are the same for every phone." }
       - { say: Jitter on each wait, right: true, why: Random waits spread the retries out. }

@@ -98,6 +98,7 @@ items:
   - id: fail-stop
     kind: multiple
     stem: A server has not answered a heartbeat for a minute. What do you know for certain?
+    misconceptions: [crashes-are-noticed]
     options:
       - say: It has stopped running.
         why: That would need fail-stop. On a real network it may be behind a partition.

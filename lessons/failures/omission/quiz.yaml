@@ -64,6 +64,7 @@ items:
   - id: when-to-ack
     kind: single
     stem: A message queue redelivers whatever is not acknowledged. Your worker may crash at any time. How do you book each sale exactly once?
+    misconceptions: [only-networks-lose-messages]
     options:
       - say: Ack, then book it.
         why: A crash in between loses the sale.

@@ -81,6 +81,7 @@ items:
   - id: causes
     kind: multiple
     stem: Two groups of healthy machines cannot reach each other. What can cause that?
+    misconceptions: [good-networks-lose-nothing]
     options:
       - say: A failed router
         right: true

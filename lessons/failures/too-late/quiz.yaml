@@ -70,6 +70,7 @@ items:
   - id: flapping
     kind: single
     stem: A busy server misses one health check and is removed. Idle, it passes and is put back. This repeats all day. What reduces the flapping?
+    misconceptions: [the-right-timeout-is-never-wrong]
     options:
       - say: A shorter timeout for the check
         why: Then it is removed even sooner.

@@ -2,6 +2,7 @@ items:
   - id: total-wait
     kind: estimate
     stem: A client waits 1 s before its first retry and doubles the wait, up to a cap of 8 s. Without jitter, how long does it wait in all over six retries?
+    misconceptions: [retries-cost-nothing]
     unit: seconds
     answer: 31
     within: 1.1
@@ -11,6 +12,7 @@ items:
   - id: no-jitter
     kind: line
     stem: After a long outage, these clients all retry exactly 30 s apart. Which line removes their jitter?
+    misconceptions: [backoff-spreads-clients]
     language: ts
     code: |
       async function pause(attempt) {
