@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { checkLessons } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
+import { textsOf } from '../../src/course/lesson/prose.ts'
+import { takesWholeWidth } from '../../src/course/lesson/takeaway.ts'
 import { namesIn } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
@@ -46,6 +48,40 @@ describe('the course', () => {
   it('has questions of every kind', () => {
     const all = new Set(lessons.flatMap(kinds))
     expect([...all].sort()).toEqual(['estimate', 'line', 'multiple', 'order', 'run', 'single'])
+  })
+
+  it('ends every lesson but the game day with a puzzle', () => {
+    const without = lessons.filter(({ pages }) => pages.at(-1)?.task.kind !== 'puzzle')
+    expect(without.map(({ id }) => id)).toEqual(['onward/game-day'])
+  })
+
+  it('sums up every lesson with code or a table', () => {
+    expect(lessons.filter(({ pages }) => !pages.some(takesWholeWidth)).map(({ id }) => id)).toEqual([])
+  })
+
+  it("names the lab's keys for no goal but the first of a lesson", () => {
+    const named = lessons.flatMap(({ id, pages }) =>
+      pages
+        .filter(({ task }) => task.kind === 'goal')
+        .slice(1)
+        .flatMap(({ title, blocks, keys }) =>
+          blocks
+            .flatMap(textsOf)
+            .flat()
+            .filter(({ style, text }) => style !== undefined && keys.includes(text))
+            .map(({ text }) => `${id}, "${title}": ${text}`),
+        ),
+    )
+    expect(named).toEqual([])
+  })
+
+  it('cites lessons by their present titles', () => {
+    const cited = lessons
+      .flatMap(({ pages }) => pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
+      .flatMap(textsOf)
+      .map(inlines => inlines.map(({ text }) => text).join(''))
+      .flatMap(text => [...text.matchAll(/lesson "([^"]+)"/g)].map(([, title]) => title))
+    expect(cited.filter(title => !lessons.some(lesson => lesson.title === title))).toEqual([])
   })
 
   it('ties every question to the misconceptions that it is about', () => {
