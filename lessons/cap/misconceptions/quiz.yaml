@@ -78,6 +78,7 @@ items:
   - id: strongest-model
     kind: single
     stem: Alice changes x from 0 to 1 and gets an OK. Then Bob reads 0, and later 1. What is the strongest model that allows this?
+    misconceptions: [pick-two-of-three]
     options:
       - say: Linearizability
         why: Bob's first read began after Alice's OK, so it would have to return 1.

@@ -99,6 +99,7 @@ items:
   - id: fallback-fits
     kind: single
     stem: A service is down. For which call is its last known answer a safe fallback?
+    misconceptions: [an-answer-is-complete]
     options:
       - say: Reserving a seat
         why: An old confirmation reserves nothing, so the seat may be sold twice.
