@@ -169,7 +169,7 @@ goals:
   - id: calm
     say: Keep n1 in office
     steps:
-      - { say: n3 was deaf and is back, when: did heal and calm and n3 is follower }
+      - { say: n3 is back as a follower, when: did heal and calm and n3 is follower }
       - {
           say: "n1 still leads in term 1",
           when: n1 is leader and measure term of n1 = 1,

@@ -22,7 +22,7 @@ items:
     misconceptions: [one-way-cuts-lose-writes]
     options:
       - say: Confirmed writes are lost.
-        why: A write has three replicas, and a new leader needs three votes. One machine is in both groups and knows the write.
+        why: A confirmed write is on three machines, and a new leader needs three votes. One voter has the write, and rejects a candidate that lacks it.
         misconception: one-way-cuts-lose-writes
       - say: All writes stall.
         right: true
@@ -74,7 +74,7 @@ items:
         why: This is how long nothing was heard. The time is right.
       - line: 8
         right: true
-        why: It should say whether I reach the peer, but says whether I hear it. The peer would have to say that it heard me.
+        why: It only tests whether we hear the peer. To know that we reach it, we need a reply to one of our own messages.
         misconception: hearing-means-being-heard
   - id: deaf-order
     kind: order
@@ -82,7 +82,7 @@ items:
     misconceptions: [hearing-means-being-heard]
     steps:
       - say: It hears no heartbeats.
-        why: Nobody notices that yet.
+        why: This comes first, because a follower that hears heartbeats calls no election.
       - say: It asks for votes.
         why: It hears no leader, and thinks that there is none.
       - say: Its call reaches the leader.

@@ -148,7 +148,7 @@ predictions:
         why: Nobody has noticed. For that the database would need a checksum.
         truth: bob.read fail
   - id: signed-majority
-    ask: Three machines sign all they say. Two of three decide, and do not wait for the third. s1 tells s2 and s3 different things. Alice sets the price to 100, Bob to 200. What happens?
+    ask: Three machines sign all they say. A write needs two votes, and nobody waits for the third. s1 tells s2 and s3 different things. Alice sets the price to 100, Bob to 200. What happens?
     run: { knobs: { store: votes-of-three }, do: "L@0 w@100 b@100", untilMs: 500 }
     options:
       - id: nothing-s2-and-s3-see-that-s1-lied
@@ -165,11 +165,11 @@ predictions:
         why: s1 and s2 were two of three, and so were s1 and s3.
         truth: see disagreement and alice.write ok and bob.write ok
   - id: four-signed
-    ask: Four replicas sign all they say, and three decide. The leader s1 tells different replicas different things. Alice sets the price to 100, Bob to 200. What happens?
+    ask: Four replicas sign all they say, and a write needs three votes. The leader s1 tells different replicas different things. Alice sets the price to 100, Bob to 200. What happens?
     run: { knobs: { store: votes }, do: "L@0 w@300 b@300", untilMs: 4000 }
     options:
       - say: Neither write is accepted
-        why: The three honest replicas are a quorum, and can replace a leader that stalls.
+        why: One of the two proposals still gets three votes.
         truth: not alice.write ok and not bob.write ok
       - say: Both writes succeed safely
         why: Two quorums share an honest replica, which votes only once.

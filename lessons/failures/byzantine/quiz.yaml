@@ -80,7 +80,7 @@ items:
     answer: 10
     within: 1
     misconceptions: [three-outvote-a-liar]
-    why: Each further liar takes three more machines. That makes 4, 7 and 10. Seven of ten decide, so two groups share four, and one of those is honest.
+    why: Each further liar takes three more machines. That makes 4, 7 and 10. A quorum is seven of ten, so any two share four machines, and one of those is honest.
     low: That is too few. With 9, two groups of six may share nobody but the three liars.
     high: That is more than needed. 10 are enough.
   - id: bft-cost

@@ -25,9 +25,9 @@ story:
   answered write: "{client} gets what she paid for"
   refused: "{client} gets a no: {reason}"
   rolled back: "{node} {drops|drop} {client}'s payment"
-  shop applied: "{client}'s payment is in block {index}"
+  shop applied: "The coin is spent in block {index}"
   shop re-org: "Reorg: the shop drops {depth} of its blocks"
-  shows its chain: Mallory shows a longer chain
+  shows its chain: Mallory publishes a longer chain
   acked-write-lost: ""
   refused-at-live-node: ""
   diverged: ""
@@ -85,7 +85,7 @@ predictions:
     options:
       - id: the-payment-stays-six-blocks-are-final
         say: The shop keeps the coin
-        why: Six is a habit, not a rule. A longer chain replaces six blocks as it replaces one.
+        why: She mines almost as fast as the others, so six blocks are too few to shake her off.
         truth: mallory.write ok and shop has coin="shop"
         misconceptions: [deep-payments-are-final]
       - id: the-shop-notices-and-keeps-the-bicycle

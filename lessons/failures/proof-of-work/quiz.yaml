@@ -63,9 +63,9 @@ items:
     misconceptions: [deep-payments-are-final]
     steps:
       - say: She pays the shop.
-        why: Her payment goes into the chain that everybody sees.
+        why: A payment has to be made before any block can confirm it.
       - say: It gets six confirmations.
-        why: The shop waits for them.
+        why: The shop delivers only after these confirmations.
       - say: The shop hands over the bicycle.
         why: Until then, she has to hide her chain.
       - say: She shows a longer chain.

@@ -45,7 +45,7 @@ cards:
   trains: ["platform {platform}", "queue {queue}"]
 cardSets:
   timeout: { app: [timeout, "{timeout}"] }
-words: { nothing: "1", no queue: "", unanswered: gives up }
+words: { nothing: "1", no queue: "", unanswered: gave up }
 story:
   asks read: "{client} asks for the platform"
   answered read: "{client} reads: platform {value}"
