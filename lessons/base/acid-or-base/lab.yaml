@@ -85,7 +85,6 @@ knobs:
   oversold:
     key: c
     label: if oversold
-    restarts: true
     values:
       ignored: { label: ignore }
       voucher: { label: voucher, set: { site.apologise: true } }
@@ -132,15 +131,15 @@ predictions:
       untilMs: 3000
     options:
       - id: "40-as-both-copies-said"
-        say: $40, with one withdrawal lost
+        say: $40
         why: Each replica knew of one withdrawal only. Now both know of two.
         truth: servers has account=40
       - id: "20"
-        say: -$20, with both applied
+        say: -$20
         why: "$100 minus $60 minus $60. Neither site checked whether there was enough for both."
         truth: servers has account=-20
       - id: "40-and-one-of-them-has-to-pay-back"
-        say: $40, with one reversed
+        say: $40, after a reversal
         why: The bank could ask for that, but nobody has told this database to reverse anything.
         truth: alice shows took="taken back" or bob shows took="taken back"
         misconceptions: [merging-keeps-the-rules]
@@ -182,6 +181,9 @@ goals:
           say: Alice or Bob gets a voucher,
           when: (alice shows took="taken back" or bob shows took="taken back") and servers has books=0,
         }
+    lost:
+      - when: city has books=-1 and knob oversold=ignored
+        because: The sites have merged their orders, and the shop ignored the missing book.
     tips:
       - Two books are sold, and there is one. Somebody has to hear of it.
       - The shop needs a rule for that, and can only apply it once the sites can talk again.

@@ -20,7 +20,7 @@ story:
   asks add: "{client} tries to sell a ticket"
   answered add: "{client} sells a ticket"
   refused add: "{client}'s share is empty"
-  asks txn: "{client} moves one from her share to his"
+  asks txn: "{client} starts to move the ticket"
   answered txn: "{client}'s move commits"
   refused txn: "{client} finds none to move"
   begins again: "Conflict: {client} retries"
@@ -32,7 +32,7 @@ story:
   refused-at-live-node: ""
 keys:
   w: { do: add(alice hers -1), label: Alice sells }
-  b: { do: add(bob his -1), label: Bob sells }
+  b: { do: add(bob his -1)@when(not bob.txn open), label: Bob sells, tells: A customer comes to Bob }
   g:
     do: 'txn(alice [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
     label: she gives one

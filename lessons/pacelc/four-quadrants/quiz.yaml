@@ -5,12 +5,12 @@ items:
     misconceptions: [consistent-in-a-cut-means-up-to-date]
     options:
       - say: PA/EL
-        why: Old pictures on a normal day are the EL. But changes have to wait in a partition, and that is PC.
+        why: Reading from the nearest replica is EL. But changes have to wait in a partition, and that is PC.
       - say: PC/EL
         right: true
         why: Changes wait during a partition (PC). On other days the nearest replica answers at once (EL).
       - say: PC/EC
-        why: The nearest replica may be old on a normal day, so this is not EC.
+        why: The nearest replica may be stale on a normal day, so this is not EC.
         misconception: consistent-in-a-cut-means-up-to-date
       - say: It depends on the product
         why: The labels say what a request gets. You know that here, whatever the product is called.

@@ -47,8 +47,8 @@ called: { eu1: customers, us1: customers }
 cards:
   store: ["{likes} likes"]
 cardSets:
-  logins: { store: ["login {logins}"] }
-  carts: { store: ["cart {carts}"] }
+  logins: { store: ["rev. {logins}"] }
+  carts: { store: ["rev. {carts}"] }
   balances: { store: ["${balances}"] }
 words: { nothing: "0", answered: OK ✓ }
 story:
@@ -180,7 +180,7 @@ predictions:
         why: A confirmed write is on all three replicas, and none is confirmed during the partition.
         truth: measure unserved of us2 = 0 and not see stale-read by us2
   - id: balances
-    ask: Berlin, Lisbon and Chicago each have a replica. A payment waits for one, and reading the balance for all three. While Chicago is isolated, what can customers elsewhere do?
+    ask: Berlin, Lisbon and Chicago each have a replica. A payment waits for one, and reading the balance for all three. While Chicago is isolated, can customers elsewhere pay, and see their balance?
     run: { knobs: { balances: one-all } }
     options:
       - say: Pay, and see the balance
