@@ -86,6 +86,7 @@ items:
   - id: bft-cost
     kind: multiple
     stem: You replace Raft with PBFT, and still want to survive one faulty replica. What do you have to expect?
+    misconceptions: [three-outvote-a-liar]
     options:
       - say: More replicas
         right: true

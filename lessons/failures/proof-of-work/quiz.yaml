@@ -75,6 +75,7 @@ items:
   - id: sybil
     kind: single
     stem: A miner has 10 % of the computing power. She splits it among 900 fake miners, next to 100 honest ones. What share of the blocks does she find?
+    misconceptions: [blockchains-count-nodes]
     options:
       - say: "10 %"
         right: true
@@ -86,6 +87,7 @@ items:
   - id: stake
     kind: single
     stem: A blockchain moves from proof of work to proof of stake. What does an attacker now need a large share of?
+    misconceptions: [blockchains-count-nodes]
     options:
       - say: The computing power
         why: That counted under proof of work. Now nobody races to find a hash.

@@ -73,3 +73,4 @@ items:
   - id: after-healing
     kind: run
     prediction: after-healing
+    misconceptions: [copies-soon-agree]
