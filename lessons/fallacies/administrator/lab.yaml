@@ -34,7 +34,7 @@ words:
   {
     nothing: "",
     old: old cert,
-    ready: trusts 2,
+    ready: both certs,
     moved: shows new,
     new: only new,
     answered: paid ✓,
@@ -98,7 +98,7 @@ knobs:
       new: { label: refuses purchases, set: { cdn.newDefaultH: 0 } }
   probe:
     key: o
-    label: probe
+    label: probe calls
     restarts: true
     values:
       inside: { label: shop }
@@ -165,7 +165,7 @@ predictions:
         truth: measure fail of customers <= 7
         misconceptions: [green-means-users-are-fine]
   - id: contract
-    ask: An alarm rings at 2 pm, and finding whom to call takes 6 hours. The provider's support works 9 to 5, needs 3 hours, and pays $1,000 per hour of outage. When is it fixed?
+    ask: An alarm rings at 2 pm, and finding whom to call takes 6 hours. The provider's support works 9 to 5, needs 3 hours for a fix, and pays $1,000 per hour of outage. When is it fixed?
     run: { knobs: { scene: setting, probe: outside, contract: penalty }, do: e@12000, untilMs: 40000 }
     options:
       - id: at-3-pm-because-it-costs-the-cdn-money
@@ -215,7 +215,7 @@ goals:
           untilMs: 40000,
         }
       - {
-          because: "The bank changes nothing outside its own hours, and is late.",
+          because: "2 am UTC is outside the bank's maintenance window, so it switches late.",
           knobs: { scene: certificate, plan: utc },
           untilMs: 40000,
         }
@@ -225,14 +225,17 @@ goals:
     steps:
       - { say: the CDN refuses purchases, when: knob setting=new }
       - { say: the alarm rings, when: team shows alarm="ringing" }
+    lost:
+      - when: knob probe=inside and measure fail of customers >= 4
+        because: "Customers fail at the CDN, but the probe bypasses it."
     tips:
       - The probe goes straight to the shop. Which way do customers go?
       - Send the probe through the CDN.
-      - Press o, then e, then space.
+      - Press o, then space.
     solution: { knobs: { scene: setting, probe: outside }, do: e@12000, untilMs: 20000 }
     wrong:
       - {
-          because: "A probe at the shop does not pass the CDN.",
+          because: "Customers fail at the CDN, but the probe bypasses it.",
           knobs: { scene: setting },
           do: e@12000,
           untilMs: 24000,

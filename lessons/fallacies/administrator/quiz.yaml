@@ -88,16 +88,16 @@ items:
       - say: a server health check
         why: The servers are up. The purchases fail before they get there.
         misconception: green-means-users-are-fine
-      - say: the CDN's count of refusals
+      - say: access to the CDN's logs
         right: true
-        why: The CDN sees the requests that never reach you.
+        why: The CDN sees requests that never reach you, so ask for access.
   - id: credit
     kind: single
     stem: An SLA promises 99.9 % uptime, or a 10 % refund. The service fails for a day. What can you count on?
     misconceptions: [contracts-repair-faults]
     options:
       - say: A faster repair
-        why: A tenth of the fee is the same after an hour and after a day. Nobody hurries for it.
+        why: This SLA promises a refund, but no deadline for the repair.
         misconception: contracts-repair-faults
       - say: A tenth of the fee
         right: true
@@ -117,3 +117,15 @@ items:
         why: A bug that shows on Friday then hurts everybody for a week.
       - say: Raise the penalty in the SLA first.
         why: A penalty is paid after the harm is done.
+  - id: keep-the-contract
+    kind: single
+    stem: Partners use your API and deploy when they like. Its contract says that they ignore unknown fields. Which change can you release without them?
+    misconceptions: [all-can-switch-at-once]
+    options:
+      - say: Renaming a response field
+        why: Partners still read the old name. A rename needs expand and contract.
+      - say: Adding a response field
+        right: true
+        why: The contract allows it, so no partner has to change.
+      - say: Requiring a new header
+        why: Every partner that does not send it yet would fail.
