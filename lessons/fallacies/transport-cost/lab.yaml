@@ -230,7 +230,7 @@ goals:
       - Press z until it says "once per edit". Then space.
     solution: { knobs: { gzip: once }, untilMs: 400 }
     wrong:
-      - { knobs: { gzip: each }, because: The cores cannot compress so much. }
+      - { knobs: { gzip: each }, because: Two cores cannot compress that many answers. }
       - { untilMs: 400, because: Without compression it costs $792. }
       - { knobs: { format: binary }, untilMs: 400, because: "The binary format is quick, but saves too little." }
   - id: short-way
@@ -273,7 +273,7 @@ goals:
       - { knobs: { who: edited, copies: asked }, untilMs: 400, because: Edited profiles are still sent uncompressed. }
       - {
           knobs: { who: edited, copies: asked, gzip: each },
-          because: "The first answers arrive late, and until then whole profiles are sent again and again.",
+          because: "Compressing each answer builds a queue, so the app asks again before it has an ETag.",
         }
 
 claims:
@@ -316,3 +316,15 @@ claims:
     run: { knobs: { who: edited, copies: asked }, untilMs: 400 }
     seeds: 2
     expect: not see stale-read and measure cost <= 225
+  - id: etag-cost
+    say: With ETags and compression, fresh profiles cost about $87.
+    run: { knobs: { who: edited, copies: asked, gzip: once }, untilMs: 400 }
+    measure: cost
+    atLeast: 85
+    atMost: 88
+  - id: delta-cost
+    say: Deltas bring that down to about $60.
+    run: { knobs: { who: edited, copies: asked, gzip: once, updates: delta }, untilMs: 400 }
+    measure: cost
+    atLeast: 59
+    atMost: 62

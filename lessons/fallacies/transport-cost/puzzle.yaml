@@ -53,11 +53,11 @@ knobs:
 puzzle:
   say: Live scores on a budget
   days:
-    quiet: { say: no edits, knobs: { match: "off" } }
-    busy: { say: 20 edits between polls }
+    quiet: { say: "day 1: no edits", knobs: { match: "off" } }
+    busy: { say: "day 2: 20 edits per poll" }
   steps:
-    - { say: up to $3, when: measure cost <= 3, now: "${cost}", on: [quiet] }
-    - { say: up to $6, when: measure cost <= 6, now: "${cost}", on: [busy] }
+    - { say: bill ≤ $3, when: measure cost <= 3, now: "${cost}", on: [quiet] }
+    - { say: bill ≤ $6, when: measure cost <= 6, now: "${cost}", on: [busy] }
     - { say: no stale score, when: measure stale-reads <= 0, now: "{stale-reads}" }
   tips:
     - How large are 20 edits, and how large is the whole scoreboard?

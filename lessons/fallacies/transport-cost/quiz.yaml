@@ -27,16 +27,16 @@ items:
         misconception: packing-data-is-free
   - id: what-it-costs
     kind: single
-    stem: An API sends 351 kB where 20 bytes would do. What does that cost?
+    stem: An API sends uncompressed JSON to another AWS zone, over an idle link. Its answers grow from 1 kB to 351 kB. What rises?
     misconceptions: [packing-data-is-free, traffic-inside-the-cloud-is-free]
     options:
-      - say: just the egress fee
+      - say: the bill, but not the CPU load
         why: Both sides also spend CPU time on serialising and parsing 351 kB.
         misconception: packing-data-is-free
-      - say: fees, CPU and time
+      - say: the bill and the CPU load
         right: true
         why: The bytes are paid for, both sides work on them, and the user waits.
-      - say: nothing within one cloud
+      - say: neither, within one cloud
         why: Between two zones both sides are billed, and the work is the same everywhere.
         misconception: traffic-inside-the-cloud-is-free
   - id: zone-bill
@@ -46,9 +46,9 @@ items:
     answer: 1000
     within: 1.2
     misconceptions: [traffic-inside-the-cloud-is-free]
-    why: 50 TB are 50,000 GB. Each costs a cent where it leaves and a cent where it arrives.
-    low: It is more. 50 TB are 50,000 GB, and each is billed twice.
-    high: It is less. 50 TB are 50,000 GB, at two cents each.
+    why: 50 TB is 50,000 GB. Each costs a cent where it leaves and a cent where it arrives.
+    low: It is more. 50 TB is 50,000 GB, and each is billed twice.
+    high: It is less. 50 TB is 50,000 GB, at two cents each.
   - id: cheaper-and-fresh
     kind: multiple
     stem: An app shows profiles that people edit. What makes the bill smaller and never shows a stale profile?
