@@ -65,7 +65,7 @@ story:
   lost answer: A packet is too big for the tunnel
   filtered: The firewall drops "too big"
   flow forgotten: The firewall forgets the connection
-  unknown flow: "The firewall drops her packet // The firewall drops {times} of her packets"
+  unknown flow: "The old connection loses a packet // The old connection loses {times} packets"
   field ignored: s2 ignores the gift wrapping
   refused-at-live-node: ""
   dirty-read: "{by} reads what nobody wrote"
@@ -159,7 +159,7 @@ predictions:
         truth: alice.read#3 ok
         misconceptions: [same-protocol-same-behaviour]
       - say: She gets an error at once
-        why: For that somebody would have to tell her. The firewall drops her packets without a word.
+        why: An error would need a reply, and this firewall drops her packets silently.
         truth: alice.read#3 fail
         misconceptions: [same-protocol-same-behaviour]
       - id: nothing-comes

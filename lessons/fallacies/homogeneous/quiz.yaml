@@ -1,11 +1,11 @@
 items:
   - id: one-route
     kind: single
-    stem: In one office, small requests work and large answers never arrive. What do you suspect first?
+    stem: In one office, pings and small requests work, but large answers never arrive. What do you suspect first?
     misconceptions: [same-protocol-same-behaviour, both-ends-have-the-same-version, ping-proves-the-path]
     options:
       - say: A version mismatch
-        why: That would fail in every office, and with an error.
+        why: A mismatch would cause errors, whatever the size of the answer.
         misconception: both-ends-have-the-same-version
       - say: A smaller MTU on that path
         right: true
@@ -40,7 +40,7 @@ items:
         why: A longer wait does not help, because the firewall drops the packets.
       - line: 5
         right: true
-        why: The program keeps a connection for 300 s, and the firewall forgets it after 60. With 50, the program closes it first.
+        why: The program keeps a connection for 300 s, and the firewall forgets it after 60.
         misconception: same-protocol-same-behaviour
       - line: 6
         why: If the versions of TLS did not fit, every call would fail.
@@ -88,7 +88,7 @@ items:
         why: There is no warning, just the usual OK.
   - id: keep-alive-choice
     kind: single
-    stem: A balancer forgets connections after 60 s. How long should a client keep an unused one?
+    stem: A server keeps idle connections for 6 minutes, and the balancer in front of it for 1. How long should a client keep them?
     misconceptions: [same-protocol-same-behaviour]
     options:
       - say: Up to 300 s
