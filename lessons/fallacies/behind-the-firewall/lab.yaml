@@ -207,6 +207,9 @@ goals:
       - { say: web still gets the orders, when: program.read ok key orders }
       - { say: payroll refuses web, when: program.read fail key payroll }
       - { say: refunds refuses web, when: program.write fail }
+    lost:
+      - when: program.write returned and (program.read ok key payroll or program.write ok)
+        because: This policy allows web more than its job needs.
     tips:
       - A certificate says who web is. Somebody has to say what web may do.
       - Allow what web needs, instead of forbidding what looks dangerous.
@@ -221,7 +224,7 @@ goals:
       - {
           knobs: { place: inside, certificates: "yes", rule: reads },
           do: r@200,
-          because: "web may read, and salaries can be read.",
+          because: "Read-only access still lets web read the salaries.",
         }
   - id: token
     say: Only Alice's orders

@@ -11,15 +11,15 @@ roles:
   service:
     protocol: secure-server
     config: { holds: [alice=tea], encryption: box, signatures: true, policy: ["web:get"], tokensFrom: login }
-network: { latencyMs: 80, fifo: true }
+network: { latencyMs: 20, fifo: true }
 untilMs: 610000
 map:
   - "alice      login "
   - "web        orders"
 cards:
   attacker: ["{holds}"]
-  login: [issues]
-  service: [checks]
+  login: [writes the, expiry]
+  service: [checks the, expiry]
 called: { orders: orders, web: web, login: login }
 words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token }
 story:
@@ -42,8 +42,8 @@ keys:
 puzzle:
   say: Outlast the expiry
   steps:
-    - { say: Alice logs in once, when: measure operations of alice = 1 }
-    - { say: her token works 10 min on, when: web.get ok }
+    - { say: Alice gets one token, when: measure operations of alice = 1 }
+    - { say: it works 10 minutes later, when: web.get ok }
   lost:
     - { when: web.get fail, because: "By the clock of orders, the token has expired." }
   tips:

@@ -34,7 +34,7 @@ items:
       - say: nothing that needs a key
         why: The attacker has the certificate and the key of that service.
         misconception: encrypted-means-safe
-      - say: all that this service is allowed
+      - say: whatever that service may do
         right: true
         why: The other services cannot tell the attacker from that service. So allow each service only what it needs.
       - say: read all internal traffic
@@ -65,16 +65,16 @@ items:
     stem: The refunds service gets a correctly signed access token that was issued for the orders service. What should it do?
     misconceptions: [encrypted-means-safe]
     options:
-      - say: refuse the request
+      - say: check its audience, and refuse
         right: true
-        why: Otherwise whoever gets a token for one service could use it at all others.
-      - say: accept it as it is
+        why: The audience says which service a token is for. Without that check, one stolen token would work everywhere.
+      - say: trust the signature
         why: The signature says who issued the token. The token itself says that it is for orders.
         misconception: encrypted-means-safe
-      - say: accept it from inside
+      - say: go by the caller's address
         why: A compromised container calls from inside, too.
         misconception: inside-means-trusted
-      - say: accept it until it expires
+      - say: check its expiry, and accept it
         why: It is valid at orders. At refunds it never was.
   - id: open-ways
     kind: estimate
