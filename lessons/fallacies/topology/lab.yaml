@@ -42,8 +42,8 @@ called: { shop: the shop, kiosk: the kiosk, dns: DNS, test: the test kitchen }
 story:
   asks: ""
   answered: ""
-  refused: "An order fails // From here on, {times} orders fail"
-  unanswered: "An order fails // From here on, {times} orders fail"
+  refused: "An order fails // {times} orders fail, one by one"
+  unanswered: "An order fails // {times} orders fail, one by one"
   lost request: "{from} calls {to}. Nobody answers."
   hears: "{node} now uses {addresses}"
   turned away from: "{node} sees the wrong certificate"

@@ -51,7 +51,7 @@ items:
         why: The callers avoid the dead machine only once they have the new list.
   - id: load
     kind: estimate
-    stem: 600 busy servers call a service. You lower its TTL from 300 s to 5 s. How many lookups a second does DNS get?
+    stem: 600 busy servers call a service, each with its own DNS cache. You lower its TTL from 300 s to 5 s. How many lookups a second does DNS get?
     unit: a second
     answer: 120
     within: 1.5
@@ -86,7 +86,7 @@ items:
         misconception: dns-changes-at-once
       - say: Use the name, and look it up again regularly.
         right: true
-        why: DNS can lead the name to another address, and the program hears of it when it asks.
+        why: The name can point to a new address, which the program learns at its next lookup.
       - say: Use the name, and DNS will push changes to you.
         why: DNS pushes nothing. A client uses its cached answer until it asks again.
         misconception: registries-know-who-is-alive
@@ -101,3 +101,15 @@ items:
         why: The TTL ran out long ago. An open connection does not ask DNS at all.
       - say: More frequent health checks
         why: The old machines are healthy, so their connections stay open.
+  - id: balancer-lag
+    kind: single
+    stem: A load balancer runs a health check every 10 s, and removes a machine after three failures in a row. For how long does a dead one get requests?
+    misconceptions: [registries-know-who-is-alive]
+    options:
+      - say: Under a second
+        why: A dead machine does not announce it. The balancer waits for its checks.
+      - say: Up to 10 s
+        why: That is only the first failed check of three.
+      - say: 20 to 30 s
+        right: true
+        why: The first check fails within 10 s, and the third 20 s after that.
