@@ -64,7 +64,7 @@ puzzle:
     fast: { say: "day 1: 10 MB/s", do: put(upload file all)@1 }
     slow: { say: "day 2: only 2 MB/s", do: s@1 put(upload file all)@1, untilMs: 2500 }
   steps:
-    - { say: calls in 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
+    - { say: latency ≤ 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
     - { say: all sent in 1.3 s, when: upload.put ok, now: "{fact received of vault} kB", on: [fast] }
   tips:
     - No fixed rate suits both days. What else limits the queue?

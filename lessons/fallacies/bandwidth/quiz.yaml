@@ -18,7 +18,7 @@ items:
         misconception: compression-always-helps
   - id: which-line
     kind: line
-    stem: The leader is voted out whenever this job runs. Which line makes it fill the link?
+    stem: The leader is voted out whenever this job runs. Which line lets it build a long queue?
     language: yaml
     misconceptions: [other-traffic-does-not-matter, full-lines-are-only-slow, compression-always-helps]
     code: |
@@ -27,7 +27,7 @@ items:
         from: /var/lib/db
         to: vault.building-b
         compress: zstd
-        speed_limit: none
+        window: 4 MB
         verify: sha256
         keep: 14 days
     options:
@@ -42,7 +42,7 @@ items:
         misconception: compression-always-helps
       - line: 6
         right: true
-        why: Without a limit the job takes the whole link, and everybody else waits behind it.
+        why: The job can queue 4 MB, and heartbeats wait behind it. It needs a smaller window or a rate limit.
       - line: 7
         why: Checking costs work on the machine. The link is full, not the machine.
         misconception: full-lines-are-only-slow
@@ -124,3 +124,15 @@ items:
         why: That shrinks field names and numbers, not photos.
       - say: One batch request
         why: That saves round trips, but still sends all 60.
+  - id: hidden-bursts
+    kind: single
+    stem: Calls stall for a second now and then. Your monitoring shows the link at 10 %, averaged over a minute. Can the link be the cause?
+    misconceptions: [other-traffic-does-not-matter]
+    options:
+      - say: Yes, it may be full at times
+        right: true
+        why: Six full seconds in a minute average 10 %. Monitor peaks and queues, too.
+      - say: No, it has room to spare
+        why: An average hides bursts, and queues build during the bursts.
+      - say: Yes, an even 10 % builds a queue
+        why: A queue grows only while bytes arrive faster than they leave.
