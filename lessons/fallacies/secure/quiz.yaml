@@ -8,9 +8,9 @@ items:
       func pay(key Key, p Payment) error {
         config := tls.Config{
           MinVersion: tls.VersionTLS12,
-          InsecureSkipVerify: true, // inside
+          InsecureSkipVerify: true,
         }
-        p.Number = randomNumber()
+        p.Nonce = randomNonce()
         p.Time = time.Now()
         body := encode(p)
         signature := sign(key, body)
@@ -120,3 +120,15 @@ items:
         why: She has her own key, so she can sign any amount.
       - say: a nonce in the transfer
         why: A nonce stops replays, but she sends it only once.
+  - id: hijacked-lookup
+    kind: single
+    stem: A router hijacks your app's DNS lookup and poses as the bank. The app uses TLS and checks certificates. What happens?
+    misconceptions: [encrypted-means-safe]
+    options:
+      - say: The router sniffs the payment
+        why: The app sends nothing until the certificate has passed the check.
+      - say: The app refuses to connect
+        right: true
+        why: The router cannot prove that it holds a key certified for the bank's name.
+      - say: TLS finds the real bank
+        why: TLS checks who answers, but cannot correct an address.
