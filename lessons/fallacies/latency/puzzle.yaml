@@ -68,7 +68,7 @@ puzzle:
     - { say: no stale page, when: measure stale-reads <= 0, now: "{stale-reads}" }
   tips:
     - You can afford one trip across the ocean. Which trips need not cross it?
-    - Handshakes end at whoever you connect to, even if it caches nothing.
+    - Handshakes go only as far as the server you connect to, even if it caches nothing.
     - Connect to the CDN with o, set its TTL to 0 with c, and batch with i. Then press space.
   solution: { knobs: { route: cdn, ttl: zero, batch: "on" } }
   wrong:
