@@ -149,8 +149,9 @@ const WAITING_MS = 2 * RESTING_MS
  */
 const isResting = ({ session, quietMs }: Playing): boolean => {
   const waiting = session.log.filter(({ state }) => state === 'waiting')
-  // What a key has scheduled for a fixed time comes by itself, however long it takes.
-  if (waiting.some(({ isPartOfKey, command }) => isPartOfKey && command.when.type === 'at')) return false
+  // A key, or a part of one, that is scheduled for a fixed time comes by itself, however long it takes.
+  const timed = waiting.filter(({ command }) => command.when.type === 'at')
+  if (timed.some(({ isPartOfKey, command }) => isPartOfKey || command.do.verb === 'key')) return false
   const isWaiting = waiting.length > 0
   // A frozen client waits for the learner, and not for an answer.
   const isAsking = (op: Operation): boolean => isOpen(op) && session.status(op.client) !== 'paused'

@@ -65,3 +65,9 @@ test('a run plays on to what a key has scheduled for three minutes later', () =>
   while (trial.lesson.task.goals?.[0].id !== 'copies') trial.press('enter')
   expect(watch(trial.press('f f f w s space'), 20).lesson.task.reached).toEqual(['copies'])
 })
+
+test.each(['+', '+ +', '+ + +'])('a faster run (%s) plays on to a key that the page has scheduled', faster => {
+  const trial = new Trial(course).openLesson('fallacies/homogeneous', 5).press(`1 ${faster}`)
+  watch(watch(trial, 20).press('m space'), 20)
+  expect(trial.rows.join('\n')).toMatch(/72\.\d\d The report has arrived/)
+})
