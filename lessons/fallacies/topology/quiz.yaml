@@ -93,6 +93,7 @@ items:
   - id: idle-machines
     kind: single
     stem: An orchestrator added five machines an hour ago. DNS lists them, with a TTL of 30 s, but your connection pool never uses them. What helps?
+    misconceptions: [dns-changes-at-once]
     options:
       - say: A maximum connection age
         right: true
