@@ -74,7 +74,7 @@ keys:
 
 predictions:
   - id: full-load
-    ask: Four servers share 8 pages a second. v2 needs an answer from recs within 300 ms for each page. recs serves 5 a second and queues the rest. A canary on one server is clean. How many pages fail with v2 on all four?
+    ask: Four servers share 8 pages a second. v2 needs an answer from recs within 300 ms for each page. recs serves 5 a second and queues the rest. A canary on one server shows no errors. How many pages fail with v2 on all four?
     run: { knobs: { deployed: one }, do: a@2000, untilMs: 7000 }
     options:
       - say: None
