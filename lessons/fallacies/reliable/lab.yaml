@@ -58,7 +58,7 @@ charts:
   - title: orders of the crowd
     rates:
       - { say: paid, measure: ok of crowd }
-      - { say: failed, measure: unserved of crowd }
+      - { say: errors and timeouts, measure: unserved of crowd }
 knobs:
   who:
     key: f
@@ -182,12 +182,12 @@ goals:
     say: The shop recovers
     steps:
       - { say: 100 orders are paid, when: did pause and calm and measure ok of crowd >= 100, now: "{ok of crowd} so far" }
-      - { say: under 60 get no answer, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
+      - { say: under 60 time out, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
     lost:
-      - { when: measure unknown of crowd >= 60, because: "60 people got no answer, not even a no." }
+      - { when: measure unknown of crowd >= 60, because: "60 orders timed out. An immediate error would spare people the wait." }
     tips:
       - Fewer retries help the bank. What helps those who arrive while it is frozen?
-      - Only the circuit breaker says no without waiting for the bank.
+      - Only the circuit breaker returns an error without waiting for the bank.
       - Press c and space.
     solution: { knobs: { who: crowd, breaker: "on" }, do: x@3000, untilMs: 20000 }
     wrong:

@@ -62,7 +62,7 @@ puzzle:
     blip: { say: the bank is down for 0.3 s, do: r@99 }
     outage: { say: the bank stays down, do: k@1 }
   steps:
-    - { say: she pays, when: alice ok, on: [wifi] }
+    - { say: Alice pays, when: alice ok, on: [wifi] }
     - { say: paid in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
     - { say: at most 6 bank calls, when: 'measure fact "calls made" of orders <= 6', now: '{fact "calls made" of orders}' }
   tips:
