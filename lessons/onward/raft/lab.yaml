@@ -69,7 +69,7 @@ predictions:
     options:
       - id: n3-and-alice-s-entry-is-erased
         say: n3
-        why: n3 needs the vote of n2, and n2 says no.
+        why: "A high term is not enough: n3 needs n2's vote."
         truth: n3 is leader
         misconceptions: [highest-term-wins]
       - id: n2-and-the-entry-stays
