@@ -115,7 +115,7 @@ predictions:
         truth: linearizable holds and see refused-at-live-node
       - id: everybody-is-answered
         say: Only availability
-        why: n1 stopped after a while, so Alice's read got no answer.
+        why: Available means that every live node answers, even n1.
         truth: linearizable violated and not see refused-at-live-node
       - say: Neither
         why: Bob was told the old time, and Alice's read got no answer.

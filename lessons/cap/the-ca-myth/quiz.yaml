@@ -59,7 +59,7 @@ items:
       - say: Bob asks n3, which has heard nothing of it.
         why: Before her OK the old value would be right.
       - say: n3 answers with the old value.
-        why: The old value is all it knows.
+        why: n3 has to answer, and knows nothing newer. The read is stale, so consistency is lost.
   - id: healthy-day
     kind: run
     misconceptions: [pick-two-of-three]
