@@ -32,7 +32,7 @@ cap/the-ca-myth:
 cap/misconceptions:
   Causal consistency: [causal consistency]
   Repair the board (More): [session guarantees]
-  "Myth: it is all or nothing": ["CAP: limitations", consistency models, sequential consistency]
+  "Myth: C is all or nothing": ["CAP: limitations", consistency models, sequential consistency]
   "Myth: CAP says what to build": ["CAP: misconceptions"]
   The price of an ordinary day: ["CAP: limitations"]
 pacelc/latency-or-consistency:
