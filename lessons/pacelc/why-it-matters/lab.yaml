@@ -47,8 +47,8 @@ called: { eu1: customers, us1: customers }
 cards:
   store: ["{likes} likes"]
 cardSets:
-  logins: { store: ["rev. {logins}"] }
-  carts: { store: ["rev. {carts}"] }
+  logins: { store: ["edit #{logins}"] }
+  carts: { store: ["edit #{carts}"] }
   balances: { store: ["${balances}"] }
 words: { nothing: "0", answered: OK ✓ }
 story:
