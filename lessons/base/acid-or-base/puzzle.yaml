@@ -47,7 +47,7 @@ puzzle:
     - { say: the ticket is sold twice, when: (alice.add ok and bob.add ok) or bob.add ok min 2 }
   tips:
     - Giving and taking make the same change. Which database checks each of them?
-    - Rome checks Alice's share against a replica that may be stale.
+    - Escrow is safe if only its owner takes from a share. Rome's replica of Alice's share may be stale.
     - Press w, m and space. When Bob's move has committed, press b.
   solution: w@0 m@0 b@1000
   wrong:

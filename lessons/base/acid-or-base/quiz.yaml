@@ -1,10 +1,10 @@
 items:
   - id: missing-order
     kind: single
-    stem: A customer has paid. The next page says that there is no such order. A minute later it is there. Why?
+    stem: The database confirms a payment. The next page says that there is no such order. A minute later it is there. Why?
     options:
       - say: The payment had not committed
-        why: The shop says "paid" only after the commit. But that is a commit in one database.
+        why: The database confirms only after the commit. But that is a commit in one database.
         misconception: committed-means-everywhere
       - say: A replica served the page
         right: true
@@ -57,7 +57,7 @@ items:
     options:
       - say: sell the last book
         right: true
-        why: The customer gets a voucher. That costs less than sending everybody away.
+        why: If the book is oversold, a voucher costs less than sending everybody away.
       - say: pay out $20
         right: true
         why: The bank can ask for $20 later. Offline cash machines do pay small sums.
@@ -65,7 +65,7 @@ items:
         why: If another site has let one onto it, no apology helps. This has to wait.
       - say: accept a one-time coupon
         right: true
-        why: At worst, the shop grants one discount too many.
+        why: At worst, the coupon is used twice.
   - id: outgrown
     kind: single
     stem: A ledger has outgrown the biggest machine, and is split over ten. What happens to ACID transfers between them?
