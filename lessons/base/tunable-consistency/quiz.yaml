@@ -1,7 +1,7 @@
 items:
   - id: which-numbers
     kind: multiple
-    stem: There are five replicas. With which settings does every read find all confirmed writes?
+    stem: There are five replicas and no stand-ins. With which settings does every read find all confirmed writes?
     misconceptions: [careful-writes-are-enough]
     options:
       - say: W = 3, R = 3
@@ -9,18 +9,18 @@ items:
         why: 3 + 3 > 5, so at least one replica is in both quorums.
       - say: W = 1, R = 5
         right: true
-        why: A read of all five includes the one that has the write. But one dead replica stops all reads.
+        why: 1 + 5 > 5, so the read includes the one that has the write. But one dead replica stops all reads.
       - say: W = 2, R = 3
-        why: Two replicas can have the write while the read asks the three others.
+        why: 2 + 3 is only 5. Two replicas can have the write while the read asks the three others.
       - say: W = 4, R = 1
-        why: The read can ask the one replica that does not have the write yet.
+        why: 4 + 1 is only 5. The read can ask the one replica that does not have the write yet.
         misconception: careful-writes-are-enough
       - say: W = 4, R = 2
         right: true
-        why: Only one replica can lack the write, and the read waits for two.
+        why: 4 + 2 > 5. Only one replica can lack the write, and the read waits for two.
       - say: W = 5, R = 1
         right: true
-        why: Every replica has a confirmed write. But one dead replica stops all writes.
+        why: 5 + 1 > 5. Every replica has the write. But one dead replica stops all writes.
   - id: which-line
     kind: line
     stem: During a partition, customers paid for stale carts although their writes were confirmed. Which line allowed it?
@@ -49,7 +49,7 @@ items:
         misconception: overlap-is-enough
   - id: how-many
     kind: estimate
-    stem: There are seven replicas, and a write waits for three. How many must a read ask to find every confirmed write?
+    stem: There are seven replicas and no stand-ins. A write waits for three. How many must a read wait for to find every confirmed write?
     unit: replicas
     answer: 5
     within: 1
