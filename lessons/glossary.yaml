@@ -419,7 +419,7 @@ entries:
     says: A bug that disappears when you try to observe it, often because logging or a debugger changes the timing.
   - id: hinted-handoff
     term: hinted handoff
-    says: While a node is unreachable, another one stores its writes with a hint that names the owner, and hands them over when it is back. Until then, reads can miss older values or newer ones.
+    says: While a node is unreachable, another one stores its writes with a hint that names the owner, and hands them over when it is back. Until then, reads can miss those writes.
     see: [quorum, siblings]
     source: DeCandia et al. 2007, section 4.6
   - id: hybrid-clock
