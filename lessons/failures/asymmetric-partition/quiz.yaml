@@ -1,7 +1,7 @@
 items:
   - id: no-progress
     kind: single
-    stem: Three machines decide by majority. All run and hear the leader, but nothing gets written. Why?
+    stem: Three machines decide by majority. All are up, and the followers hear the leader, but nothing gets written. Why?
     misconceptions: [hearing-means-being-heard, one-way-cuts-lose-writes, messages-find-a-detour]
     options:
       - say: Their replies are lost.
@@ -60,7 +60,7 @@ items:
       class Peer:
         def on_heartbeat(self, beat):
           self.last_heard = now()
-          self.term = beat.term
+          self.term = max(self.term, beat.term)
 
         def can_reach(self):
           silent = now() - self.last_heard
@@ -69,9 +69,9 @@ items:
       - line: 3
         why: It notes when something arrived from the peer, and that is what the name says.
       - line: 4
-        why: Taking over a higher term is a rule of elections. It says nothing about links.
+        why: Adopting a higher term is a rule of elections. It says nothing about links.
       - line: 7
-        why: This is how long nothing was heard. The time is right.
+        why: This correctly measures how long the peer has been silent.
       - line: 8
         right: true
         why: It only tests whether we hear the peer. To know that we reach it, we need a reply to one of our own messages.
@@ -90,4 +90,4 @@ items:
       - say: The leader steps down.
         why: A higher term means that a newer election is under way.
       - say: The others elect a leader again.
-        why: It lasts until the deaf follower calls its next election.
+        why: The new leader lasts until the deaf follower calls its next election.
