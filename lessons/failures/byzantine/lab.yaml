@@ -153,7 +153,7 @@ predictions:
     options:
       - id: nothing-s2-and-s3-see-that-s1-lied
         say: Neither write is accepted
-        why: They would if they compared first. But each had two of three votes and needed no other.
+        why: s2 and s3 each had two votes, their own and s1's, so each accepted a write.
         truth: not alice.write ok and not bob.write ok
       - id: one-price-counts-because-a-false-vote-would-show
         say: All agree on one price
@@ -175,7 +175,7 @@ predictions:
         why: Two quorums share an honest replica, which votes only once.
         truth: not see disagreement and alice.write ok and bob.write ok
       - say: s2 and s3 disagree
-        why: Each version would need two honest votes, and there are only three.
+        why: Each version would need two honest votes, and only three replicas are honest.
         truth: see disagreement
 
 goals:
@@ -216,10 +216,10 @@ goals:
       - { knobs: { generals: four, army: three }, do: x@0, because: "n2 and n3 each have a tie, so they retreat." }
       - { knobs: { generals: four }, do: z@0, because: "n1 told everybody the same. This time n1 should lie." }
   - id: ignored
-    say: s2 is wrong, and Alice reads 100
+    say: Try to fool Alice
     steps:
       - { say: s2 has a wrong price, when: did flip and s2 has price=36 }
-      - { say: Alice reads 100 after that, when: alice.read ok =100 after flip }
+      - { say: Alice reads after that, when: alice.read ok =100 after flip }
     tips:
       - Only a read that comes after the damage can fool her.
       - Flip the bit first, then let Alice read.

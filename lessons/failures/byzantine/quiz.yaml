@@ -1,7 +1,7 @@
 items:
   - id: why-three-f
     kind: single
-    stem: Machines vote, and all messages are signed. Why does it take four of them to outvote one liar?
+    stem: Machines vote. Messages are signed, but may be late. Why does it take four of them to outvote one liar?
     misconceptions: [only-hackers-cause-wrong-data, three-outvote-a-liar]
     options:
       - say: Any two quorums must share an honest machine.
@@ -41,7 +41,7 @@ items:
         misconception: only-hackers-cause-wrong-data
       - say: A bit flipped, and that replica now wins.
         right: true
-        why: 35 + 64 = 99, which is one bit. From now on this replica wins every comparison.
+        why: 35 and 99 differ only in the bit worth 64. This replica now wins against every version below 99.
       - say: A bit flipped, and the other replicas outvote it.
         why: Nobody votes here. The highest version counts, even if only one replica has it.
         misconception: three-outvote-a-liar
