@@ -21,11 +21,12 @@ cards:
   miner: ["{builds}", "coin: {coin}"]
 words: { no coin: "-", m1: hers, answered: got it ✓ }
 story:
-  asks write: "{client} spends the coin at the {value}"
+  asks write: "{client} wants to pay the {value}"
   answered write: "{client} gets what she paid for"
   refused: "{client} gets a no: {reason}"
   rolled back: "{node} {drops|drop} {client}'s payment"
-  shop applied: "The coin is spent in block {index}"
+  shop applied: "The shop sees a payment in block {index}"
+  pays, one block ahead: Mallory is one block ahead, and pays
   shop re-org: "Reorg: the shop drops {depth} of its blocks"
   shows its chain: Mallory publishes a longer chain
   acked-write-lost: ""
@@ -128,7 +129,7 @@ goals:
   - id: for-sure
     say: Twelve blocks do not help the shop
     steps:
-      - { say: it works every time, when: knob power=most, now: "no, she would need luck" }
+      - { say: she has enough power, when: knob power=most, now: "no, she would need luck" }
       - { say: the shop has delivered, when: mallory.write ok }
       - {
           say: Mallory has her coin back,

@@ -33,7 +33,7 @@ items:
         why: Everybody checks each block, and drops one that breaks the rules.
   - id: merchant
     kind: line
-    stem: This shop loses bicycles. Which line is too hasty?
+    stem: This shop delivers bicycles whose payments later vanish. Which line is at fault?
     misconceptions: [deep-payments-are-final]
     language: python
     code: |
@@ -64,14 +64,14 @@ items:
     steps:
       - say: She pays the shop.
         why: A payment has to be made before any block can confirm it.
-      - say: It gets six confirmations.
+      - say: Six blocks confirm it.
         why: The shop delivers only after these confirmations.
       - say: The shop hands over the bicycle.
         why: Until then, she has to hide her chain.
-      - say: She shows a longer chain.
-        why: She has built it in secret all the time.
+      - say: She reveals a longer chain.
+        why: She has been mining it in secret all along.
       - say: Everybody follows her chain.
-        why: It is the longest one, and in it the coin is still hers.
+        why: Her chain is the longest, and in it the coin is still hers.
   - id: sybil
     kind: single
     stem: A miner has 10 % of the computing power. She splits it among 900 fake miners, next to 100 honest ones. What share of the blocks does she find?
