@@ -114,3 +114,15 @@ items:
       - say: 20 to 30 s
         right: true
         why: The first check fails within 10 s, and the third 20 s after that.
+  - id: error-bursts
+    kind: single
+    stem: A few times a day, a third of the calls to a service time out for 15 s. Its own logs show no errors. What do you compare those times with first?
+    options:
+      - say: When its machines joined or left
+        right: true
+        why: Callers keep using a machine that has gone until their list is updated. A log of membership changes would show a match.
+      - say: When its certificate was renewed
+        why: A rejected certificate fails at once with an error. It does not time out.
+      - say: When its code threw exceptions
+        why: Its logs show none. A call to a machine that has gone never reaches the code.
+        misconception: registries-know-who-is-alive
