@@ -91,3 +91,15 @@ items:
         why: A higher term means that a newer election is under way.
       - say: The others elect a leader again.
         why: The new leader lasts until the deaf follower calls its next election.
+  - id: split-horizon
+    kind: single
+    stem: Split-horizon DNS gives each network its own answers. In B's network, A's name leads to a dead address. Which new connections fail?
+    misconceptions: [hearing-means-being-heard]
+    options:
+      - say: Those that B opens to A
+        right: true
+        why: Only B looks up the wrong address. A can still call B and get replies, so a test from A finds nothing.
+      - say: Those that A opens to B
+        why: A finds B's address, and B replies on the same connection without a lookup.
+      - say: Those in both directions
+        why: B needs A's name only to open a connection, and not to reply on one.
