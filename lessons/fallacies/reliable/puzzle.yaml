@@ -24,6 +24,7 @@ words: { nothing: "0", answered: paid ✓, unanswered: no answer }
 story:
   asks: "{client} clicks Pay"
   answered: "{client} sees: paid"
+  alice asks again: No answer, so her browser retries
   asks again: "No answer, so {node} {retries|retry}"
   applied: "{node} takes ${value}"
   refused-at-live-node: ""

@@ -53,10 +53,10 @@ items:
     high: It is fewer. Only a lost answer charges twice, and 0.2 % of 50,000 are lost.
   - id: what-drains
     kind: multiple
-    stem: Retries keep a service overloaded although its fault is repaired. What lets it recover?
+    stem: Retries keep a service overloaded after the original fault is fixed. What lets it recover?
     misconceptions: [retries-cost-nothing]
     options:
-      - say: one retry for ten calls at most
+      - say: at most one retry per ten calls
         right: true
         why: This is a retry budget. It adds at most 10 % to the normal load.
       - say: pausing after five failures
@@ -67,7 +67,7 @@ items:
         misconception: retries-cost-nothing
       - say: turning requests away
         right: true
-        why: Once fewer calls arrive than the service can answer, its queue drains.
+        why: This is load shedding. Once fewer calls arrive than the service can answer, its queue drains.
   - id: timeout-choice
     kind: single
     stem: The order service asks the bank up to three times, 200 ms each. How long should the gateway wait for it?
