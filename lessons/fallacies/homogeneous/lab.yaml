@@ -88,7 +88,7 @@ knobs:
     label: '"too big"'
     values:
       dropped: { label: dropped }
-      passed: { label: passed on, set: { firewall.filtersTooBig: false } }
+      passed: { label: allowed, set: { firewall.filtersTooBig: false } }
   packets:
     key: g
     label: server MTU

@@ -42,7 +42,7 @@ charts:
   - title: the slowest answer
     unit: ms
     bars:
-      - { say: so far, measure: latency p99 }
+      - { say: so far, measure: latency max }
       - { say: people get impatient, value: 100 }
   - title: this month's bill for traffic
     id: names
@@ -231,13 +231,14 @@ goals:
     solution: { knobs: { gzip: once }, untilMs: 400 }
     wrong:
       - { knobs: { gzip: each }, because: Two cores cannot compress that many answers. }
+      - { knobs: { gzip: each, format: binary }, because: "Even in binary, compressing each answer builds a queue." }
       - { untilMs: 400, because: Without compression it costs $792. }
       - { knobs: { format: binary }, untilMs: 400, because: "The binary format is quick, but saves too little." }
   - id: short-way
     say: Profiles at no charge
     knobs: { who: zone }
     steps:
-      - { say: orders has 200 profiles, when: measure ok of orders >= 200, now: "so far: {ok of orders}" }
+      - { say: orders has its profiles, when: measure ok of orders >= 200 }
       - { say: the bill is $0, when: measure ok of orders >= 200 and measure cost = 0, now: "so far: ${cost}" }
     tips:
       - Only what goes from one zone to another is billed.
