@@ -106,3 +106,15 @@ items:
         why: That saves 4.5 cents per million requests. The logs cost 40.
       - say: A CDN at half the price
         why: That halves the 9 cents per million requests. The logs cost 40.
+  - id: own-racks
+    kind: single
+    stem: In your own data centre nobody bills you per GB. The links between racks are 70 % full, and a release will double the traffic. What does it cost?
+    misconceptions: [traffic-inside-the-cloud-is-free]
+    options:
+      - say: More links and switches
+        right: true
+        why: The links cannot carry 140 %. With your own infrastructure you pay for capacity in advance, instead of for each byte.
+      - say: A little more electricity
+        why: That holds while the traffic fits. Here it exceeds the capacity that you have bought.
+      - say: Twice the latency
+        why: Above 100 % the queues fill up and packets are dropped, so the traffic does not merely get slower.
