@@ -92,7 +92,18 @@ tracks:
     title: The eight fallacies
     about: Eight false assumptions about networks. You break a system that was built on each of them, and then repair it.
     lessons:
-      [reliable, backoff, latency, bandwidth, secure, behind-the-firewall, topology, administrator, transport-cost, homogeneous]
+      [
+        reliable,
+        backoff,
+        latency,
+        bandwidth,
+        secure,
+        behind-the-firewall,
+        topology,
+        administrator,
+        transport-cost,
+        homogeneous,
+      ]
   - id: onward
     title: Onward
     about: Consensus with Raft, transactions across machines, and a game day on which you are on call.

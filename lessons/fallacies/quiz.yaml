@@ -186,7 +186,7 @@ items:
     stem: This works for weeks. Then every call fails, although the stock service is healthy. Which fallacy is behind it?
     code: |
       const ip = await resolve('stock.internal')
-      
+
       function stock(id) {
         return retry(() => get(ip, id))
       }

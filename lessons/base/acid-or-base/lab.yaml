@@ -202,7 +202,10 @@ goals:
       - { say: the account holds $100, when: city has account=100 }
       - { say: a withdrawal is not paid, when: bob.txn fail or bob.txn unknown }
     lost:
-      - { when: alice.txn ok or bob.txn ok, because: "That withdrawal reached the database that commits it, and was paid." }
+      - {
+          when: alice.txn ok or bob.txn ok,
+          because: "That withdrawal reached the database that commits it, and was paid.",
+        }
     tips:
       - One database has to check every withdrawal. Who might not reach it?
       - Commit in the city, and separate the airport from it.

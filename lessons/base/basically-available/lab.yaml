@@ -179,7 +179,11 @@ goals:
       - Press k, w and space. After Jo's OK, press d and K.
     solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@1100 w@1100 d@2500 K@2500 }
     wrong:
-      - { knobs: { extras: optional, sloppy: sloppy }, do: w@1100 d@2500, because: "n2 was up, so it stored the ink itself." }
+      - {
+          knobs: { extras: optional, sloppy: sloppy },
+          do: w@1100 d@2500,
+          because: "n2 was up, so it stored the ink itself.",
+        }
 
 claims:
   - id: adverts-close-the-shop

@@ -83,5 +83,11 @@ puzzle:
   solution: { knobs: { fallback: "on", timeout: short, retries: one } }
   wrong:
     - { knobs: { fallback: "on" }, because: "The fallback only begins after the timeout of 1 s." }
-    - { knobs: { fallback: "on", timeout: medium }, because: "One lost reply made the shop give up on a healthy database." }
-    - { knobs: { fallback: "on", timeout: medium, retries: one }, because: "Two attempts of 400 ms come before the fallback." }
+    - {
+        knobs: { fallback: "on", timeout: medium },
+        because: "One lost reply made the shop give up on a healthy database.",
+      }
+    - {
+        knobs: { fallback: "on", timeout: medium, retries: one },
+        because: "Two attempts of 400 ms come before the fallback.",
+      }

@@ -102,7 +102,12 @@ predictions:
         truth: servers has cart=["TV","pan","mug"]
   - id: taken-out
     ask: A shop merges conflicting carts by taking their union. A shared cart holds a TV. The network is partitioned. Alice takes the TV out, and Bob adds a mug. The partition heals. What is in the cart?
-    run: { knobs: { rule: together }, do: 'p@290 d@1000 write(bob cart ["TV","mug"])@1500 h@2500 get(alice cart)@3500', untilMs: 4000 }
+    run:
+      {
+        knobs: { rule: together },
+        do: 'p@290 d@1000 write(bob cart ["TV","mug"])@1500 h@2500 get(alice cart)@3500',
+        untilMs: 4000,
+      }
     options:
       - say: Only the mug
         why: Bob's cart still had the TV in it, and the shop takes everything that is in either cart.

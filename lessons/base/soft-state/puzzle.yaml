@@ -21,7 +21,15 @@ cards:
   taxi: ["{role}"]
   phone: ["{knows}"]
 words:
-  { nothing: nobody, nothing yet: no list, server: free, down: silent, answered: taxi ✓, refused: no taxi, unanswered: no taxi }
+  {
+    nothing: nobody,
+    nothing yet: no list,
+    server: free,
+    down: silent,
+    answered: taxi ✓,
+    refused: no taxi,
+    unanswered: no taxi,
+  }
 called: { office: the office, phone: the phone }
 story:
   answered: "{client} calls, and gets a taxi"
@@ -74,5 +82,11 @@ puzzle:
   solution: { knobs: { office: twenty, phone: thirty } }
   wrong:
     - { knobs: { office: eleven, phone: thirty }, because: "Two lost heartbeats leave a gap of 15 s, not 10." }
-    - { knobs: { office: fifty, phone: thirty }, because: "The phone cached t1 just before it expired. The TTLs add up." }
-    - { knobs: { office: twenty, phone: fifty }, because: "The phone cached t1 just before it expired. The TTLs add up." }
+    - {
+        knobs: { office: fifty, phone: thirty },
+        because: "The phone cached t1 just before it expired. The TTLs add up.",
+      }
+    - {
+        knobs: { office: twenty, phone: fifty },
+        because: "The phone cached t1 just before it expired. The TTLs add up.",
+      }

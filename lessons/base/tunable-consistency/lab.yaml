@@ -176,7 +176,11 @@ goals:
     solution: w@1100 r@1100
     wrong:
       - { do: r@1100, because: "Bob waits for Alice to change something." }
-      - { knobs: { writes: three }, do: w@1100 r@1100, because: "All replicas have the write before Alice gets her OK." }
+      - {
+          knobs: { writes: three },
+          do: w@1100 r@1100,
+          because: "All replicas have the write before Alice gets her OK.",
+        }
   - id: quick-and-fresh
     say: Fresh, and fast for both
     steps:
@@ -186,10 +190,7 @@ goals:
           when: alice.write ok and measure latency of alice max <= 180,
           now: "so far: {latency of alice max} ms",
         }
-      - {
-          say: Bob waits 50 ms at most,
-          when: bob.read ok and measure latency of bob max <= 50,
-        }
+      - { say: Bob waits 50 ms at most, when: bob.read ok and measure latency of bob max <= 50 }
     lost:
       - { when: bob.read ok =Friday, because: "None of the replicas that answered Bob had the write yet." }
     tips:

@@ -59,6 +59,9 @@ puzzle:
     - Press o, then f twice, then space.
   solution: { knobs: { needs: two, failover: medium } }
   wrong:
-    - { knobs: { failover: medium }, because: "n1 confirmed alone, so the till never tried n2, and Bob's side never heard." }
+    - {
+        knobs: { failover: medium },
+        because: "n1 confirmed alone, so the till never tried n2, and Bob's side never heard.",
+      }
     - { knobs: { needs: two, failover: fast }, because: "A sale takes 200 ms, so the till gave up on n2 as well." }
     - { knobs: { needs: two, failover: slow }, because: "After 900 ms of waiting, the sale itself still takes 200 ms." }

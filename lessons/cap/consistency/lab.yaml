@@ -177,11 +177,18 @@ goals:
       knobs: { store: all-one, repair: "on" }
       do: x@600 w@650 r@700 s@1090
     wrong:
-      - { knobs: { store: all-one }, do: x@600 w@650 r@700 s@1090, because: "Without read repair, nobody tells n3 of gate 2." }
+      - {
+          knobs: { store: all-one },
+          do: x@600 w@650 r@700 s@1090,
+          because: "Without read repair, nobody tells n3 of gate 2.",
+        }
   - id: refused
     say: No stale read in a partition
     lost:
-      - { when: faulty and alice.write#2 ok and carol.read ok =1, because: "n3 answered on its own, and sent Carol to the old gate." }
+      - {
+          when: faulty and alice.write#2 ok and carol.read ok =1,
+          because: "n3 answered on its own, and sent Carol to the old gate.",
+        }
     steps:
       - { say: n3 is isolated, when: faulty }
       - { say: then Alice moves the flight, when: alice.write ok after cut }

@@ -177,7 +177,10 @@ goals:
       - { say: neither guest is served, when: alice.write unknown and bob.write unknown }
       - { say: at most one node is dead, when: "not n1,n3 is down" }
     lost:
-      - { when: alice.write ok or bob.write ok, because: "Three nodes could still reach each other, and that is a majority." }
+      - {
+          when: alice.write ok or bob.write ok,
+          because: "Three nodes could still reach each other, and that is a majority.",
+        }
       - { when: "n1,n3 is down", because: "That is two crashes, and you may use only one." }
     tips:
       - What does the database need in order to confirm anything?

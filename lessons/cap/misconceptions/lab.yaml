@@ -143,14 +143,21 @@ goals:
       - { say: a read is stale, when: linearizable violated }
       - { say: one order explains it all, when: sequential holds }
     lost:
-      - { when: sequential violated, because: "Each posted and then missed the other's post, so neither post can come first." }
+      - {
+          when: sequential violated,
+          because: "Each posted and then missed the other's post, so neither post can come first.",
+        }
     tips:
       - Which read would be correct if it had happened a little earlier?
       - Let one of them post, and the other miss that post.
       - Press a, s and space.
     solution: { knobs: { replies: after }, do: i@440 a@500 s@500 }
     wrong:
-      - { knobs: { replies: after }, do: i@440 a@500 r@500, because: "Carol has posted nothing, so Alice missed nothing." }
+      - {
+          knobs: { replies: after },
+          do: i@440 a@500 r@500,
+          because: "Carol has posted nothing, so Alice missed nothing.",
+        }
   - id: only-causal
     say: Causal, not sequential
     steps:

@@ -31,7 +31,12 @@ knobs:
       n2: {}
       n3: { set: { carol.servers: [n3] } }
 keys:
-  w: { do: write(alice news "new job!") read(bob news)@50 write(bob reply congrats)@60, label: both post, tells: Alice has news }
+  w:
+    {
+      do: write(alice news "new job!") read(bob news)@50 write(bob reply congrats)@60,
+      label: both post,
+      tells: Alice has news,
+    }
   n: { do: read(carol news), label: read news }
   r: { do: read(carol reply), label: read reply }
   m: { do: set(phone=n3), label: move to n3, tells: Carol's phone connects to n3 }

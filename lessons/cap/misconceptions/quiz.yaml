@@ -91,7 +91,7 @@ items:
         why: Bob never goes back to an older value, so stronger models allow this run, too.
   - id: own-post
     kind: single
-    stem: "You post, reload, and your post is missing: another replica answered. What gives you the session guarantee \"read your writes\"?"
+    stem: 'You post, reload, and your post is missing: another replica answered. What gives you the session guarantee "read your writes"?'
     misconceptions: [copies-soon-agree]
     options:
       - say: Reading from the nearest replica
@@ -105,7 +105,7 @@ items:
         why: That shortens the lag, but a read can still arrive first.
   - id: what-to-build
     kind: single
-    stem: "\"We need 99.99 % uptime, so CAP tells us to build an AP system.\" What does CAP really say about that target?"
+    stem: '"We need 99.99 % uptime, so CAP tells us to build an AP system." What does CAP really say about that target?'
     misconceptions: [up-means-available]
     options:
       - say: It takes an AP system.

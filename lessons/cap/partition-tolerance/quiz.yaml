@@ -1,7 +1,7 @@
 items:
   - id: tender
     kind: single
-    stem: "\"We have spare links, so our database need not tolerate partitions.\" What happens when the network fails?"
+    stem: '"We have spare links, so our database need not tolerate partitions." What happens when the network fails?'
     misconceptions: [pick-two-of-three, consistent-stores-stop]
     options:
       - say: The spare links will hide it.

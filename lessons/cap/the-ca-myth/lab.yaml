@@ -139,7 +139,10 @@ goals:
   - id: keep-c
     say: A consistent run
     lost:
-      - { when: knob store=primary and see stale-read, because: "Bob's read is stale, and the isolated n1 has stopped answering." }
+      - {
+          when: knob store=primary and see stale-read,
+          because: "Bob's read is stale, and the isolated n1 has stopped answering.",
+        }
     steps:
       - say: Bob hears the right time
         when: faulty and alice.write#2 invoked and bob.read ok and linearizable holds
@@ -155,7 +158,10 @@ goals:
   - id: keep-a
     say: An available run
     lost:
-      - { when: knob store=primary and bob.read ok, because: "Alice was just in time. An isolated primary soon stops answering." }
+      - {
+          when: knob store=primary and bob.read ok,
+          because: "Alice was just in time. An isolated primary soon stops answering.",
+        }
     steps:
       - { say: both sides keep answering, when: faulty and alice.write#2 ok and bob.read ok and not knob store=primary }
     tips:
@@ -166,7 +172,11 @@ goals:
     wrong:
       - { do: p@500 w@600, because: "Nobody is answered when all three must agree." }
       - { knobs: { store: log }, do: p@500 w@600, because: "n1 reaches nobody, so Alice waits in vain." }
-      - { knobs: { store: primary }, do: p@500 w@600, because: "Alice was just in time. An isolated primary soon stops answering." }
+      - {
+          knobs: { store: primary },
+          do: p@500 w@600,
+          because: "Alice was just in time. An isolated primary soon stops answering.",
+        }
   - id: mended
     say: Nobody is let down
     steps:

@@ -10,7 +10,7 @@ items:
       - say: "No: a partition stops the cluster"
         why: Two of three nodes can still agree, so they go on. Only the third has to wait.
         misconception: consistent-stores-stop
-      - say: "Yes: an isolated node can say \"try later\""
+      - say: 'Yes: an isolated node can say "try later"'
         why: An error is not an answer to the question. Otherwise a database that refuses everything would be available.
         misconception: up-means-available
       - say: "No: partitions only become rarer"

@@ -218,7 +218,10 @@ goals:
       - { say: all 20 buyers order, when: measure ok of buyers >= 20, now: "so far: {ok of buyers}" }
       - { say: 12 pages ask for reviews, when: measure calls of reviews >= 12, now: "so far: {calls of reviews}" }
     lost:
-      - { when: measure unserved of buyers >= 1, because: "A buyer gave up, because every worker was waiting for reviews." }
+      - {
+          when: measure unserved of buyers >= 1,
+          because: "A buyer gave up, because every worker was waiting for reviews.",
+        }
     tips:
       - Orders are quick. How many free workers do they need?
       - One free worker is enough. The others can wait for reviews.
@@ -244,9 +247,21 @@ goals:
       - Press l twice and e. Then z, w and space.
     solution: { knobs: { scene: failover, fence: "on", lease: short }, do: z@0 w@0 }
     wrong:
-      - { knobs: { scene: failover, lease: long }, do: z@0 w@0, because: "Bob sat out the whole freeze, and a longer one would still lose a sale." }
-      - { knobs: { scene: failover, fence: "on" }, do: z@0 w@0, because: "It is safe now, but Bob waited for a lease of 1 s to expire." }
-      - { knobs: { scene: failover, lease: short }, do: z@0 w@0, because: "Bob was quick, but n1 woke up and overwrote his sale." }
+      - {
+          knobs: { scene: failover, lease: long },
+          do: z@0 w@0,
+          because: "Bob sat out the whole freeze, and a longer one would still lose a sale.",
+        }
+      - {
+          knobs: { scene: failover, fence: "on" },
+          do: z@0 w@0,
+          because: "It is safe now, but Bob waited for a lease of 1 s to expire.",
+        }
+      - {
+          knobs: { scene: failover, lease: short },
+          do: z@0 w@0,
+          because: "Bob was quick, but n1 woke up and overwrote his sale.",
+        }
 
 claims:
   - id: closes

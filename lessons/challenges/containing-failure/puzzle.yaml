@@ -71,8 +71,17 @@ puzzle:
     slow: { say: fares takes 1.9 s, knobs: { speed: slow } }
     stuck: { say: fares hangs, knobs: { speed: stuck } }
   steps:
-    - { say: only one of the searches fails, when: measure unserved of searches <= 1, now: "{unserved of searches}", on: [blip] }
-    - { say: kiosks get each answer within 100 ms, when: measure latency of kiosks max <= 100, now: "{latency of kiosks max} ms" }
+    - {
+        say: only one of the searches fails,
+        when: measure unserved of searches <= 1,
+        now: "{unserved of searches}",
+        on: [blip],
+      }
+    - {
+        say: kiosks get each answer within 100 ms,
+        when: measure latency of kiosks max <= 100,
+        now: "{latency of kiosks max} ms",
+      }
     - { say: fares gets at most 8 calls, when: measure calls of fares <= 8, now: "{calls of fares}", on: [stuck] }
   tips:
     - How many workers do searches need on a good day? And while one waits for a lost reply?
@@ -81,5 +90,8 @@ puzzle:
   solution: { knobs: { bulkhead: four, breaker: three } }
   wrong:
     - { knobs: { bulkhead: four, breaker: one }, because: "One lost reply opened the breaker on a healthy service." }
-    - { knobs: { bulkhead: three, breaker: three }, because: "One of the 3 workers waited for the lost reply, and 2 are too few." }
+    - {
+        knobs: { bulkhead: three, breaker: three },
+        because: "One of the 3 workers waited for the lost reply, and 2 are too few.",
+      }
     - { knobs: { breaker: three }, because: "At 1.9 s nothing times out, so searches held every worker." }

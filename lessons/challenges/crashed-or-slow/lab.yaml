@@ -137,7 +137,10 @@ goals:
       - say: then f1 dies, and m1 waits at most 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
     lost:
-      - { when: measure fact silence of m1 >= 3.1, because: "f1 has been silent for over 3 s, and Alice is still asleep." }
+      - {
+          when: measure fact silence of m1 >= 3.1,
+          because: "f1 has been silent for over 3 s, and Alice is still asleep.",
+        }
     tips:
       - The longest gap comes when a slow heartbeat follows a quick one.
       - A gap can be 1.9 s long. The timeout has to be a little longer.

@@ -61,5 +61,8 @@ puzzle:
   solution: { knobs: { proxy: adaptive, standby: five } }
   wrong:
     - { knobs: { proxy: adaptive, standby: adaptive }, because: "Steady heartbeats gave no warning of the pause." }
-    - { knobs: { proxy: adaptive, standby: three }, because: "The pause began 0.9 s after a heartbeat: 3.9 s of silence." }
+    - {
+        knobs: { proxy: adaptive, standby: three },
+        because: "The pause began 0.9 s after a heartbeat: 3.9 s of silence.",
+      }
     - { knobs: { proxy: short, standby: five }, because: "When delays vary, a gap can be 1.9 s long." }

@@ -49,5 +49,8 @@ puzzle:
     - Press b and space. After West's OK press r and a, and after East's OK press o.
   solution: b@0 r@1000 a@1000 o@2000
   wrong:
-    - { do: r@0 a@0 b@0 o@1000, because: "The refund overwrote both sales. That gives 14, so last night went differently." }
+    - {
+        do: r@0 a@0 b@0 o@1000,
+        because: "The refund overwrote both sales. That gives 14, so last night went differently.",
+      }
     - { do: a@0 r@1000 b@1000 o@2000, because: "The refund overwrote West's sale of 2, which gives 13." }

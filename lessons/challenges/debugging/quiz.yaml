@@ -65,14 +65,31 @@ items:
     misconceptions: [traces-explain-everything]
     options:
       - { say: A profile of it, right: true, why: Profiling shows where the code spends its time. }
-      - { say: A metric of its latency, why: "A metric shows how slow it is and since when, but not which code is slow." }
+      - {
+          say: A metric of its latency,
+          why: "A metric shows how slow it is and since when, but not which code is slow.",
+        }
       - { say: Its structured log, why: Even a structured log only has the events that somebody thought of logging. }
-      - { say: An integration test with its callers, why: "The time is spent inside one service, not between the parts." }
+      - {
+          say: An integration test with its callers,
+          why: "The time is spent inside one service, not between the parts.",
+        }
   - id: rule-out
     kind: single
     stem: You have fixed a race between two servers. What can show that no order of their steps brings it back?
     options:
       - { say: A week of chaos engineering, why: Injected faults only produce the orders that happen to come up. }
-      - { say: Replaying the failing seed, why: "A seed replays one order, and the fix may only have changed the timing." }
-      - { say: Running a model checker, right: true, why: "It tries every order, as long as the system is small enough." }
-      - { say: Integration tests, why: They may meet the same harmless order every time., misconception: same-input-same-result }
+      - {
+          say: Replaying the failing seed,
+          why: "A seed replays one order, and the fix may only have changed the timing.",
+        }
+      - {
+          say: Running a model checker,
+          right: true,
+          why: "It tries every order, as long as the system is small enough.",
+        }
+      - {
+          say: Integration tests,
+          why: They may meet the same harmless order every time.,
+          misconception: same-input-same-result,
+        }

@@ -139,7 +139,11 @@ predictions:
     ask: A CRDT counter stands at 100. During a partition, Alice adds a point at one replica and Bob at the other, so each says 101. What do they say after it heals?
     run: { knobs: { setup: crdt }, do: p@0 w@100 h@800, untilMs: 1500 }
     options:
-      - { say: Both say 101, why: "They exchange changes, not totals, so nothing is overwritten.", truth: "n1,n2 has points=101" }
+      - {
+          say: Both say 101,
+          why: "They exchange changes, not totals, so nothing is overwritten.",
+          truth: "n1,n2 has points=101",
+        }
       - { say: Both say 102, why: Each adds the other's "+1" exactly once., truth: "n1,n2 has points=102" }
       - { say: One says 101 and one 102, why: "Both get both changes, and the order does not matter." }
 

@@ -27,7 +27,12 @@ keys:
   r: { do: add(bob mugs 3), label: Bob restocks 3, tells: Bob restocks 3 mugs }
   b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }
   w: { do: 'cas(alice mugs {"from":5,"to":4})', label: Alice sells 1 }
-  d: { do: drop(reply to alice)@when(sent reply to alice), label: lose her reply, tells: Alice's next reply will be lost }
+  d:
+    {
+      do: drop(reply to alice)@when(sent reply to alice),
+      label: lose her reply,
+      tells: Alice's next reply will be lost,
+    }
 
 puzzle:
   say: Prove the colleague wrong

@@ -77,5 +77,9 @@ items:
     options:
       - { say: Give the card a new UUID, right: true, why: Each replica draws its own random id. }
       - { say: Expire points older than now(), right: true, why: Each replica reads its own clock. }
-      - { say: Add 1 if the sensor says rain, right: true, why: The sensor can change between one replica's run and the next. }
+      - {
+          say: Add 1 if the sensor says rain,
+          right: true,
+          why: The sensor can change between one replica's run and the next.,
+        }
       - { say: Double the points if above 100, why: "It depends only on the card, which is the same everywhere." }

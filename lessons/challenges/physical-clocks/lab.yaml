@@ -134,7 +134,11 @@ goals:
     solution: { knobs: { ntp: on, asks: enough }, do: f@0 w@29000 }
     wrong:
       - { knobs: { ntp: on, asks: seldom }, do: f@0 w@29000, because: "In 29 s the clock gained 290 ms." }
-      - { knobs: { ntp: on, asks: often }, do: f@0 w@29000, because: "That is the third sync, and the clock had gained only 50 ms." }
+      - {
+          knobs: { ntp: on, asks: often },
+          do: f@0 w@29000,
+          because: "That is the third sync, and the clock had gained only 50 ms.",
+        }
   - id: quick
     say: Make commit wait quick
     steps:

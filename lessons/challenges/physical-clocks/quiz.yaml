@@ -74,8 +74,16 @@ items:
     stem: One server's clock is 5 s behind. What can go wrong?
     misconceptions: [synchronised-means-equal]
     options:
-      - { say: Its cache expires late, right: true, why: Its cache reaches an expiry time set by another machine 5 s late. }
-      - { say: It misses fresh writes, right: true, why: A read "up to now" skips writes that seem to be in the future. }
+      - {
+          say: Its cache expires late,
+          right: true,
+          why: Its cache reaches an expiry time set by another machine 5 s late.,
+        }
+      - {
+          say: It misses fresh writes,
+          right: true,
+          why: A read "up to now" skips writes that seem to be in the future.,
+        }
       - { say: Older writes beat its own, right: true, why: Its own writes get timestamps that are 5 s too low. }
       - { say: Its logs sort too early, right: true, why: Merged logs can list its reply before the request. }
       - { say: Its 2 s timeouts take 7 s, why: "Start and end are read from the same clock, so the skew cancels out." }

@@ -81,6 +81,12 @@ puzzle:
     - Set 2 canary servers and 3 s. Then press space.
   solution: { knobs: { canary: two, watch: medium } }
   wrong:
-    - { knobs: { watch: medium }, because: "One server cannot overload recs, so the canary passed and everybody got v2." }
-    - { knobs: { canary: three, watch: medium }, because: "The canary found the fault, but on three quarters of the traffic." }
+    - {
+        knobs: { watch: medium },
+        because: "One server cannot overload recs, so the canary passed and everybody got v2.",
+      }
+    - {
+        knobs: { canary: three, watch: medium },
+        because: "The canary found the fault, but on three quarters of the traffic.",
+      }
     - { knobs: { canary: two, watch: long }, because: "That is safe, but it holds a good release back too long." }

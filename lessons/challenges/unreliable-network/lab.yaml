@@ -43,11 +43,7 @@ keys:
       tells: The next song will be lost,
     }
   d:
-    {
-      do: drop(reply from speaker)@when(sent reply from speaker),
-      label: lose an ack,
-      tells: The next ack will be lost,
-    }
+    { do: drop(reply from speaker)@when(sent reply from speaker), label: lose an ack, tells: The next ack will be lost }
   c:
     {
       do: duplicate(request from alice)@when(sent request from alice),
@@ -128,9 +124,17 @@ predictions:
     ask: A speaker deduplicates songs and keeps them in order. A is lost, and B and C arrive long before its retry. What is in the queue in the end?
     run: { knobs: { memory: "on", order: "on" }, do: x@100 w@200, untilMs: 1200 }
     options:
-      - { say: BCA, why: "B has number 2, so the speaker knew that one song was missing.", truth: speaker has songs=BCA }
+      - {
+          say: BCA,
+          why: "B has number 2, so the speaker knew that one song was missing.",
+          truth: speaker has songs=BCA,
+        }
       - { say: ABC, why: The speaker held B and C back until A's retry filled the gap., truth: speaker has songs=ABC }
-      - { say: BC, why: "The speaker had never seen number 1, so the retry was no duplicate.", truth: speaker has songs=BC }
+      - {
+          say: BC,
+          why: "The speaker had never seen number 1, so the retry was no duplicate.",
+          truth: speaker has songs=BC,
+        }
 
 goals:
   - id: twice
@@ -178,7 +182,10 @@ goals:
     say: Make the queue read BCAB
     when: speaker has songs=BCAB
     lost:
-      - { when: measure ok >= 3 and not speaker has songs=BCAB, because: "All songs are acked, and the queue is not BCAB." }
+      - {
+          when: measure ok >= 3 and not speaker has songs=BCAB,
+          because: "All songs are acked, and the queue is not BCAB.",
+        }
     tips:
       - A is there once, but late. B is there twice.
       - If A never arrives, whose ack is the first to be sent?

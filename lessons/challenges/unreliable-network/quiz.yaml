@@ -84,7 +84,10 @@ items:
     stem: A thousand phones time out at the same moment. Their retries hit the server in bursts, 1, 3 and 7 s later. What is missing?
     misconceptions: [backoff-spreads-clients]
     options:
-      - { say: Exponential backoff, why: "The waits already double: 1, 2 and 4 s. But they are the same for every phone." }
+      - {
+          say: Exponential backoff,
+          why: "The waits already double: 1, 2 and 4 s. But they are the same for every phone.",
+        }
       - { say: Jitter on each wait, right: true, why: Random waits spread the retries out. }
       - { say: A longer timeout, why: "The bursts would come later, but the phones would still retry together." }
       - { say: Deduplication by number, why: "It keeps a retry from counting twice, but the server still receives it." }

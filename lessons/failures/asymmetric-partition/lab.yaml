@@ -21,15 +21,7 @@ map:
   - "bob    n4          n5"
 cards:
   store: ["{role} t{currentTerm}"]
-words:
-  {
-    leader: leads,
-    follower: in,
-    candidate: vote?,
-    pre-candidate: pre?,
-    answered: ticket ✓,
-    unanswered: no answer,
-  }
+words: { leader: leads, follower: in, candidate: vote?, pre-candidate: pre?, answered: ticket ✓, unanswered: no answer }
 story:
   asks write: "{client} wants a ticket"
   answered write: "{client} has a ticket"

@@ -145,7 +145,10 @@ goals:
       - { say: n1 is down, when: n1 is down }
       - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2 after restart and n2 has allergy="nuts"' }
     lost:
-      - { when: did restart and not alice.write invoked, because: "The note has to be saved before the disk is replaced." }
+      - {
+          when: did restart and not alice.write invoked,
+          because: "The note has to be saved before the disk is replaced.",
+        }
       - when: did restart and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
         because: n1 is down, and n2 has not copied the note from it.
     tips:

@@ -121,17 +121,17 @@ predictions:
     run: { knobs: { stage: stream }, do: x@250, untilMs: 4200 }
     options:
       - id: the-monitor-says-down
-        say: "\"Down\", and sales missing"
+        say: '"Down", and sales missing'
         why: The office still sends its heartbeats, and that is all the monitor looks at.
         truth: monitor shows office=silent
         misconceptions: [running-machines-lose-nothing]
       - id: the-monitor-says-up-and-all-sales-are-there
-        say: "\"Up\", and all 40 sales"
+        say: '"Up", and all 40 sales'
         why: Somebody would have to send the lost sales again, and nobody knows that they are lost.
         truth: monitor shows office=up and measure fact kept of office >= 40
         misconceptions: [checksums-find-what-is-missing]
       - id: the-monitor-says-up-and-sales-are-missing
-        say: "\"Up\", and sales missing"
+        say: '"Up", and sales missing'
         why: The office runs and sends its heartbeats. Nobody counts the sales.
         truth: monitor shows office=up and measure fact kept of office <= 36
   - id: last-record
@@ -238,7 +238,11 @@ goals:
       - Press a, w and space.
     solution: { knobs: { acks: "on", again: "on" }, do: a@300 w@400 }
     wrong:
-      - { knobs: { acks: "on", again: "on" }, do: d@300 w@400, because: "The first attempt never arrived, so the retry is no duplicate." }
+      - {
+          knobs: { acks: "on", again: "on" },
+          do: d@300 w@400,
+          because: "The first attempt never arrived, so the retry is no duplicate.",
+        }
 
 claims:
   - id: silent-loss

@@ -182,7 +182,10 @@ goals:
       - { say: there is a partition, when: faulty }
       - { say: Bob's order is confirmed, when: bob.write ok after cut }
     lost:
-      - { when: bob.write unknown and not knob size=five, because: "Rome does not have more than half of the machines." }
+      - {
+          when: bob.write unknown and not knob size=five,
+          because: "Rome does not have more than half of the machines.",
+        }
     tips:
       - An odd number gives one city a quorum. Which city?
       - Berlin has two machines, so Rome needs three.

@@ -29,7 +29,16 @@ cards:
   locks: ["{holder}"]
   store: ["count {visitors}", "highest {fence}"]
 called: { locks: the lock service, store: the database }
-words: { no visitors: "0", no holder: free, no token: "-", no fence: "", nobody: free, answered: counted ✓, unanswered: no answer }
+words:
+  {
+    no visitors: "0",
+    no holder: free,
+    no token: "-",
+    no fence: "",
+    nobody: free,
+    answered: counted ✓,
+    unanswered: no answer,
+  }
 story:
   after pause: "{node} freezes"
   after crash: "{node} dies while it holds the lease"
@@ -188,7 +197,11 @@ goals:
   - id: no-end
     say: Bring n2 to a standstill
     steps:
-      - { say: n2 has waited for 3 s, when: measure waiting of bob >= 3 and n1 is down, now: "so far: {waiting of bob} s" }
+      - {
+          say: n2 has waited for 3 s,
+          when: measure waiting of bob >= 3 and n1 is down,
+          now: "so far: {waiting of bob} s",
+        }
     tips:
       - Who gives the lease back if its holder is dead?
       - n1 has to die while it has the lease. Then somebody has to come to n2.

@@ -26,7 +26,15 @@ cards:
   store: ["count {visitors}", "highest {fence}"]
 called: { locks: the lock service, db: the database }
 words:
-  { no visitors: "0", no holder: free, no token: "-", no fence: "", nobody: free, answered: counted ✓, unanswered: no answer }
+  {
+    no visitors: "0",
+    no holder: free,
+    no token: "-",
+    no fence: "",
+    nobody: free,
+    answered: counted ✓,
+    unanswered: no answer,
+  }
 story:
   asks add: "{client} lets somebody in at {at}"
   answered add: "{client}'s visitor is counted"
@@ -79,13 +87,24 @@ puzzle:
     pause: { say: n1 pauses for 2 s, do: w@50 z@250 }
   steps:
     - { say: the count ends at 2, when: db has visitors=2, on: [slow, pause] }
-    - { say: n2 is done within 2 s, when: measure latency of bob max <= 2000, now: "{latency of bob max} ms", on: [crash] }
+    - {
+        say: n2 is done within 2 s,
+        when: measure latency of bob max <= 2000,
+        now: "{latency of bob max} ms",
+        on: [crash],
+      }
   tips:
     - A crash calls for a short lease. How can a long job live with one?
     - A busy door can renew its lease. A paused door cannot, and still writes when it wakes.
     - Press o twice, then r, e and space.
   solution: { knobs: { lease: one, renew: "on", fence: "on" } }
   wrong:
-    - { knobs: { lease: one, fence: "on" }, because: "Each lease expires in mid-job, so the doors keep fencing each other off." }
-    - { knobs: { lease: one, renew: "on" }, because: "The pause stopped the renewals too, and nothing refused the late write." }
+    - {
+        knobs: { lease: one, fence: "on" },
+        because: "Each lease expires in mid-job, so the doors keep fencing each other off.",
+      }
+    - {
+        knobs: { lease: one, renew: "on" },
+        because: "The pause stopped the renewals too, and nothing refused the late write.",
+      }
     - { knobs: { renew: "on", fence: "on" }, because: "n2 has to wait until the dead door's lease expires." }

@@ -97,7 +97,8 @@ knobs:
       "on": { label: last answer, set: { app.fallback: true } }
 keys:
   # Bob's change comes through first, also when all keys are pressed at once.
-  w: { do: read(alice platform)@when(not bob.write open or trains is paused)+10, label: ask, tells: Alice opens the app }
+  w:
+    { do: read(alice platform)@when(not bob.write open or trains is paused)+10, label: ask, tells: Alice opens the app }
   z:
     {
       do: pause(trains 4000)@when(not bob.write open),

@@ -121,7 +121,8 @@ knobs:
     label: the bank starts
     values:
       none: { label: on time }
-      late: { label: "two days late, and all wait for their neighbours", set: { owner.plan: evidence, bank.expandH: 54 } }
+      late:
+        { label: "two days late, and all wait for their neighbours", set: { owner.plan: evidence, bank.expandH: 54 } }
 keys:
   w: { do: put(alice book 1), label: Alice buys a book }
   a: { do: set(agreed=yes), label: "agree on Sunday, 2 am", tells: "All agree on Sunday, 2 am" }
@@ -244,7 +245,10 @@ goals:
     say: Recover the same day
     knobs: { scene: setting }
     steps:
-      - { say: it is fixed within 6 hours, when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 and measure ok of customers >= 13 }
+      - {
+          say: it is fixed within 6 hours,
+          when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 and measure ok of customers >= 13,
+        }
     lost:
       - { when: measure fail of customers >= 7, because: "Support has gone home, and the team has not called yet." }
     tips:

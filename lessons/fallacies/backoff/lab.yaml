@@ -128,7 +128,10 @@ goals:
       - Press r, b, j and space.
     solution: { knobs: { who: phones, retries: six, backoff: "on", jitter: "on" } }
     wrong:
-      - { knobs: { who: phones, retries: twenty, jitter: "on" }, because: Without backoff there is no wait to randomise. }
+      - {
+          knobs: { who: phones, retries: twenty, jitter: "on" },
+          because: Without backoff there is no wait to randomise.,
+        }
 
 claims:
   - id: waves

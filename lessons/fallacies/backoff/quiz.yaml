@@ -26,11 +26,23 @@ items:
       - { line: 2, why: Clients may share the first value as long as the final wait is random. }
       - { line: 3, why: "This is the backoff, and the next line randomises it." }
       - { line: 4, why: This spreads the waits between half and one and a half times the backoff. }
-      - { line: 5, right: true, why: "Once every random wait exceeds the cap, all become 30 s. Cap first, then randomise." }
+      - {
+          line: 5,
+          right: true,
+          why: "Once every random wait exceeds the cap, all become 30 s. Cap first, then randomise.",
+        }
   - id: steady-load
     kind: single
     stem: 100 new calls a second go to a service that has been down for an hour. Each is retried 4 times, with backoff and jitter. How many requests are sent a second?
     options:
-      - { say: About 100, why: The retries of earlier calls come on top of the new ones., misconception: retries-cost-nothing }
+      - {
+          say: About 100,
+          why: The retries of earlier calls come on top of the new ones.,
+          misconception: retries-cost-nothing,
+        }
       - { say: About 200, why: "Doubling a wait postpones a retry, but does not remove it." }
-      - { say: About 500, right: true, why: "Each call makes five attempts sooner or later. A retry budget or circuit breaker would cut that." }
+      - {
+          say: About 500,
+          right: true,
+          why: "Each call makes five attempts sooner or later. A retry budget or circuit breaker would cut that.",
+        }

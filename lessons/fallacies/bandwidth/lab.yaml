@@ -193,7 +193,12 @@ goals:
       - Press i, g, n and space.
     solution: { knobs: { speed: limited, pack: "on" }, do: n@1000, untilMs: 2500 }
     wrong:
-      - { because: "It ends sooner, but fills the queue while it runs.", knobs: { pack: "on" }, do: n@1000, untilMs: 2500 }
+      - {
+          because: "It ends sooner, but fills the queue while it runs.",
+          knobs: { pack: "on" },
+          do: n@1000,
+          untilMs: 2500,
+        }
       - { because: "Even at 90 %, 16 MB take 1.4 s.", knobs: { speed: high }, do: n@1000, untilMs: 3000 }
   - id: in-a-second
     say: Photos in 1 s

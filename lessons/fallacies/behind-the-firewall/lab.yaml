@@ -187,7 +187,12 @@ predictions:
         truth: measure ok of program = 3
   - id: segmented
     ask: You hold the key of the service web, and the policy allows everything. Firewalls separate two segments, one with web and orders, one with payroll and refunds. Which services obey you?
-    run: { knobs: { place: inside, certificates: "yes" }, do: "g@0 read(program orders)@200 read(program payroll)@700 write(program refunds 500)@1200", untilMs: 2400 }
+    run:
+      {
+        knobs: { place: inside, certificates: "yes" },
+        do: "g@0 read(program orders)@200 read(program payroll)@700 write(program refunds 500)@1200",
+        untilMs: 2400,
+      }
     options:
       - say: None of them
         why: orders is in the same segment, because web needs it.

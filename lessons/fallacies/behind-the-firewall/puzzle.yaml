@@ -5,7 +5,8 @@ nodes:
   web: { role: attacker }
   orders: { role: service }
 roles:
-  customer: { protocol: secure-client, kind: client, config: { server: login, trusts: web, encryption: box, signs: true } }
+  customer:
+    { protocol: secure-client, kind: client, config: { server: login, trusts: web, encryption: box, signs: true } }
   login: { protocol: secure-server, config: { issuesFor: orders, encryption: box, signatures: true } }
   attacker: { protocol: secure-client, kind: client, config: { server: orders, encryption: box, signs: true } }
   service:

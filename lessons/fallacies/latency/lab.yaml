@@ -55,9 +55,18 @@ knobs:
     values:
       prices: { label: "1,000 prices", without: [bob, carol, dave, cdn] }
       kept: { label: "1,000 prices, which change", without: [carol, dave, cdn], set: { alice.itemsPerCall: 0 } }
-      chain: { label: a chain of ten records, without: [bob, carol, dave, cdn], set: { alice.items: 10, alice.chained: true } }
+      chain:
+        {
+          label: a chain of ten records,
+          without: [bob, carol, dave, cdn],
+          set: { alice.items: 10, alice.chained: true },
+        }
       picture:
-        { label: a picture of 1 MB, without: [bob, carol, dave, cdn], set: { alice.items: 1, shop.fields: [picture sealed 1000000] } }
+        {
+          label: a picture of 1 MB,
+          without: [bob, carol, dave, cdn],
+          set: { alice.items: 1, shop.fields: [picture sealed 1000000] },
+        }
       nearby: { label: "1,000 prices, next door", without: [bob, dave, cdn] }
       cdn:
         label: a picture from a CDN

@@ -181,10 +181,17 @@ goals:
   - id: drained
     say: The shop recovers
     steps:
-      - { say: 100 orders are paid, when: did pause and calm and measure ok of crowd >= 100, now: "{ok of crowd} so far" }
+      - {
+          say: 100 orders are paid,
+          when: did pause and calm and measure ok of crowd >= 100,
+          now: "{ok of crowd} so far",
+        }
       - { say: under 60 are left waiting, when: measure unknown of crowd <= 59, now: "{unknown of crowd} so far" }
     lost:
-      - { when: measure unknown of crowd >= 60, because: "60 orders are waiting or timed out. An immediate error would spare people the wait." }
+      - {
+          when: measure unknown of crowd >= 60,
+          because: "60 orders are waiting or timed out. An immediate error would spare people the wait.",
+        }
     tips:
       - Fewer retries help the bank. What helps those who arrive while it is frozen?
       - Only the circuit breaker returns an error without waiting for the bank.

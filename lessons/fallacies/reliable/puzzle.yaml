@@ -30,7 +30,12 @@ story:
   refused-at-live-node: ""
 script: add(alice charged 30)@100
 keys:
-  d: { do: drop(request from alice)@when(sent request from alice), label: lose her request, tells: Alice's Wi-Fi is weak }
+  d:
+    {
+      do: drop(request from alice)@when(sent request from alice),
+      label: lose her request,
+      tells: Alice's Wi-Fi is weak,
+    }
   r: { do: crash(bank) restart(bank)@300, label: restart the bank, tells: The bank is down for 0.3 s }
   k: { do: crash(bank), label: kill the bank, tells: The bank goes down }
 knobs:
@@ -65,7 +70,11 @@ puzzle:
   steps:
     - { say: Alice pays, when: alice ok, on: [wifi] }
     - { say: paid in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
-    - { say: at most 6 bank calls, when: 'measure fact "calls made" of orders <= 6', now: '{fact "calls made" of orders}' }
+    - {
+        say: at most 6 bank calls,
+        when: 'measure fact "calls made" of orders <= 6',
+        now: '{fact "calls made" of orders}',
+      }
   tips:
     - Which layer can notice each fault, and how soon?
     - Only the browser can repair day 1, and only orders is quick enough for day 2. Their attempts multiply.
@@ -74,4 +83,7 @@ puzzle:
   wrong:
     - { knobs: { browser-retries: two }, because: The browser notices the bank's short outage only after 2.3 s. }
     - { knobs: { orders-retries: two }, because: The shop cannot retry a request that never reached it. }
-    - { knobs: { browser-retries: two, orders-retries: two }, because: Three attempts times three attempts are nine calls. }
+    - {
+        knobs: { browser-retries: two, orders-retries: two },
+        because: Three attempts times three attempts are nine calls.,
+      }

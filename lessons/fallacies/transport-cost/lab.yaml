@@ -250,11 +250,7 @@ goals:
   - id: whole
     say: Fresh profiles for $100
     steps:
-      - {
-          say: no profile is stale,
-          when: measure ok of app >= 200 and not see stale-read,
-          now: "stale: {stale-reads}",
-        }
+      - { say: no profile is stale, when: measure ok of app >= 200 and not see stale-read, now: "stale: {stale-reads}" }
       - {
           say: the bill is at most $100,
           when: measure ok of app >= 200 and measure cost <= 100,

@@ -8,7 +8,16 @@ roles:
   store:
     protocol: quorum
     config:
-      { n: 3, r: 2, w: 2, readRepair: off, antiEntropyMs: 0, hintedHandoff: false, replicaTimeoutMs: 500, requestTimeoutMs: 500 }
+      {
+        n: 3,
+        r: 2,
+        w: 2,
+        readRepair: off,
+        antiEntropyMs: 0,
+        hintedHandoff: false,
+        replicaTimeoutMs: 500,
+        requestTimeoutMs: 500,
+      }
 network:
   latencyMs: 30
   links: { n1|n3: { latencyMs: 50 } }

@@ -58,7 +58,7 @@ items:
         why: The answer came in time. It was only stale.
   - id: boss
     kind: single
-    stem: "\"Partitions are rare, so let every request wait for all replicas.\" What does that cost while every node and link is healthy?"
+    stem: '"Partitions are rare, so let every request wait for all replicas." What does that cost while every node and link is healthy?'
     misconceptions: [consistency-costs-nothing-without-a-cut]
     options:
       - say: Nothing at all

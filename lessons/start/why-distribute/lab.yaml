@@ -237,10 +237,7 @@ goals:
           knobs: { flaky: fifth, machines: three, needs: all, again: "on" },
           because: "As long as all three are needed, there is no spare node.",
         }
-      - {
-          knobs: { flaky: fifth, machines: three },
-          because: "Nobody asks a second node, so one in five gets nothing.",
-        }
+      - { knobs: { flaky: fifth, machines: three }, because: "Nobody asks a second node, so one in five gets nothing." }
 
 claims:
   - id: one-busy
