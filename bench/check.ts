@@ -60,7 +60,9 @@ export const main = ([folder]: readonly string[]): void => {
   }
   const peakMb = process.resourceUsage().maxRSS / 1024
   if (peakMb > memoryLimitMb) process.exitCode = 1
-  const floorMs = median(Array.from({ length: 7 }, () => timed(() => spawnSync(process.execPath, ['-e', '0']))))
+  const floorMs = median(
+    Array.from({ length: 7 }, () => timed(() => spawnSync(process.execPath, ['-e', '0'], { env: {} }))),
+  )
   const lines = [
     `peak memory: ${peakMb.toFixed(0)} MB resident (at most ${memoryLimitMb})`,
     `node -e 0: ${floorMs.toFixed(0)} ms; the ${samples.length} histories take ${(totalMs / floorMs).toFixed(1)} x that`,

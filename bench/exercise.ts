@@ -56,8 +56,10 @@ const times = async (exercises: readonly Exercise[]): Promise<void> => {
   const [failures, passes]: number[][] = [[], []]
   console.log('from saving to the screen, in multiples of node -e 0')
   for (const exercise of exercises) {
+    // Variables such as NODE_EXTRA_CA_CERTS can triple Node's start, and would flatter every ratio.
     const floors = []
-    for (let round = 0; round < 7; round++) floors.push(await timeOf(() => spawnSync(process.execPath, ['-e', '0'])))
+    for (let round = 0; round < 7; round++)
+      floors.push(await timeOf(() => spawnSync(process.execPath, ['-e', '0'], { env: {} })))
     await inTutor(exercise, async save => {
       failures.push((await save(exercise.files.starter.text, FAILED)) / median(floors))
       passes.push((await save(exercise.files.solution.text, PASSED)) / median(floors))
