@@ -99,6 +99,9 @@ encrypted-means-safe:
 eventually-means-soon:
   belief: Eventually consistent replicas agree within a second or so.
   fact: They agree some time after they can talk again, and nobody promises when.
+flags-turn-off-a-release:
+  belief: With its feature flag off, a new version behaves like the old one.
+  fact: A flag controls only the code behind it, and all other changes run anyway.
 four-survive-more-than-three:
   belief: Four machines survive more crashes than three.
   fact: More than half of four is three, so four machines survive one crash, as three do.
@@ -132,6 +135,9 @@ lamport-shows-concurrency:
 late-is-harmless:
   belief: If a value is right, it does no harm when it comes late.
   fact: In the meantime others have gone on, and the late value may overwrite theirs.
+longer-backoff-is-harmless:
+  belief: A client can keep doubling its wait without harm.
+  fact: Without a cap it may sleep almost as long again after the outage has ended.
 lost-state-needs-a-backup:
   belief: What a machine has lost can only come back from a backup.
   fact: If others keep repeating it, it comes back by itself, and newer than any backup.

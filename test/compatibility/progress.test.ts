@@ -75,7 +75,7 @@ it('the journal of eeb9ce3 reopens in the middle of a lesson', async () => {
     journal.slice(0, journal.indexOf('\n', journal.indexOf('take-it-back'))),
   )
   const terminal = open('')
-  await terminal.until(builtCourse.lesson('start/one-click').title)
+  await terminal.until('Continue One click')
   terminal.send('\r')
   await terminal.until(titleOf('start/one-click', 'take-it-back'))
 })

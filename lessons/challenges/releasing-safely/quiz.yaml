@@ -39,3 +39,15 @@ items:
       - { say: Twice the database load per page, right: true, why: The database sees only 1 % more load. }
       - { say: A crash in the nightly export, right: true, why: That code does not run at noon. }
       - { say: An error on every tenth page, why: A busy server shows that within seconds. }
+  - id: outside-the-flag
+    kind: single
+    stem: v2 adds a search box behind a feature flag, and upgrades the HTTP library. With the flag off, the canary leaks memory and v1 does not. What now?
+    misconceptions: [flags-turn-off-a-release]
+    options:
+      - say: Roll the canary back to v1
+        right: true
+        why: A flag controls only the code behind it. The rest of v2 runs either way, so the leak is most likely there.
+      - say: Roll v2 out with the flag off
+        why: The canary already runs that way, so the other servers would leak too.
+      - say: Remove the search box
+        why: The flag is off, so the search box is not being used. The new library is.

@@ -46,3 +46,39 @@ items:
           right: true,
           why: "Each call makes five attempts sooner or later. A retry budget or circuit breaker would cut that.",
         }
+  - id: reconnect
+    kind: single
+    stem: A chat server restarts, and its 10,000 clients lose their connections at once. It accepts 500 a second. Which wait gets most of them in at the first try?
+    misconceptions: [backoff-spreads-clients]
+    options:
+      - say: Between 0 and 30 s
+        right: true
+        why: Spread over 30 s, about 330 arrive each second, which the server can accept.
+      - say: Between 60 and 61 s
+        why: The wait is long, but all 10,000 still arrive within one second. The width of the range is what counts.
+      - say: Exactly 120 s
+        why: The same herd arrives two minutes later.
+  - id: no-cap
+    kind: single
+    stem: A client waits 1, 2, 4 s and so on, without a cap. Its retry at 511 s fails, and the service returns at 520 s. When is the client served?
+    misconceptions: [longer-backoff-is-harmless]
+    options:
+      - say: At about 520 s
+        why: Nothing tells a sleeping client that the service is back.
+      - say: At about 770 s
+        why: 256 s was its last wait. The next one is twice as long.
+      - say: At about 1,020 s
+        right: true
+        why: Its next wait is 512 s, which almost doubles the outage for this client. A cap limits that delay.
+  - id: worth-retrying
+    kind: multiple
+    stem: A client has backoff and jitter. Which failed calls should it retry?
+    misconceptions: [retry-is-harmless]
+    options:
+      - say: A read that timed out
+        right: true
+        why: Repeating a read is safe, and the cause may have passed.
+      - say: A read with a wrong password
+        why: The password will be just as wrong after the wait.
+      - say: A charge that timed out and has no idempotency key
+        why: It may have succeeded. Backoff only delays the second charge.
