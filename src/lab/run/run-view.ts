@@ -174,12 +174,6 @@ export class RunView implements ConditionScene {
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.known.phenomena
   }
-  /** The findings of one detector. Cheap enough for every frame, which asking all detectors is not. */
-  sightingsOf(name: Phenomenon['name']): readonly Phenomenon[] {
-    const { detectors } = this.run.setup
-    const at = detectors.findIndex(detector => detector.name === name)
-    return detectors[at]?.report(this.run.detectorStates[at], this) ?? []
-  }
   get scoreboard(): Scoreboard {
     return scoreboard(this.history, this.phenomena)
   }

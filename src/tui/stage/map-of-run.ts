@@ -187,7 +187,7 @@ const personOf = (session: Session, id: NodeId, marks: Marks, cards: Lab['cards'
   // A lab in which nothing is `""` has answers without a value.
   const got = op?.outcome === 'ok' && (op.kind === 'read' || op.kind === 'get') ? word(text(op.output)) : ''
   const read = got === '' ? undefined : `${word('reads')} ${got}`
-  const isStale = got !== '' && session.sightingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
+  const isStale = got !== '' && session.sightings('stale-read').some(({ ops }) => ops[0] === op?.id)
   const own = template === undefined ? undefined : filled(template, session.view(id), word)
   return {
     id,
