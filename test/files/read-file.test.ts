@@ -59,14 +59,18 @@ describe('reading a file that a person has named or placed', () => {
     expect(() => readFile(path, MB)).toThrow(sentence)
   })
 
-  test('says that it is not allowed to', () => {
+  test('says that it is not allowed to', ({ skip }) => {
     skipWithout('POSIX file modes')
     const path = join(folder, 'file')
     writeFileSync(path, 'secret')
     chmodSync(path, 0)
     const isRoot = process.getuid?.() === 0
     // Root may read everything.
-    if (isRoot) process.seteuid?.(65_534)
+    try {
+      if (isRoot) process.seteuid?.(65_534)
+    } catch {
+      skip('it runs as root, and this build of Node cannot become another user')
+    }
     try {
       expect(() => readFile(path, MB)).toThrow('may not be read; change its permissions')
     } finally {
