@@ -20,7 +20,8 @@ const testsUnder = folder =>
 
 /** Vitest knows which tests import a file. Those that read it, as they read lessons and golden files, are found by its folder. */
 const testsThatRead = file => {
-  if (file.startsWith('lessons/')) return testsUnder('test/course')
+  if (file.startsWith('lessons/exercises/')) return testsUnder('test/exercise')
+  if (file.startsWith('lessons/')) return ['test/course', 'test/tui/lesson', 'test/tui/quiz'].flatMap(testsUnder)
   if (file.startsWith('bin/')) return testsUnder('test/bin')
   const isData = file.startsWith('test/') && !/\.tsx?$/.test(file)
   return isData ? testsUnder(file.split('/').slice(0, 2).join('/')) : []

@@ -19,15 +19,15 @@ const bin = (name, packageName = name) => {
 const onlyChanged = process.argv.includes('--changed')
 
 const CHECKS = [
+  { name: 'build', command: ['build/build.mjs'] },
   { name: 'types', command: [bin('tsc', 'typescript'), '-b'] },
   { name: 'lint', command: [bin('biome', '@biomejs/biome'), 'check', '--error-on-warnings', '.'] },
 ]
 const MORE_CHECKS = [
-  { name: 'build', command: ['build/build.mjs'] },
   { name: 'spelling', command: [bin('cspell'), 'lint', '--no-progress', '--no-summary'] },
   { name: 'dead code', command: [bin('knip')] },
 ]
-/** The quick look leaves out the tests of the built program, which would have to be built first. */
+/** The quick look leaves out the end-to-end tests, which are slow. */
 const selection = () => (onlyChanged ? ['related', ...changedFiles(), '--exclude=test/e2e/**'] : [])
 const tests = {
   name: 'tests',
