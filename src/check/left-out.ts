@@ -1,4 +1,5 @@
 import { type History, isRead, type Operation } from '../kernel/operation.ts'
+import { formatCount } from '../kernel/plural.ts'
 import { casMissed } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
@@ -56,7 +57,4 @@ const reasons: readonly (readonly [reason: keyof LeftOutCounts, singular: string
 export const formatLeftOut = (counts: LeftOutCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)
-    .map(
-      ([reason, singular, plural, why]) =>
-        `left out: ${counts[reason]} ${counts[reason] === 1 ? singular : plural} ${why}`,
-    )
+    .map(([reason, singular, plural, why]) => `left out: ${formatCount(counts[reason], singular, plural)} ${why}`)

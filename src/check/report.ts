@@ -1,5 +1,6 @@
 import type { Json } from '../kernel/json.ts'
 import { isRead, type Operation } from '../kernel/operation.ts'
+import { formatCount } from '../kernel/plural.ts'
 import { type TimeFormat, timeInLines, timeInRecords, timeInSeconds, toPrintable, toShortText } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
 import { formatLeftOut, type LeftOutCounts } from './left-out.ts'
@@ -115,7 +116,7 @@ const answerLines = (verdict: Verdict, { times }: CheckReport): readonly string[
 /** The report as lines of text, without line endings. */
 export const formatReportText = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
-  const count = `${operations} operation${operations === 1 ? '' : 's'}${keys === 1 ? '' : `, ${keys} keys`}`
+  const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`
   const heading = `${toPrintable(file)}: ${count}, model ${model}`
   const variantLines =
     variants === undefined ? [] : [`  causal convergence (CCv): ${variants.CCv}; causal memory (CM): ${variants.CM}`]

@@ -18,7 +18,3 @@ export const formatTable = (
     return `${indent}${cells.join('  ')}`.trimEnd()
   })
 }
-
-/** A number with its noun: "1 goal", "2 goals". */
-export const formatCountWithNoun = (amount: number, noun: string): string =>
-  `${amount} ${noun}${amount === 1 ? '' : 's'}`

@@ -1,6 +1,6 @@
+import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
-import { formatCountWithNoun } from '../format-table.ts'
 import { isRunCode, loadLabNames } from '../names.ts'
 import { flagOption, outputFormatOption, parseSeconds, requiredPositional, stringOption } from '../options.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
@@ -70,7 +70,7 @@ const TOO_MANY_ORDERS = { orders: null, showing: null }
 const formatOrderCounts = ({ orders, finding }: ExploreReport): string =>
   orders === null
     ? 'There are too many orders to count.\n\n'
-    : `${formatCountWithNoun(orders.orders, 'order')}, ${orders.showing} of which show ${finding}.\n\n`
+    : `${formatCount(orders.orders, 'order')}, ${orders.showing} of which show ${finding}.\n\n`
 
 /**
  * One line of JSON. `orders` (the number of possible event orders) and `showing` (how many of them show the finding)
@@ -87,20 +87,20 @@ const formatExploreJson = (
 const describeBounds = ({ faults, maxFaults, prompt }: ExploreCommandOptions): string =>
   [
     prompt ? 'messages arrive before any timer fires' : 'messages arrive in any order, however late',
-    faults.length === 0 ? 'no faults' : `up to ${formatCountWithNoun(maxFaults, 'fault')} (${faults.join(', ')})`,
+    faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
 const formatNotFound = (
   { finding, states, depth, complete, why }: ExploreReport,
   request: ExploreCommandOptions,
 ): string => {
-  const runs = depth < request.depth ? 'run' : `run of up to ${formatCountWithNoun(depth, 'step')}`
+  const runs = depth < request.depth ? 'run' : `run of up to ${formatCount(depth, 'step')}`
   const explored = `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'} explored`
   return [
     complete
       ? `No ${runs} shows ${finding}.`
       : `Undecided: ${finding} was not found, but ${sanitizeLine(why ?? 'the search did not finish')}.`,
-    `${explored}, to a depth of ${formatCountWithNoun(depth, 'step')}.`,
+    `${explored}, to a depth of ${formatCount(depth, 'step')}.`,
     `Bounds: ${describeBounds(request)}.`,
     ...(complete ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),
     '',
@@ -113,9 +113,7 @@ const formatExploreReport = (report: ExploreReport, request: ExploreCommandOptio
     return `No run shows ${finding}, because ${missing}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
   if (found === null) return report.isOneRun ? `This run does not show ${finding}.\n` : formatNotFound(report, request)
   const steps =
-    depth === 0
-      ? ''
-      : ` It takes ${formatCountWithNoun(depth, 'step')}${complete ? ', and no shorter run shows it' : ''}.`
+    depth === 0 ? '' : ` It takes ${formatCount(depth, 'step')}${complete ? ', and no shorter run shows it' : ''}.`
   return [
     `Found ${finding}.${steps}`,
     sanitizeLine(found.evidence),

@@ -6,10 +6,10 @@ import { ContentError } from '../../course/loading/content-error.ts'
 import { contentFolder } from '../../course/loading/content-folder.ts'
 import { openCompiledCourse } from '../../course/loading/load.ts'
 import { findFile } from '../../files/list-files.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
-import { formatCountWithNoun } from '../format-table.ts'
 import { optionalPositional } from '../options.ts'
 import { shellQuote } from '../shell-quote.ts'
 import { createStatusLine } from '../status-line.ts'
@@ -93,7 +93,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)
     problemCount += problems.length
   }
-  if (problemCount > 0) print(`${formatCountWithNoun(problemCount, 'problem')} found.`)
+  if (problemCount > 0) print(`${formatCount(problemCount, 'problem')} found.`)
   context.exitCode = problemCount > 0 ? 1 : 0
 }
 
@@ -113,8 +113,8 @@ const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] |
 
 const describeContents = ({ lab, quiz }: Lesson): string =>
   [
-    formatCountWithNoun(lab.goals?.length ?? 0, 'goal'),
-    formatCountWithNoun(lab.predictions?.length ?? 0, 'prediction'),
-    formatCountWithNoun(lab.claims?.length ?? 0, 'claim'),
-    formatCountWithNoun(quiz.length, 'question'),
+    formatCount(lab.goals?.length ?? 0, 'goal'),
+    formatCount(lab.predictions?.length ?? 0, 'prediction'),
+    formatCount(lab.claims?.length ?? 0, 'claim'),
+    formatCount(quiz.length, 'question'),
   ].join(', ')

@@ -1,11 +1,12 @@
 import { coreOf } from '../../course/lesson/core.ts'
 import { excerptOf } from '../../course/lesson/excerpt.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../tui/glyphs.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { formatRouteList } from '../format-routes.ts'
-import { formatCountWithNoun, formatTable } from '../format-table.ts'
+import { formatTable } from '../format-table.ts'
 import { flagOption } from '../options.ts'
 import { type LessonRow, loadTrackRows, type TrackRow } from '../tracks.ts'
 
@@ -48,8 +49,8 @@ const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
     sanitizeLine(lesson.id),
     sanitizeLine(lesson.title),
     `${lesson.minutes} min`,
-    formatCountWithNoun(lesson.goals, 'goal'),
-    formatCountWithNoun(lesson.quizItems, 'question'),
+    formatCount(lesson.goals, 'goal'),
+    formatCount(lesson.quizItems, 'question'),
     lesson.status,
   ]
 }
@@ -68,7 +69,7 @@ export const formatTrackList = (tracks: readonly TrackRow[], unicode: boolean): 
     const rows = table.slice(next, next + track.lessons.length)
     next += track.lessons.length
     return [
-      `${sanitizeLine(track.title)}: ${finished} of ${formatCountWithNoun(track.lessons.length, 'lesson')} finished`,
+      `${sanitizeLine(track.title)}: ${finished} of ${formatCount(track.lessons.length, 'lesson')} finished`,
       ...rows,
       '',
     ]

@@ -1,13 +1,13 @@
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { StoredEvent } from '../../course/learner/progress-event.ts'
 import { systemErrorCode, UnreadableFile } from '../../files/read-file.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
 import { formatJournal, liveEvents, MAX_JOURNAL_BYTES } from '../../progress/journal.ts'
 import { journalPath, readProgress } from '../../progress/read-progress.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
-import { formatCountWithNoun } from '../format-table.ts'
 import { flagOption, optionalPositional, variadicPositional } from '../options.ts'
 import { readProgressExports } from '../progress-exports.ts'
 import { describeInput } from '../read-input.ts'
@@ -94,7 +94,7 @@ const exportTo = async (file: string, force: boolean, context: CommandContext): 
   } catch (error) {
     throw new UsageError(`nothing was exported: ${quotedPath(file)} ${whyNotWritten(error)}`)
   }
-  context.stdout.write(`Exported ${formatCountWithNoun(events.length, 'event')} to ${quotedPath(file)}.\n`)
+  context.stdout.write(`Exported ${formatCount(events.length, 'event')} to ${quotedPath(file)}.\n`)
 }
 
 const whyNotWritten = (error: unknown): string => {
@@ -111,10 +111,10 @@ const importFrom = async (files: readonly string[], context: CommandContext): Pr
   const known = new Set(store.events.map(event => event.id))
   const newEvents = events.filter(event => !known.has(event.id))
   requireSaved(await store.add(newEvents))
-  const skipped = damaged === 0 ? '' : ` ${formatCountWithNoun(damaged, 'damaged line')} had to be skipped.`
+  const skipped = damaged === 0 ? '' : ` ${formatCount(damaged, 'damaged line')} had to be skipped.`
   const alreadyKnown = events.length - newEvents.length
   context.stdout.write(
-    `Imported ${formatCountWithNoun(newEvents.length, 'new event')} from ${files.map(describeInput).join(', ')}; you already had ${alreadyKnown}.${skipped}\n`,
+    `Imported ${formatCount(newEvents.length, 'new event')} from ${files.map(describeInput).join(', ')}; you already had ${alreadyKnown}.${skipped}\n`,
   )
 }
 
@@ -122,7 +122,7 @@ const reset = async (yes: boolean, context: CommandContext): Promise<void> => {
   if (!yes && !context.stdin.isTerminal)
     throw new UsageError('netsplit progress reset asks for confirmation; without a terminal, add --yes')
   const { store, requireSaved } = await openStore(context)
-  const question = `Reset your progress (${formatCountWithNoun(store.events.length, 'event')})? A backup will be kept. [y/N] `
+  const question = `Reset your progress (${formatCount(store.events.length, 'event')})? A backup will be kept. [y/N] `
   if (store.events.length > 0 && !yes && !(await context.stdin.confirm(question))) {
     context.stdout.write('Nothing was changed.\n')
     context.exitCode = 1

@@ -11,9 +11,9 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../files/list-files.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { liveEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
-import { formatCountWithNoun } from '../format-table.ts'
 import type { Io } from '../io.ts'
 import { EXPORT_EXTENSIONS, findExportFiles, type ProgressExport, readProgressExports } from '../progress-exports.ts'
 import { describeInput } from '../read-input.ts'
@@ -81,12 +81,12 @@ const withKeys = (found: ProgressExport, warn: Warn): KeyedExport => {
   const keys = new Set(chronologicalEvents(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedEvent(event))
   if (unknown[0] !== undefined) {
-    const problem = `${describeInput(file)} has ${formatCountWithNoun(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
+    const problem = `${describeInput(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
     const remedy = 'update netsplit, or if the file was edited, export it again with "netsplit progress export"'
     if (keys.size === 0) throw new UsageError(`${problem}, and no others; ${remedy}`)
     warn(`${problem}, so only the rest is used; ${remedy}`)
   }
-  if (damaged > 0) warn(`${describeInput(file)} has ${formatCountWithNoun(damaged, 'damaged line')}; the rest is used`)
+  if (damaged > 0) warn(`${describeInput(file)} has ${formatCount(damaged, 'damaged line')}; the rest is used`)
   return { ...found, keys }
 }
 

@@ -1,3 +1,4 @@
+import { formatCount } from '../../kernel/plural.ts'
 import type { IncidentCause } from './causes.ts'
 import type { Outage } from './outage.ts'
 import type { CustomerRequest } from './telemetry.ts'
@@ -9,8 +10,6 @@ export const explainWrongCause = ({ say, expectedEvidence }: IncidentCause): str
 /** Whether the customer saw a payment fail although the bank charged it. */
 export const failedButCharged = ({ symptoms, appliedMs }: CustomerRequest): boolean =>
   symptoms.includes('payment failed') && appliedMs.length > 0
-
-const formatCount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /**
  * Describes the most serious kind of lasting damage in the run, which no remedy undoes, and what to do about it: `The

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { formatCount } from '../../kernel/plural.ts'
 import { allLessons, type CourseIndex, type QuestionSet, questionSets, type Track } from '../catalogue/course.ts'
 import { GENERATED_KINDS, type GeneratedKind } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
@@ -44,7 +45,7 @@ const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizT
   const hasRounds = count > QUESTIONS_PER_ROUND
   const about = hasRounds
     ? `A round of ${QUESTIONS_PER_ROUND} out of ${count} questions shows where you stand. What you missed or have not seen comes first.\n\nFor every question:\nnetsplit quiz ${id} --all`
-    : `${count} ${count === 1 ? 'question' : 'questions'}. You can stop at any time and continue later.`
+    : `${formatCount(count, 'question')}. You can stop at any time and continue later.`
   return { id, title, about, lessons, generatedKinds: [], hasRounds }
 }
 

@@ -1,3 +1,4 @@
+import { formatCount } from '../../kernel/plural.ts'
 import type { QuestionSource } from '../quiz/quiz-topic.ts'
 
 /** A question to review, and the day on which it becomes due. */
@@ -64,7 +65,7 @@ export const pickReviewQuestions = (
 export const describeReviewStatus = (schedule: readonly ScheduledQuestion[], nowMs: number): string => {
   if (schedule.length === 0) return 'Nothing to review yet. What you get wrong comes back a day later.'
   const due = dueQuestions(schedule, nowMs).length
-  if (due > 0) return `${due} ${due === 1 ? 'question is' : 'questions are'} due. There is no hurry.`
+  if (due > 0) return `${formatCount(due, 'question is', 'questions are')} due. There is no hurry.`
   const days = Math.min(...schedule.map(({ dueDay }) => dueDay)) - dayNumberOf(nowMs)
   return `Nothing is due now. The next review is ${days === 1 ? 'tomorrow' : `in ${days} days`}.`
 }

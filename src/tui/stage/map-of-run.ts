@@ -4,6 +4,7 @@ import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isOpen, isRead, type Operation } from '../../kernel/operation.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -168,7 +169,7 @@ const peopleOf = (session: Session, marks: MapMarks, cards: Lab['cards']): reado
     return {
       ...person,
       name: session.lab.called[first] ?? `${first}-${crowd.at(-1)}`,
-      says: waiting === 0 ? 'idle' : `${waiting} ${waiting === 1 ? 'waits' : 'wait'}`,
+      says: waiting === 0 ? 'idle' : formatCount(waiting, 'waits', 'wait'),
       style: waiting > 0 ? 'plain' : 'old',
     }
   })

@@ -1,4 +1,5 @@
 import { MAX_IDLE_MINUTES } from '../../../course/workshop/times.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import type { ClassReport } from './class-report.ts'
@@ -172,8 +173,7 @@ const sectionsOf = (report: ClassReport): readonly Section[] => {
   )
 }
 
-const titleOf = ({ people }: ClassReport): string =>
-  `Class report: ${people.count} ${people.count === 1 ? 'person' : 'people'}`
+const titleOf = ({ people }: ClassReport): string => `Class report: ${formatCount(people.count, 'person', 'people')}`
 
 export const formatClassReportText = (report: ClassReport): string =>
   [

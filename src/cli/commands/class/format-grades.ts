@@ -1,11 +1,12 @@
 import { relative } from 'node:path'
 import { type Exercise, exerciseFileName } from '../../../course/exercises/exercise.ts'
 import { formatCodeError } from '../../../exercise/code/code-error.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { plainText } from '../../../tui/line.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { stringWidth } from '../../../tui/width.ts'
 import { wrapText } from '../../../tui/wrap-text.ts'
-import { formatCountWithNoun, formatTable } from '../../format-table.ts'
+import { formatTable } from '../../format-table.ts'
 import { toPrintableText } from '../../workshop/plain-text.ts'
 import type { Grade } from './grades.ts'
 
@@ -20,8 +21,8 @@ const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exerci
   if (rules === null) return 'Grading was stopped before a verdict.'
   const violations = rules.flatMap(({ id, broken }) => (broken === 0 ? [] : `"${id}" in ${broken}`))
   return violations.length === 0
-    ? `Keeps every rule in ${formatCountWithNoun(runs, 'run')}.`
-    : `Breaks ${violations.join(', ')} of ${formatCountWithNoun(runs, 'run')}.`
+    ? `Keeps every rule in ${formatCount(runs, 'run')}.`
+    : `Breaks ${violations.join(', ')} of ${formatCount(runs, 'run')}.`
 }
 
 const noteOf = (grade: Grade, exercise: Exercise, folder: string): string => {

@@ -8,8 +8,8 @@ import { DEFAULT_JUDGE_SEED } from '../../../exercise/judge/verdict.ts'
 import { MAX_JUDGE_MEMORY_MB } from '../../../exercise/process/job.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { isFolder, UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import type { CommandContext } from '../../context.ts'
-import { formatCountWithNoun } from '../../format-table.ts'
 import { requireKnownName, requireLessonSource, trackAndLessonIds } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
@@ -77,7 +77,7 @@ const judgeAll = async (
   const queue = entries.flatMap(entry => (entry.source === undefined ? [] : { entry, source: entry.source }))
   const total = queue.length
   if (total === 0) return entries.map(({ grade }) => grade)
-  const files = formatCountWithNoun(new Set(queue.map(({ source }) => source.file)).size, 'file')
+  const files = formatCount(new Set(queue.map(({ source }) => source.file)).size, 'file')
   context.warn(`running the students' code in ${files}, without a sandbox`)
   const show = createStatusLine(context.stderr)
   const controllers = Array.from({ length: Math.min(total, judgeCount()) }, () => new AbortController())
@@ -147,6 +147,6 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   if (runs !== undefined && exercises.some(exercise => runs < exercise.runs) && grades.some(({ passed }) => passed))
     context.warn('so few runs can miss a bug; leave out --runs for a full check')
   const unjudged = grades.filter(({ status }) => status === 'unjudged').length
-  if (unjudged > 0) context.warn(`stopped with ${formatCountWithNoun(unjudged, 'solution')} not judged`)
+  if (unjudged > 0) context.warn(`stopped with ${formatCount(unjudged, 'solution')} not judged`)
   context.exitCode = unjudged > 0 ? 3 : grades.every(({ passed }) => passed) ? 0 : 1
 }

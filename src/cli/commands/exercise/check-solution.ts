@@ -6,9 +6,9 @@ import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { foldedStoryOf } from '../../../exercise/replay/folded-story.ts'
 import { type ExerciseRecording, formatReplayStep, type ReplayStep } from '../../../exercise/run/recording.ts'
 import { readSolution } from '../../../exercise/workspace.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
-import { formatCountWithNoun } from '../../format-table.ts'
 import { shellQuote } from '../../shell-quote.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { UsageError } from '../../usage-error.ts'
@@ -87,10 +87,10 @@ const resultLines = (result: ReturnType<typeof resultOf>, steps: readonly string
   const marks = rules
     .filter(({ broken }) => error === null || broken > 0)
     .map(({ text, broken }) =>
-      broken === 0 ? `ok      ${text}` : `broken  ${text} (in ${broken} of ${formatCountWithNoun(runs, 'run')})`,
+      broken === 0 ? `ok      ${text}` : `broken  ${text} (in ${broken} of ${formatCount(runs, 'run')})`,
     )
   const head = error === null ? marks : [formatCodeError(error), ...marks]
-  if (failure === null) return passed ? [...head, '', `Passed in ${formatCountWithNoun(runs, 'run')}.`] : head
+  if (failure === null) return passed ? [...head, '', `Passed in ${formatCount(runs, 'run')}.`] : head
   if (failure.swallowed !== null) head.push('', formatCodeError(failure.swallowed))
   if (error !== null && steps.length === 1) return head
   const story = abridge(steps, error === null ? 30 : 5)

@@ -1,6 +1,7 @@
 import type { Progress } from '../../../course/learner/progress.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
-import { formatCountWithNoun, formatTable } from '../../format-table.ts'
+import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
 import type { Recommendations } from './recommendations.ts'
 
@@ -68,7 +69,7 @@ export const formatProgress = ({ progress, recommendations, tracks, path, events
     'Confidence (first answers)',
     ...formatTable(calibration, ['left', 'left']),
     '',
-    `${formatCountWithNoun(events, 'event')} in ${sanitizeLine(path)}${later}`,
+    `${formatCount(events, 'event')} in ${sanitizeLine(path)}${later}`,
     '',
   ].join('\n')
 }

@@ -2,9 +2,10 @@ import type { Verdict } from '../../../check/verdict.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Json } from '../../../kernel/json.ts'
 import type { Operation } from '../../../kernel/operation.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
-import { formatCountWithNoun, formatTable } from '../../format-table.ts'
+import { formatTable } from '../../format-table.ts'
 import type { RunReport } from './run-report.ts'
 
 /** Formats simulated time as seconds with three decimals: `1.420 s`. */
@@ -85,7 +86,7 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
     [
       ['lab', sanitizeLine(lab)],
       ['seed', String(seed)],
-      ['ended', `${formatUsAsSeconds(nowUs)}, after ${formatCountWithNoun(trace.length, 'event')}`],
+      ['ended', `${formatUsAsSeconds(nowUs)}, after ${formatCount(trace.length, 'event')}`],
       ['code', sanitizeLine(code)],
     ],
     ['left', 'left'],

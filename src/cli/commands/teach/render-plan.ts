@@ -1,7 +1,7 @@
 import { countedPages } from '../../../course/workshop/counted-pages.ts'
 import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
-import { formatCountWithNoun } from '../../format-table.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { activityTitle, goToAddressOf, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
 
@@ -12,7 +12,7 @@ const remarksOn = (slot: WorkshopSlot): readonly string[] => {
   const measured = pages.filter(({ isMeasured }) => isMeasured).length
   return [
     ...(slot.lesson.isShortened ? ['shortened'] : []),
-    ...(votes > 0 ? [formatCountWithNoun(votes, 'vote')] : []),
+    ...(votes > 0 ? [formatCount(votes, 'vote')] : []),
     ...(measured > 0 ? [measured === pages.length ? 'measured' : 'partly measured'] : []),
     ...new Set(pages.flatMap(({ page }) => (page.code ? `code ${page.code}` : []))),
   ]
@@ -20,7 +20,7 @@ const remarksOn = (slot: WorkshopSlot): readonly string[] => {
 
 const describeTimeSources = ({ plan, exportCount }: WorkshopContext): string => {
   if (plan.slots.some(slot => 'pages' in slot && slot.pages.some(({ isMeasured }) => isMeasured)))
-    return `Measured times are the median of each page in ${formatCountWithNoun(exportCount, 'export')}, so half of that group needed longer. All other times are estimates.`
+    return `Measured times are the median of each page in ${formatCount(exportCount, 'export')}, so half of that group needed longer. All other times are estimates.`
   const remedy =
     exportCount > 0
       ? 'The exports have no times for these lessons.'
@@ -35,7 +35,7 @@ const describeSelection = ({ slots, leftOut, minutesToCover }: WorkshopPlan): re
   const missing = [
     ...(lessons.length > 0 ? [`the lesson${lessons.length > 1 ? 's' : ''} ${lessons.join(', ')}`] : []),
     ...(exercises.length > 0 ? [`the exercise${exercises.length > 1 ? 's' : ''} ${exercises.join(', ')}`] : []),
-    ...(puzzles > 0 ? [formatCountWithNoun(puzzles, 'puzzle')] : []),
+    ...(puzzles > 0 ? [formatCount(puzzles, 'puzzle')] : []),
   ]
   const sentences = [
     ...(slots.some(slot => 'pages' in slot && slot.lesson.isShortened)
@@ -57,7 +57,7 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
   const tooLong = leftOut.slice(0, end).map(activity => `${activityTitle(activity)} (${activity.minutes} min)`)
   const later = ['lesson', 'puzzle', 'exercise'].flatMap(kind => {
     const { length } = leftOut.slice(end).filter(activity => activity.kind === kind)
-    return length === 0 ? [] : formatCountWithNoun(length, kind)
+    return length === 0 ? [] : formatCount(length, kind)
   })
   const rest = later.length > 0 ? ` What follows is left out too: ${later.join(', ')}.` : ''
   return [wrapParagraph(`There is no time for: ${tooLong.join('; ')}.${rest}`)]

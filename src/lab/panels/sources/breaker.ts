@@ -1,4 +1,5 @@
 import type { BreakerDetails } from '../../../kernel/details.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { wallClockUs } from '../../../sim/clock.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -33,7 +34,7 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: State
     ],
     transitions: markLatestTransition(
       [
-        { from: 'closed', to: 'open', label: threshold === 1 ? '1 timeout' : `${threshold} timeouts` },
+        { from: 'closed', to: 'open', label: formatCount(threshold, 'timeout') },
         { from: 'open', to: 'half-open', label: `after ${openMs / 1000} s` },
         { from: 'half-open', to: 'open', label: 'fails' },
         { from: 'half-open', to: 'closed', label: 'succeeds' },

@@ -1,6 +1,7 @@
 import type { BlockDetails, ChainDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -59,7 +60,7 @@ const pathsOf = (blocks: readonly BlockDetails[], { peers, height, pathTo }: Net
     .sort((a, b) => rank(a, b) - rank(b, a))
 }
 
-const formatBlockCount = ({ height }: BlockDetails): string => `${height} ${height === 1 ? 'block' : 'blocks'}`
+const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
 
 /**
  * The caption of a branch, or undefined if it is abandoned because no peer's tip is on it. `ownBlocks` are the blocks
@@ -129,7 +130,7 @@ const saleOf = ({ id, delivered, confirmations, depths }: Peer, blocks: readonly
   const pending = payments.find(({ op }) => !delivered.includes(op) && depths[op] !== undefined)
   if (pending) return { text: `has ${depths[pending.op]} of ${confirmations} confirmations` }
   if (sales.length > 0) return { text: 'saw it confirmed, and delivered' }
-  return { text: `wants ${confirmations} ${confirmations === 1 ? 'confirmation' : 'confirmations'}` }
+  return { text: `wants ${formatCount(confirmations, 'confirmation')}` }
 }
 
 /** A line of text that lists the nodes, with a partition marked between groups that are cut off from each other. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { parseAt } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseNodes } from '../../definition/resolve-nodes.ts'
@@ -132,7 +133,7 @@ export const gossipSource: PanelSourceFactory<PanelDefinitionOf<'gossip'>, Sprea
         [
           { text: ' '.repeat(ROUND_HEADING.length) },
           ...laneCells(lanes, origins),
-          { text: ` ${origins.length} ${origins.length === 1 ? 'knows' : 'know'}` },
+          { text: ` ${formatCount(origins.length, 'knows', 'know')}` },
         ],
         ...exchanges.map((exchange, index) =>
           arrowLine(lanes, exchange, exchange.round !== exchanges[index - 1]?.round),

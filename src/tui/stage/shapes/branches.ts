@@ -1,3 +1,4 @@
+import { formatCount } from '../../../kernel/plural.ts'
 import type { Label } from '../../../lab/panels/label.ts'
 import type { BranchesShape, BranchNode, TreeBranch } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
@@ -159,7 +160,7 @@ export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
       branches.length * BRANCH_ROWS <= height ? branches : branches.slice(0, Math.max(1, height / BRANCH_ROWS))
     const hidden = branches.length - shown.length
     if (shown.length > 0) drawBranches(shown, canvas, theme)
-    const more = `${hidden} more ${hidden === 1 ? 'branch' : 'branches'}`
+    const more = formatCount(hidden, 'more branch', 'more branches')
     if (hidden > 0) canvas.text(0, Math.min(height - 1, shown.length * BRANCH_ROWS), more.padEnd(width), 'old')
     return canvas.lines()
   },

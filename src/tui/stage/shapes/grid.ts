@@ -1,3 +1,4 @@
+import { formatCount } from '../../../kernel/plural.ts'
 import type { Label } from '../../../lab/panels/label.ts'
 import type { GridCell, GridShape } from '../../../lab/panels/shapes/grid.ts'
 import { Canvas } from '../../canvas.ts'
@@ -138,7 +139,7 @@ const keepRows = ({ rows }: GridLayout, height: number): readonly PlacedRow[] =>
 }
 
 const formatMore = (count: number, noun: string): readonly string[] =>
-  count > 0 ? [`${count} more ${noun}${count === 1 ? '' : 's'}`] : []
+  count > 0 ? [formatCount(count, `more ${noun}`)] : []
 
 const heightOf = (shape: GridShape, layout: GridLayout, width: number): number =>
   bodyHeight(layout) + footerHeight(shape, width) + Math.sign(layout.laterColumns)

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../kernel/plural.ts'
 import { formatQuantity } from '../../../lab/panels/format-quantity.ts'
 import {
   formatAxisDurationUs,
@@ -184,7 +185,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   drawRules(plot, shape, scale, y, theme)
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   const [earlier, more] = [scale.hidden + (shape.earlier ?? 0), shape.rows.length - rows.length]
-  const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && `${more} more ${more === 1 ? 'row' : 'rows'}`]
+  const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'old')
   drawGap(plot, shape, arranged, y, theme)
   return joinColumns(
