@@ -1,3 +1,4 @@
+import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
 import type { History } from '../kernel/operation.ts'
 import { deriveCausality, patternEvidence } from './causal.ts'
@@ -47,16 +48,6 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missed, because }
 /** The indexes of each client's accesses. Program order relates only accesses of the same client. */
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
-const groupByClient = (accesses: readonly Access[]): AccessesByClient => {
-  const programs = new Map<number, number[]>()
-  for (const [at, { client }] of accesses.entries()) {
-    const indexes = programs.get(client)
-    if (indexes) indexes.push(at)
-    else programs.set(client, [at])
-  }
-  return programs
-}
-
 /**
  * The writes that the read at index `at` must reflect under a guarantee, as pairs of indexes: the write, and the access
  * that requires it. `po(a, b)` says whether `a` precedes `b` in program order.
@@ -92,7 +83,7 @@ function* findViolation(
   causality: Causality,
 ): Generator<void, Violation | undefined, void> {
   const { accesses, sources, co } = causality
-  const programs = groupByClient(accesses)
+  const programs = groupBy(accesses.keys(), at => accesses[at]!.client)
   const po = (a: number, b: number) =>
     accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && co.before(a, b)
   for (const [at, read] of accesses.entries()) {

@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../kernel/format-number.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
 /**
@@ -77,7 +78,7 @@ export const parsePositiveInteger = (
   if (text === undefined) return defaultValue
   const number = /^\d+$/.test(text) ? Number(text) : 0
   if (number >= 1 && number <= max) return number
-  throw new UsageError(`--${name} takes a whole number from 1 to ${max.toLocaleString('en-US')}, not ${quoted(text)}`)
+  throw new UsageError(`--${name} takes a whole number from 1 to ${formatWithCommas(max)}, not ${quoted(text)}`)
 }
 
 const MAX_RUNS = 1_000_000

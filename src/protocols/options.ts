@@ -1,4 +1,6 @@
 // Options have their own small validators, because the tutor loads the protocols at its start and zod is slow to load.
+
+import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
 
 /**
@@ -39,9 +41,6 @@ export interface ProtocolOptions<Config, Members extends OptionTable = OptionTab
 // biome-ignore lint/suspicious/noExplicitAny: the config is the protocol's own business
 export type AnyOptions = ProtocolOptions<any>
 
-const formatAlternatives = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
-
 /**
  * Declares the options of a protocol. Shared options are spread in: `defineOptions({...retryOptions.declared, servers:
  * ...})`.
@@ -68,7 +67,7 @@ export const defineOptions = <const Table extends OptionTable>(
         if (option === undefined)
           return {
             path: [name],
-            message: `there is no option "${name}"; the options are ${formatAlternatives(Object.keys(declared))}`,
+            message: `there is no option "${name}"; the options are ${joinWithOr(Object.keys(declared))}`,
           }
         if (value === undefined || option.accepts(value)) continue
         const defaultText = JSON.stringify(option.default)
@@ -150,7 +149,7 @@ export const enumOption = <const Word extends string>(
 ): ProtocolOption<Word> => ({
   default: spec.default ?? (words[0] as Word),
   doc: spec.doc,
-  expects: formatAlternatives(words),
+  expects: joinWithOr(words),
   accepts: value => words.some(word => word === value),
 })
 

@@ -1,3 +1,4 @@
+import { msToUs } from '../kernel/time.ts'
 import { normalQuantile } from './normal.ts'
 import type { Distribution } from './spec.ts'
 
@@ -69,6 +70,3 @@ const mixtureQuantileMs = (
  */
 export const sampleUs = (distribution: Distribution, minMs: number, u: () => number): number =>
   msToUs(Math.max(minMs, typeof distribution === 'number' ? distribution : quantileMs(distribution, u())))
-
-/** Converts milliseconds to integer microseconds, at least 0. */
-export const msToUs = (ms: number): number => Math.max(0, Math.round(ms * 1000))

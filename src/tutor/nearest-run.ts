@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import type { FindingName } from '../check/finding.ts'
+import { formatWithCommas } from '../kernel/format-number.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { explore } from '../lab/explore/explore.ts'
 import { searchRequestsOf, searchStartUs } from '../lab/explore/requests.ts'
@@ -133,7 +134,7 @@ async function* searchAll(
       if (isReplaying) yield inProgress('Checking that the lab can reproduce the steps found')
       // Before it explores any states, the search tries runs that have only client requests and no faults.
       else if (states <= 1) yield inProgress('Trying runs in which nothing breaks')
-      else yield inProgress(`All runs of the lab: ${states.toLocaleString('en-US')} states so far`)
+      else yield inProgress(`All runs of the lab: ${formatWithCommas(states)} states so far`)
       lastProgressMs = nowMs
     }
     await setImmediate()

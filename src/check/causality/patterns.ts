@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { Access } from './accesses.ts'
 import type { ReadsFrom } from './reads-from.ts'
 import { type TransitiveClosure, transitiveClosureOf } from './transitive-closure.ts'
@@ -50,16 +51,11 @@ const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number
   indexes.map(index => accesses[index] as Access)
 
 /** The indexes of each key's writes. */
-const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly number[]> => {
-  const writes = new Map<string, number[]>()
-  for (const [at, { type, key }] of accesses.entries()) {
-    if (type !== 'write') continue
-    const known = writes.get(key)
-    if (known) known.push(at)
-    else writes.set(key, [at])
-  }
-  return writes
-}
+const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly number[]> =>
+  groupBy(
+    [...accesses.keys()].filter(at => accesses[at]!.type === 'write'),
+    at => accesses[at]!.key,
+  )
 
 /** Finds a violation of causal consistency (CC). */
 export function* findCausalPattern({ accesses, sources, co }: Causality): PatternSearch {

@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
@@ -95,7 +96,7 @@ const formatNotFound = (
   request: ExploreCommandOptions,
 ): string => {
   const runs = depth < request.depth ? 'run' : `run of up to ${formatCount(depth, 'step')}`
-  const explored = `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'} explored`
+  const explored = `${formatWithCommas(states)} ${states === 1 ? 'state' : 'states'} explored`
   return [
     complete
       ? `No ${runs} shows ${finding}.`

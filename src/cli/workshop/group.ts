@@ -11,6 +11,7 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../files/list-files.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { liveEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
@@ -121,23 +122,13 @@ const withoutContained = (all: readonly KeyedExport[], warn: Warn): readonly Key
   return all.filter(progressExport => kept.includes(progressExport))
 }
 
-const groupBy = (
-  all: readonly KeyedExport[],
-  keyOf: (progressExport: KeyedExport) => string | undefined,
-): readonly PersonExports[] => {
-  const groups = new Map<string | undefined, PersonExports>()
-  for (const progressExport of all)
-    groups.set(keyOf(progressExport), [...(groups.get(keyOf(progressExport)) ?? []), progressExport] as PersonExports)
-  return [...groups.values()]
-}
-
 /**
  * Groups the exports by person. Events cannot distinguish one person on two machines from two people on cloned
  * machines, but folders can. If two files that are alone in their folders share a name, as in ada/progress.jsonl and
  * bob/progress.jsonl, every folder is one person. Otherwise every file is.
  */
 const groupByPerson = (all: readonly KeyedExport[]): readonly PersonExports[] => {
-  const folders = groupBy(all, ({ file }) => dirname(file))
+  const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
   const names = folders.flatMap(([only, second]) => (second === undefined ? parse(only.file).name : []))
   return new Set(names).size < names.length ? folders : all.map(progressExport => [progressExport])
 }
@@ -146,7 +137,7 @@ const warnOfAmbiguities = (people: readonly PersonExports[], warn: Warn): void =
   for (const [{ file }, ...more] of people)
     if (more.length > 0) warn(`the ${more.length + 1} exports in ${describeInput(dirname(file))} count as one person`)
   const firsts = people.map(([first]) => first)
-  for (const [{ file }, ...alike] of groupBy(firsts, ({ keys }) => [...keys][0])) {
+  for (const [{ file }, ...alike] of groupBy(firsts, ({ keys }) => [...keys][0]).values()) {
     if (alike[0] === undefined) continue
     const others = alike.length === 1 ? describeInput(alike[0].file) : `${alike.length} others`
     warn(

@@ -38,4 +38,12 @@ export class SeededRandom {
     if (chosen === undefined) throw new Error('there is nothing to draw from')
     return chosen
   }
+
+  /** The elements in a random order. */
+  shuffle<T>(list: readonly T[]): T[] {
+    return list
+      .map(item => ({ item, sortKey: this.next() }))
+      .sort((a, b) => a.sortKey - b.sortKey)
+      .map(({ item }) => item)
+  }
 }

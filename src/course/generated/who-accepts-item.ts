@@ -1,4 +1,5 @@
 import { formatName, timeInSeconds } from '../../check/format.ts'
+import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
@@ -160,12 +161,7 @@ export const runPartitionScenario = (
   return runForQuestion(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
 }
 
-const formatNodeList = (names: readonly string[]): string =>
-  names.length === 0
-    ? 'no node'
-    : names.length === 1
-      ? (names[0] ?? '')
-      : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))
 
 /** Describes the outcome of the write in one sentence. */
 const describeWrite = (run: RunView, write: Operation, scenario: PartitionScenario): string => {

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import { inMetricsWindow, METRICS_WINDOW_MS, type Outage } from './outage.ts'
@@ -196,9 +197,6 @@ const SYMPTOM_PHRASES = {
   outdated: 'got an old cart',
   again: 'were charged again',
 }
-
-const joinWithOr = (phrases: readonly string[]): string =>
-  [phrases.slice(0, -1).join(', '), phrases.at(-1)].filter(Boolean).join(' or ')
 
 /** The text of the alert: how many requests are affected and how, but not why. */
 export const describeAlert = ({ requests, nowMs }: Outage): string => {

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../kernel/time.ts'
 import { SeededRandom } from '../generated/seeded-random.ts'
 import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
 import { changeForDb, FALSE_LEADS, REMEDIES, type ShopChange, substituteDb } from './shop.ts'
@@ -31,8 +32,6 @@ export interface Incident {
   readonly suspects: readonly IncidentCause[]
 }
 
-const DAY_MS = 86_400_000
-
 /** Whether `id` is the number of an incident, from 1 to the number of causes. */
 export const isIncidentNumber = (id: string): boolean => /^[1-9]\d*$/.test(id) && Number(id) <= INCIDENT_CAUSES.length
 
@@ -44,12 +43,6 @@ export const isIncidentDate = (id: string): boolean =>
 export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
-const shuffle = <T>(list: readonly T[], random: SeededRandom): T[] =>
-  list
-    .map(item => ({ item, sortKey: random.next() }))
-    .sort((a, b) => a.sortKey - b.sortKey)
-    .map(({ item }) => item)
-
 /** `variant`, from 0 to 3, determines the affected db and the interval between payments. */
 const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
@@ -57,7 +50,7 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
   const dbs = ['db1', 'db2', 'db3', 'db4'].slice(0, Math.max(variant + 1, random.between(3, 4)))
   const db = `db${variant + 1}`
   const faultStartMs = random.between(40, 55) * 100
-  const leads = shuffle(FALSE_LEADS, random).filter(({ say }) => say !== cause.changeLogEntry)
+  const leads = random.shuffle(FALSE_LEADS).filter(({ say }) => say !== cause.changeLogEntry)
   const falseLeads = leads.slice(0, 2).map(lead => {
     // A false lead never involves the affected db, because it would be a fair suspect that no evidence could rule out.
     const where = random.choose(dbs.filter(other => other !== db))
@@ -73,7 +66,7 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
     cartIntervalMs: random.between(18, 22) * 10,
     paymentIntervalMs: 470 + 20 * variant,
     falseLeads,
-    suspects: shuffle(INCIDENT_CAUSES, random).filter(({ affects }) => affects === cause.affects),
+    suspects: random.shuffle(INCIDENT_CAUSES).filter(({ affects }) => affects === cause.affects),
   }
 }
 
@@ -87,8 +80,7 @@ const dailyIncident = (date: string): Incident => {
   const round = Math.floor(day / INCIDENT_CAUSES.length)
   const random = new SeededRandom(round, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
-  const index =
-    [all.slice(0, 5), all.slice(5)].flatMap(half => shuffle(half, random))[day % INCIDENT_CAUSES.length] ?? 0
+  const index = [all.slice(0, 5), all.slice(5)].flatMap(half => random.shuffle(half))[day % INCIDENT_CAUSES.length] ?? 0
   return generateIncident(date, day, INCIDENT_CAUSES[index], (round + index) % 4)
 }
 

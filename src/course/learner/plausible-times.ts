@@ -1,9 +1,8 @@
+import { DAY_MS } from '../../kernel/time.ts'
 import type { ProgressEvent } from './progress-event.ts'
 
 /** An event may be dated this far in the future and still be trusted, because clocks are never exactly synchronised. */
 export const CLOCK_TOLERANCE_MS = 60_000
-
-const DAY_MS = 86_400_000
 
 /**
  * Gives a plausible time to events that are dated in the future, which would otherwise count as the latest until that

@@ -6,7 +6,7 @@ import { parseKnobsAndScript, printScript } from '../../lab/language/script-text
 import { settingsAfterOnePress, settingsAtLastValues } from '../../lab/tasks/knob-settings.ts'
 import { attemptGoal } from '../../lab/tasks/lost-goal.ts'
 import { commandsOfPresses, type PuzzleMoves } from '../../lab/tasks/puzzle.ts'
-import { shuffledOrder } from '../quiz/shuffle.ts'
+import { shuffle } from '../quiz/shuffle.ts'
 import type { Page } from './page.ts'
 
 /**
@@ -84,8 +84,7 @@ const runsWithoutKnob = (page: GoalPage, knob: string): readonly LabRun[] => {
     command.verb === 'key' && keys.includes(command.key) ? command.key : [],
   )
   const twice = [...keys, ...keys]
-  const shuffled = (seed: number): readonly string[] =>
-    shuffledOrder(twice.length, `${goal.id} ${seed}`).flatMap(index => twice[index] ?? [])
+  const shuffled = (seed: number): readonly string[] => shuffle(twice, `${goal.id} ${seed}`)
   const settings = { ...goal.solution.settings, ...untouched }
   return [
     solutionWith(page, untouched),

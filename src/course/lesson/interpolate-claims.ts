@@ -1,4 +1,5 @@
 import { ContentError } from '../loading/content-error.ts'
+import { CLAIM_REFERENCE } from './claim-reference.ts'
 
 /**
  * Calls `measure`, which simulates a claim and returns one of its numbers, and rethrows any failure as a ContentError
@@ -11,8 +12,6 @@ export const measureClaimAt = <T>(location: ConstructorParameters<typeof Content
     throw new ContentError(location, error instanceof Error ? error.message : String(error))
   }
 }
-
-const CLAIM_REFERENCE = /\{\{([a-z0-9-]+)\.([a-z]+(?::[^}]+)?)\}\}/g
 
 /**
  * Formats a number for prose: non-integers below 100 get three significant digits, larger values are rounded to

@@ -4,6 +4,7 @@ import { puzzleErrors } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalErrors } from '../../lab/tasks/goal.ts'
 import { predictionErrors } from '../../lab/tasks/prediction.ts'
+import { CLAIM_COUNT_REFERENCE, LOOSE_CLAIM_REFERENCE } from '../lesson/claim-reference.ts'
 import { coreOf } from '../lesson/core.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
 import { goalShortcutErrors } from '../lesson/goal-shortcuts.ts'
@@ -168,7 +169,7 @@ const mistypedClaimErrors = ({ pages }: Lesson, { claims }: Lab, file: string): 
   pages.flatMap(({ blocks, more, line }) => {
     const inlines = [...blocks, ...more].flatMap(blockTexts).flat()
     const prose = inlines.map(({ text, style }) => (style === 'code' ? ' ' : text)).join('')
-    return [...prose.matchAll(/\{\{\s*([\w-]+)[^{}]*\}\}?/g)].flatMap(([typed, name = '']) => {
+    return [...prose.matchAll(LOOSE_CLAIM_REFERENCE)].flatMap(([typed, name = '']) => {
       const claim = claims.find(({ id }) => id === name.toLowerCase())
       const remedy = `write it in lower case and without spaces, as in {{${claim?.id}.value}}`
       return claim ? [new ContentError({ file, line }, `${typed} is not replaced by a number; ${remedy}`)] : []
@@ -183,7 +184,7 @@ const uncountedClaimErrors = ({ file, text }: LessonFiles['lesson'], { claims }:
   text
     .split('\n')
     .flatMap((line, index) =>
-      [...line.matchAll(/\{\{([a-z0-9-]+)\.(hits|percent|low|high)\b/g)]
+      [...line.matchAll(CLAIM_COUNT_REFERENCE)]
         .filter(([, id]) => claims.some(claim => claim.id === id && claim.expect === null && claim.orders === null))
         .map(
           ([, id, figure]) =>

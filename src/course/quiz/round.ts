@@ -4,7 +4,7 @@ import { GUESS } from './grade.ts'
 import { type AnswerEvent, answersTo } from './latest-pass.ts'
 import { type LessonQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
 import { RETRY_QUIZ_ID, topicOfQuestion } from './scores.ts'
-import { shuffledOrder } from './shuffle.ts'
+import { shuffle } from './shuffle.ts'
 
 interface Candidate {
   readonly source: LessonQuestionSource
@@ -89,9 +89,6 @@ const penaltiesOf = (
 
 const compareLexicographically = (a: readonly number[], b: readonly number[]): number =>
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
-
-const shuffle = <Item>(items: readonly Item[], seed: string): Item[] =>
-  shuffledOrder(items.length, seed).flatMap(at => items.slice(at, at + 1))
 
 /**
  * Picks the questions of a round for a learner who has given `answers`. It prefers, and puts first, those that they

@@ -1,4 +1,5 @@
 import { formatCount } from '../../kernel/plural.ts'
+import { DAY_MS } from '../../kernel/time.ts'
 import type { QuestionSource } from '../quiz/quiz-topic.ts'
 
 /** A question to review, and the day on which it becomes due. */
@@ -14,7 +15,6 @@ export interface ScheduledQuestion {
 /** Five questions take about two minutes. A review never has more, however long the learner was away. */
 export const QUESTIONS_PER_REVIEW = 5
 
-const DAY_MS = 86_400_000
 const DAY_STARTS_AT_HOUR = 4
 
 /**

@@ -3,7 +3,7 @@ import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
 import { nodeId, requestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
-import { msToUs } from '../../sim/distribution.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Cluster } from '../run/cluster.ts'
 
 const OUTCOMES = { ok: 'ok', refused: 'fail', timeout: 'unknown', open: 'unknown' } as const

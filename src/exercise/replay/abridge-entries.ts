@@ -1,9 +1,10 @@
-import { msToUs } from '../../sim/distribution.ts'
+import { formatWithCommas } from '../../kernel/format-number.ts'
+import { msToUs } from '../../kernel/time.ts'
 import { toShortLine } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { ClusterState, ExerciseRecording, MessageBody, RecordedEnvelope, ReplayStep } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
-import { type FoldedEntries, foldEntries, formatWithCommas } from './fold.ts'
+import { type FoldedEntries, foldEntries } from './fold.ts'
 import { entryTextOf, type RecordedEntry } from './recorded-entry.ts'
 
 /**

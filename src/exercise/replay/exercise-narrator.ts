@@ -2,6 +2,7 @@ import { inspect } from 'node:util'
 import { formatName } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
+import { DAY_MS } from '../../kernel/time.ts'
 import { toShortLine } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 
@@ -16,8 +17,6 @@ const formatInline = (value: unknown): string =>
   )
 
 const formatBrief = (value: unknown): string => toShortLine(typeof value === 'string' ? value : formatInline(value), 60)
-
-const DAY_MS = 86_400_000
 
 /** Formats a duration, rounded, in a unit that suits it: `250 ms`, `1.5 s`, `3 days`. */
 export const formatRoughDurationMs = (ms: number): string => {

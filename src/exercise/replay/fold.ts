@@ -1,3 +1,5 @@
+import { formatWithCommas } from '../../kernel/format-number.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import { formatRoughDurationMs } from './exercise-narrator.ts'
 import { entryTextOf, type FaultTally, type RecordedEntry } from './recorded-entry.ts'
@@ -14,20 +16,6 @@ const MIN_TALLY = 3
  * sentence, and any other to null.
  */
 export type FoldedEntries = Map<RecordedEntry, string | null>
-
-const groupBy = <Key>(
-  entries: readonly RecordedEntry[],
-  keyOf: (entry: RecordedEntry) => Key,
-): Map<Key, RecordedEntry[]> => {
-  const groups = new Map<Key, RecordedEntry[]>()
-  for (const entry of entries) {
-    const key = keyOf(entry)
-    if (!groups.get(key)?.push(entry)) groups.set(key, [entry])
-  }
-  return groups
-}
-
-export const formatWithCommas = (count: number): string => count.toLocaleString('en-US')
 
 /** The call or message that started the entry's exchange. */
 const initialPacketOf = ({ packet }: RecordedEntry): ExercisePacket | null => packet?.call ?? packet

@@ -1,4 +1,4 @@
-import { msToUs } from '../../sim/distribution.ts'
+import { msToUs } from '../../kernel/time.ts'
 import { CallerLineFinder } from '../replay/caller-line-finder.ts'
 import type { CompiledExercise } from './compiled-exercise.ts'
 import { AimedFaults } from './faults/aimed-faults.ts'

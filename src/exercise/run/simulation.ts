@@ -1,7 +1,7 @@
 import type { Fault } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { nodeId } from '../../kernel/ids.ts'
-import { msToUs } from '../../sim/distribution.ts'
+import { msToUs } from '../../kernel/time.ts'
 import { applyAction, createWorld, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { SimAction, SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'

@@ -1,5 +1,6 @@
 import { type ModelName, objectModels } from '../../check/model.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
@@ -108,7 +109,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     knobs: Object.fromEntries(knobs.map(knob => [knob.name, knob.values.map(value => value.name)])),
     prices: prices.map(price => price.id),
   }
-  const taskContext = { names, seed: withDefaults.seed, untilUs: Math.round(withDefaults.untilMs * 1000) }
+  const taskContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
   // Goals, predictions and claims press keys, so resolve the keys first, and report a mistake in one of them there.
   const keys = resolveKeys(definition, names)
   const script = parseAt(['script'], () => parseScript(withDefaults.script ?? '', names))
@@ -142,8 +143,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     addresses: Object.fromEntries(
       addresses.map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
     ),
-    settlingUs: Math.round(withDefaults.settlingMs * 1000),
-    deadlineUs: Math.round(withDefaults.deadlineMs * 1000),
+    settlingUs: msToUs(withDefaults.settlingMs),
+    deadlineUs: msToUs(withDefaults.deadlineMs),
     model: withDefaults.model ?? defaultModel(parts),
     knobs,
     charts: resolveCharts(withDefaults.charts ?? [], names),

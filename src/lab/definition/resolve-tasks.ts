@@ -1,5 +1,6 @@
 import { idFromWording } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { parseKnobs } from '../language/knob-text.ts'
@@ -55,7 +56,7 @@ export const resolveLabRun = (
     commands: parseAt([...path, 'do'], () => parseScript(text, names)),
     text,
     seed: run.seed ?? seed,
-    untilUs: run.untilMs === undefined ? untilUs : Math.round(run.untilMs * 1000),
+    untilUs: run.untilMs === undefined ? untilUs : msToUs(run.untilMs),
   }
 }
 

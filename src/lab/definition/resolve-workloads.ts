@@ -1,3 +1,4 @@
+import { msToUs } from '../../kernel/time.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import type { Workload } from './lab.ts'
 import { LabError } from './lab-error.ts'
@@ -27,7 +28,7 @@ export const resolveWorkloads = (definition: LabDefinition, names: NodeNames): r
       mix: Object.entries(workload.mix).map(([kind, weight]) => ({ kind: kind as keyof typeof workload.mix, weight })),
       keys: workload.keys,
       startUs: Math.round((workload.startMs ?? 0) * 1000),
-      endUs: workload.endMs === undefined ? Number.MAX_SAFE_INTEGER : Math.round(workload.endMs * 1000),
+      endUs: workload.endMs === undefined ? Number.MAX_SAFE_INTEGER : msToUs(workload.endMs),
       count: workload.count ?? Number.MAX_SAFE_INTEGER,
     }
   })

@@ -34,6 +34,7 @@
  */
 import type { FindingName } from '../../check/finding.ts'
 import { runSubtask, type SlicedWork } from '../../check/sliced-work.ts'
+import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRequestAction } from '../run/resolve-targets.ts'
@@ -218,8 +219,7 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
     failedReplays++
     if (failedReplays >= MAX_FAILED_REPLAYS) return resultOf(NOT_REPRODUCED)
   }
-  if (!exhaustive.isDone)
-    return resultOf(`the search reached its limit of ${limits.states.toLocaleString('en-US')} states`)
+  if (!exhaustive.isDone) return resultOf(`the search reached its limit of ${formatWithCommas(limits.states)} states`)
   return resultOf(failedReplays === 0 ? null : NOT_REPRODUCED)
 }
 

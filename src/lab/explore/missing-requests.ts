@@ -1,8 +1,8 @@
 import type { FindingName } from '../../check/finding.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import { expandKeyPress } from '../definition/key-press.ts'
 import { runLab } from '../run/run-lab.ts'
 import type { ExploreOptions } from './explore.ts'
-import { expandKeyPress } from './requests.ts'
 
 type Request = Pick<Operation, 'kind'>
 
@@ -28,7 +28,7 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
 export const describeMissingRequests = ({ lab, choice, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
-  const scripted = lab.script.flatMap(command => expandKeyPress(lab, command)).map(part => part.do)
+  const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
   // The lab's own requests may be counted twice here, which at worst causes an unnecessary search.
   const all: readonly Request[] = [
     ...runLab(lab, choice, { findings: [], judging: false }).history,

@@ -1,17 +1,9 @@
+import { expandKeyPress } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 
 /** A command that makes clients send a request, such as `write(alice x 7)`. */
 export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
-
-/**
- * The commands that a press of one of the lab's `keys` runs. Any other command, a knob's letter included, is returned
- * alone, with its timing replaced by `soon`.
- */
-export const expandKeyPress = (lab: Lab, { do: command }: ScheduledCommand): readonly ScheduledCommand[] => {
-  const key = command.verb === 'key' ? lab.keys.find(({ letter }) => letter === command.key) : undefined
-  return key?.commands ?? [{ do: command, when: { type: 'soon' } }]
-}
 
 const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb === 'request'
 
@@ -25,7 +17,7 @@ export const searchRequestsOf = (lab: Lab, commands: readonly ScheduledCommand[]
   const keys = lab.keys
     .map(({ commands: keyCommands }) => keyCommands)
     .filter(keyCommands => keyCommands.every(isRequest))
-  const parts = commands.length === 0 ? keys.flat() : commands.flatMap(command => expandKeyPress(lab, command))
+  const parts = commands.length === 0 ? keys.flat() : commands.flatMap(command => expandKeyPress(lab, command.do))
   return parts.every(isRequest)
     ? parts.flatMap(({ do: command }) => (command.verb === 'request' ? [command] : []))
     : null

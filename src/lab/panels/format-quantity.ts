@@ -1,14 +1,12 @@
+import { formatWithCommas } from '../../kernel/format-number.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts'
+
 /** The units in which a panel can show a number. `share` is a fraction of 1, shown as a percentage. */
 export const QUANTITY_UNITS = ['ms', 'count', 'perSecond', 'bytes', 'share', 'usd'] as const
 
 /** Rounds to a whole number from 100 upwards, and to two significant digits below that. */
 const formatRounded = (value: number): string =>
-  value === 0 || value >= 100 ? Math.round(value).toLocaleString('en-US') : String(Number(value.toPrecision(2)))
-
-const SECOND_MS = 1000
-const MINUTE_MS = 60 * SECOND_MS
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
+  value === 0 || value >= 100 ? formatWithCommas(Math.round(value)) : String(Number(value.toPrecision(2)))
 
 /** Formats a duration in a natural unit: `150 s`, `53 min`, `8.8 hours`. */
 const formatDuration = (ms: number): string => {

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction } from '../../sim/simulator.ts'
-import type { Lab } from '../definition/lab.ts'
+import { expandKeyPress } from '../definition/key-press.ts'
 import type { Command, CommandTiming, ScheduledCommand } from '../language/command.ts'
 import { printCommand } from '../language/command-text.ts'
 import { printScheduledCommand } from '../language/script-text.ts'
@@ -71,12 +71,6 @@ const logSkipped = (run: RunState, id: string, reason: string): void => {
   )
 }
 
-/** Expands a key press into the key's commands. Any other command, including a knob's key, expands to itself. */
-const expandCommand = ({ keys }: Lab, command: Command): readonly ScheduledCommand[] => {
-  const key = command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
-  return key?.commands ?? [{ do: command, when: { type: 'soon' } }]
-}
-
 const isImmediate = ({ when }: ScheduledCommand): boolean =>
   when.type === 'soon' || (when.type === 'at' && when.atUs === 0)
 
@@ -108,7 +102,7 @@ export const startCommand = (run: RunState, waiting: WaitingCommand): void => {
     run.event = event
     return
   }
-  const parts = expandCommand(run.setup.lab, command.do)
+  const parts = expandKeyPress(run.setup.lab, command.do)
   const delayed = parts
     .filter(part => !isImmediate(part))
     .map((part, index) =>
@@ -127,7 +121,7 @@ export const startCommand = (run: RunState, waiting: WaitingCommand): void => {
  * that it has none.
  */
 const isReady = (command: Command, view: RunView): boolean => {
-  const parts = expandCommand(view.lab, command).filter(isImmediate)
+  const parts = expandKeyPress(view.lab, command).filter(isImmediate)
   return parts.length === 0 || parts.some(part => !('missing' in resolveTargets(part.do, view)))
 }
 

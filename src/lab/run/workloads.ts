@@ -1,7 +1,8 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { msToUs, quantileMs } from '../../sim/distribution.ts'
+import { quantileMs } from '../../sim/distribution.ts'
 import { randomSubjectOf, sampleUniform } from '../../sim/random.ts'
 import type { Workload } from '../definition/lab.ts'
 

@@ -1,4 +1,5 @@
 import { assertNever } from '../../kernel/assert-never.ts'
+import { formatPercent } from '../../kernel/format-number.ts'
 import type { MessageId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
@@ -19,8 +20,6 @@ const MESSAGE_TEMPLATES = {
 
 /** Turns a message id into text such as `n1's message to n2`. */
 const describeMessageId = (id: MessageId): string => id.replace(/^(.*)>(.*)#.*$/, "$1's message to $2")
-
-const formatPercent = (fraction: number): string => `${Math.round(100 * fraction)} %`
 
 const describeLinkChange = (links: string, set: Extract<Command, { verb: 'link' }>['set']): string => {
   if (set === 'default') return `restore ${links}`

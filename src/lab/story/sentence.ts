@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../kernel/join-words.ts'
 import { lookup } from '../../kernel/lookup.ts'
 
 /**
@@ -10,9 +11,6 @@ const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven
 
 /** Separates a sentence from its plural: `An order fails // {times} orders fail`. */
 const PLURAL_SEPARATOR = / \/\/ (?=.*\{#?times\})/
-
-const joinWithAnd = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 
 /** Capitalises a sentence, unless it starts with a node id such as `n1`, which must match its label on the screen. */
 const capitalise = (text: string): string =>

@@ -26,6 +26,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
@@ -100,8 +101,6 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
   generals.filter(general => !path.includes(general))
 
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
-
-const msToUs = (ms: number): number => Math.round(ms * 1000)
 
 /** Sets the timer for the next battle, if there is one. Battles whose start has already passed are skipped. */
 const scheduleNextBattle = ({ config, battle }: Memory, now: number, out: Out): void => {

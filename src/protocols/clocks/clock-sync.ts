@@ -10,6 +10,7 @@
  * Unlike NTP, this uses a single server, trusts every reply, and corrects the clock in one step.
  */
 import type { MessageInfo, Protocol } from '../../kernel/protocol.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { defineOptions } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
 
@@ -49,11 +50,8 @@ const ROUNDING_ERROR_US = 2
 export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number =>
   Math.ceil(roundTripUs / 2 + (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)) + ROUNDING_ERROR_US
 
-/** Formats a clock reading in microseconds as seconds, such as `1.30`. */
-export const formatClockReading = (us: number): string => (us / 1e6).toFixed(2)
-
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
-  const word = message.t === 'time?' ? 'time?' : formatClockReading(message.serverUs)
+  const word = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
   const purpose = message.t === 'time?' ? 'request' : 'reply'
   // 48 bytes is the size of an NTP packet.
   return messageInfo(word, message.again ? 'heartbeat' : purpose, 48, null, word)

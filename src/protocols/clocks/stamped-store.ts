@@ -15,6 +15,7 @@ import { dataFact, decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
@@ -26,7 +27,6 @@ import {
   clockSampleOf,
   clockUncertaintyUs,
   describeTimeMessage,
-  formatClockReading,
   type TimeMessage,
   type TimeReply,
 } from './clock-sync.ts'
@@ -109,8 +109,8 @@ const setClock = (memory: Memory, reply: TimeReply, now: number, out: Out): void
   memory.sample = clockSampleOf(reply, now)
   if (reply.again) return
   const { roundTripUs, correctionUs } = memory.sample
-  out.note('hears the time', { time: formatClockReading(reply.serverUs), trip: toRoundedMs(roundTripUs) })
-  out.note('sets its clock', { time: formatClockReading(now + correctionUs) })
+  out.note('hears the time', { time: formatUsAsSeconds(reply.serverUs), trip: toRoundedMs(roundTripUs) })
+  out.note('sets its clock', { time: formatUsAsSeconds(now + correctionUs) })
 }
 
 /** Ties are broken by operation id, so that all replicas choose the same write. */
@@ -126,7 +126,7 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
     out.note('applied', { key, op, over: current?.op ?? null })
   } else if (current.op !== op) {
     memory.dropped = formatScalar(value)
-    out.note('drops', { value, stamp: formatClockReading(write.stampUs), held: formatClockReading(current.stampUs) })
+    out.note('drops', { value, stamp: formatUsAsSeconds(write.stampUs), held: formatUsAsSeconds(current.stampUs) })
   }
 }
 
@@ -163,8 +163,8 @@ const serve = ({ disk, memory }: Store, from: NodeId, call: Call, now: number, o
       ...memory.recentStamps.filter(recent => recent.word !== word).slice(-1),
       { word, stampUs: latest },
     ]
-    const stamp = formatClockReading(latest)
-    if (commitWait) out.note('is unsure', { earliest: formatClockReading(earliest), latest: stamp })
+    const stamp = formatUsAsSeconds(latest)
+    if (commitWait) out.note('is unsure', { earliest: formatUsAsSeconds(earliest), latest: stamp })
     out.note(commitWait ? 'stamps and waits' : 'stamps', { value: call.input, stamp })
   }
 }
@@ -175,7 +175,7 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
     role: 'replica',
     clockCorrectionUs: correctionUs,
     values: Object.fromEntries(
-      writes.map(({ key, value, op, stampUs }) => [key, { value, op, version: formatClockReading(stampUs) }]),
+      writes.map(({ key, value, op, stampUs }) => [key, { value, op, version: formatUsAsSeconds(stampUs) }]),
     ),
     facts: [
       ...writes.slice(-1).map(({ stampUs }) => decimalFact('stamp', stampUs / 1e6, 2)),
@@ -232,7 +232,7 @@ export const stampedStore: Protocol<Disk, Memory, Message, Timer, Partial<Config
     if (message.t !== 'copy') return describeTimeMessage(message)
     const { key, value, op, stampUs } = message.write
     return messageInfo(
-      `copy ${key} at ${formatClockReading(stampUs)}`,
+      `copy ${key} at ${formatUsAsSeconds(stampUs)}`,
       'replicate',
       key.length + jsonBytes(value),
       op,

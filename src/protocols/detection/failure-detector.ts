@@ -16,6 +16,7 @@
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption, textListOption, textOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
@@ -81,13 +82,10 @@ const hasEnoughGaps = ({ gapsUs }: Memory): boolean => gapsUs.length >= 3
 const timeoutUs = (memory: Memory): number => {
   const { config, gapsUs } = memory
   const { measured } = memory.smoothed
-  if (config.detector === 'fixed' || measured === null || !hasEnoughGaps(memory))
-    return Math.round(config.timeoutMs * 1000)
+  if (config.detector === 'fixed' || measured === null || !hasEnoughGaps(memory)) return msToUs(config.timeoutMs)
   if (config.detector === 'phi') return silenceUsAtPhi(fitGapDistribution(gapsUs), config.threshold)
   return measured.srttUs + Math.max(MIN_MARGIN_US, 4 * measured.rttvarUs)
 }
-
-const formatSilence = (us: number): string => `${(us / 1_000_000).toFixed(1)} s`
 
 const checkSilence = (memory: Memory, now: number, out: Out): void => {
   const { watches } = memory.config
@@ -95,7 +93,7 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
   memory.silenceUs = Math.max(0, now - memory.lastHeartbeatUs)
   const remainingUs = timeoutUs(memory) - memory.silenceUs
   memory.suspects = remainingUs <= 0
-  if (memory.suspects) out.note('suspect', { node: watches, silence: formatSilence(memory.silenceUs) })
+  if (memory.suspects) out.note('suspect', { node: watches, silence: `${formatUsAsSeconds(memory.silenceUs, 1)} s` })
   else out.setTimer('look', afterUs(Math.min(remainingUs, CHECK_INTERVAL_US)))
 }
 

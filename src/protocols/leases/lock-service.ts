@@ -20,6 +20,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -68,7 +69,7 @@ const armTerm = ({ config }: LockServiceMemory, key: string, out: Out): void => 
 
 const grant = (state: LockServiceState, to: NodeId, { key, n }: Acquire, now: number, out: Out): void => {
   const { token } = lockOf(state.disk, key)
-  const us = Math.round(state.memory.config.termMs * 1000)
+  const us = msToUs(state.memory.config.termMs)
   const [termUs, untilUs] = us === 0 ? [null, null] : [us, now + us]
   out.send(to, { t: 'grant', key, n, token, termUs, untilUs })
   armTerm(state.memory, key, out)

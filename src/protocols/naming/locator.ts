@@ -21,6 +21,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { ConfigOf } from '../options.ts'
 import { valuesForName } from '../shared/name-value.ts'
@@ -135,7 +136,7 @@ const receiveRecords = (state: Locator, records: NamingMessageOf<'records'>, now
   if (!memory.isQueryPending || id !== memory.lastQueryId) return
   memory.isQueryPending = false
   out.cancelTimer('lookup')
-  const untilUs = now + Math.max(1, Math.round(ttlMs * 1000))
+  const untilUs = now + Math.max(1, msToUs(ttlMs))
   noteRemovedAddress(memory, addresses, out)
   memory.cache = { addresses, untilUs, ttlUs: untilUs - now, version: 0 }
   resumeTasks(state, now, out)
@@ -259,7 +260,7 @@ const retryOrGiveUp = (state: Locator, task: PendingCall, reason: string, now: n
   const { connections, avoidUntilUs, config } = state.memory
   const failed = task.conn === null ? undefined : connections[task.conn]
   if (failed !== undefined) {
-    avoidUntilUs[failed.address] = now + Math.round(config.avoidMs * 1000)
+    avoidUntilUs[failed.address] = now + msToUs(config.avoidMs)
     delete connections[task.conn as string]
   }
   task.conn = null

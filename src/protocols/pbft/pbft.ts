@@ -24,6 +24,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { keyCopiesOf } from '../shared/copies-of.ts'
 import { applyCommand, findCachedResult } from '../shared/kv-machine.ts'
@@ -309,7 +310,7 @@ const receive = (state: PbftState, from: NodeId, m: PbftMessage, out: PbftOutbox
 }
 
 const scheduleStatus = ({ config }: PbftMemory, out: PbftOutbox): void => {
-  const us = Math.round(config.statusMs * 1000)
+  const us = msToUs(config.statusMs)
   // Jitter keeps the replicas from all sending at once.
   if (us > 0) out.setTimer('status', { minUs: Math.round(us * 0.9), maxUs: Math.round(us * 1.1) })
   else out.cancelTimer('status')

@@ -31,6 +31,7 @@ import type { QuorumDetails } from '../../kernel/details.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { callOf } from '../shared/call.ts'
 import { countDotsFrom } from '../shared/causal-context.ts'
@@ -165,7 +166,7 @@ const on = (
 }
 
 /** Formats a write's timestamp, which is on the writer's clock: `at 0.35 s`. */
-const formatWriteTime = (us: number): string => `at ${(us / 1e6).toFixed(us < 1e8 ? 2 : 0)} s`
+const formatWriteTime = (us: number): string => `at ${formatUsAsSeconds(us, us < 1e8 ? 2 : 0)} s`
 
 const view = ({ disk, memory }: QuorumState): NodeView => {
   const { conflict, n, r, w, sloppy } = memory.config

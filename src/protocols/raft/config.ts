@@ -1,3 +1,4 @@
+import { msToUs } from '../../kernel/time.ts'
 import {
   booleanOption,
   type ConfigOf,
@@ -98,4 +99,4 @@ export type RaftConfig = ConfigOf<typeof raftOptions>
  * The minimum election timeout in microseconds. With PreVote, CheckQuorum or leases, a server trusts a leader for this
  * long after hearing from it.
  */
-export const minElectionTimeoutUs = (config: RaftConfig): number => Math.round(config.electionTimeoutMs[0] * 1000)
+export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { msToUs } from '../../kernel/time.ts'
 import { executeQueuedCalls, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
@@ -12,7 +13,7 @@ import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 /** Resets the election timer to a random timeout from the configured range. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
   const [minMs, maxMs] = memory.config.electionTimeoutMs
-  out.setTimer('election', { minUs: Math.round(minMs * 1000), maxUs: Math.round(maxMs * 1000) })
+  out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs) })
 }
 
 /** Advances to a later term, in which this server has not voted yet. */

@@ -17,6 +17,7 @@ import type { CircuitState } from '../../kernel/details.ts'
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { createRttEstimator, doubleTimeout, type RttEstimator, recordRoundTrip } from './rtt-estimator.ts'
@@ -138,7 +139,7 @@ export const startAttemptTimer = (
   now: number,
   out: Timers,
 ): InFlightAttempt => {
-  const timeoutUs = config.timeout === 'adaptive' ? retry.rtt.rtoUs : Math.round(config.timeoutMs * 1000)
+  const timeoutUs = config.timeout === 'adaptive' ? retry.rtt.rtoUs : msToUs(config.timeoutMs)
   out.setTimer(`timeout:${name}`, afterUs(timeoutUs))
   return { number, to, sentUs: now, timeoutUs }
 }
@@ -153,7 +154,7 @@ export const countBreakerFailure = ({ config, retry }: Caller, now: number): voi
   const failures = circuit.is === 'closed' ? circuit.failures + 1 : config.breakerFailures
   retry.circuit =
     failures >= config.breakerFailures
-      ? { is: 'open', untilUs: now + Math.round(config.breakerOpenMs * 1000) }
+      ? { is: 'open', untilUs: now + msToUs(config.breakerOpenMs) }
       : { is: 'closed', failures }
 }
 

@@ -1,3 +1,5 @@
+import { msToUs } from '../../kernel/time.ts'
+
 /**
  * A timeout that adapts to measured round-trip times: Jacobson and Karels, "Congestion Avoidance and Control", SIGCOMM
  * 1988, as specified in RFC 6298. It is the smoothed round-trip time plus four times its smoothed deviation. Each
@@ -23,7 +25,7 @@ const clampRto = (us: number): number => Math.min(MAX_RTO_US, Math.max(MIN_RTO_U
 /** An estimator without measurements, whose timeout starts at `timeoutMs`. */
 export const createRttEstimator = (timeoutMs: number): RttEstimator => ({
   measured: null,
-  rtoUs: Math.round(timeoutMs * 1000),
+  rtoUs: msToUs(timeoutMs),
 })
 
 /** Updates the estimate with a measured round-trip time (RFC 6298, sections 2.2 and 2.3). */

@@ -1,10 +1,11 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
 
 /** The range for a timer that fires after exactly `us` microseconds on the node's own clock. */
 export const afterUs = (us: number): TimerRange => ({ minUs: us, maxUs: us })
 
 /** The range for a timer that fires after exactly `ms` milliseconds on the node's own clock. */
-export const afterMs = (ms: number): TimerRange => afterUs(Math.round(ms * 1000))
+export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
 
 /**
  * The part of a timer's name after the first colon: `alice#3` for `timeout:alice#3`. A name without a colon is returned

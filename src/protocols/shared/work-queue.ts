@@ -1,6 +1,7 @@
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TimerRange } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import {
@@ -124,7 +125,7 @@ export const takeNextJob = (
 
 /** The range for the timer that ends the processing of a request. */
 export const processingRange = ({ processingMs, processingMaxMs }: QueueConfig): TimerRange => ({
-  minUs: Math.round(processingMs * 1000),
+  minUs: msToUs(processingMs),
   maxUs: Math.round(Math.max(processingMs, processingMaxMs) * 1000),
 })
 

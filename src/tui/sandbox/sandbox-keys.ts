@@ -1,3 +1,4 @@
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { MapSelection } from '../../lab/session/possible-commands.ts'
@@ -103,7 +104,7 @@ const omitCommand = (state: SandboxState, index: number): SandboxTransition => {
   const divergenceText =
     divergence === null
       ? 'It makes no difference so far.'
-      : `The runs diverge at ${(divergence.atUs / 1e6).toFixed(2)} s.`
+      : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
   const running = pauseLab({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, omitted: { index, original }, running }, notice)
@@ -134,7 +135,7 @@ const onFindingSearchKey = (
   const mode = chooseFinding(search.page, Number(id), state.running.session)
   const running = mode.kind === 'search' ? seekToFinding(state.running, mode.task.finding) : null
   if (running === null) return change(state, { mode })
-  const notice = `It happens in this run, at ${(running.session.nowUs / 1e6).toFixed(2)} s.`
+  const notice = `It happens in this run, at ${formatUsAsSeconds(running.session.nowUs)} s.`
   return change(state, { mode: RUN_MODE, running }, notice)
 }
 

@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
@@ -111,6 +112,6 @@ export const drawSweep = ({ task, runs }: SweepMode, { rows, stageColumns }: Lay
     return done < task.count ? [] : [...results, ...warning]
   }
   const room = Math.max(0, rows - warning.length)
-  const progress = `${done.toLocaleString('en-US')} of ${task.count.toLocaleString('en-US')} runs`
+  const progress = `${formatWithCommas(done)} of ${formatWithCommas(task.count)} runs`
   return [...drawBars(fitCharts(views, room), progress, stageColumns, room, theme), ...warning]
 }

@@ -1,5 +1,6 @@
 import { formatName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isChatter } from '../../lab/story/chatter.ts'
@@ -86,7 +87,7 @@ export const toShiviz = ({ trace }: RunView): string => {
       clocks.set(`${node} ${index}`, clock)
       lines.push(
         `${node} ${JSON.stringify(clock)}`,
-        sanitizeLine(`${(atUs / 1e6).toFixed(3)} s: ${activity.join(', ')}.`),
+        sanitizeLine(`${formatUsAsSeconds(atUs, 3)} s: ${activity.join(', ')}.`),
       )
     }
   }

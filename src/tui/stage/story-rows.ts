@@ -1,3 +1,4 @@
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
@@ -13,12 +14,6 @@ export interface StoryView {
   readonly nowUs: number
   readonly playing: boolean
 }
-
-/**
- * Formats a time in seconds with two decimals, such as `0.50`. The unit never changes, so that any two times can be
- * compared.
- */
-export const formatUsAsSeconds = (us: number): string => (us / 1e6).toFixed(2)
 
 /** A heading over the full width, with `end` at its right end: `what happened ────── 1.03 s ▶`. */
 export const headingRule = (title: string, end: string, width: number, theme: Theme): Line => {

@@ -1,4 +1,4 @@
-import { formatQuantity } from '../../lab/panels/format-quantity.ts'
+import { formatPercent } from '../../kernel/format-number.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { type TradeoffPoint, tradeoffPoints } from '../../lab/staleness/tradeoff.ts'
 import { Canvas } from '../canvas.ts'
@@ -24,7 +24,7 @@ export const tradeoffOfRun = ({ lab, settings }: Session): readonly ShownPoint[]
     isChosen: point.value === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
   }))
 
-const formatPercent = (share: number): string => formatQuantity(Number(share.toFixed(2)), 'share')
+const formatStaleShare = (share: number): string => formatPercent(Number(share.toFixed(2)))
 
 const formatWait = (ms: number): string => `${Math.round(ms)} ms`
 
@@ -33,7 +33,7 @@ const formatWait = (ms: number): string => `${Math.round(ms)} ms`
  * `2 copies: 50 % stale, 42 ms`.
  */
 export const formatTradeoffPoint = ({ label, stale, waitMs }: TradeoffPoint): string =>
-  `${label}: ${formatPercent(stale)} stale, ${formatWait(waitMs)}`
+  `${label}: ${formatStaleShare(stale)} stale, ${formatWait(waitMs)}`
 
 /** The columns to the left of the vertical axis, enough for `100 %`. */
 const AXIS_LABEL_COLUMNS = 5
@@ -94,7 +94,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
   const yOf = (share: number): number => Math.round((1 - share) * bounds.bottom)
   for (let y = 0; y <= bounds.bottom; y++) canvas.text(AXIS_LABEL_COLUMNS + 1, y, glyph.vertical, 'old')
   for (const share of [0, 0.5, 1]) {
-    canvas.text(0, yOf(share), formatPercent(share).padStart(AXIS_LABEL_COLUMNS), 'old')
+    canvas.text(0, yOf(share), formatStaleShare(share).padStart(AXIS_LABEL_COLUMNS), 'old')
     canvas.text(AXIS_LABEL_COLUMNS + 1, yOf(share), glyph.teeRight, 'old')
   }
   canvas.text(

@@ -7,6 +7,7 @@ import { foldedStoryOf } from '../../../exercise/replay/folded-story.ts'
 import { type ExerciseRecording, formatReplayStep, type ReplayStep } from '../../../exercise/run/recording.ts'
 import { readSolution } from '../../../exercise/workspace.ts'
 import { formatCount } from '../../../kernel/plural.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
 import { shellQuote } from '../../shell-quote.ts'
@@ -77,7 +78,7 @@ const abridge = (lines: readonly string[], atEachEnd: number): readonly string[]
 
 const storyLines = (replay: ExerciseRecording): readonly string[] => {
   const story = foldedStoryOf(replay)
-  const times = story.map(({ atUs, step }) => (step === null ? '' : (atUs / 1e6).toFixed(3)))
+  const times = story.map(({ atUs, step }) => (step === null ? '' : formatUsAsSeconds(atUs, 3)))
   const width = Math.max(8, ...times.map(time => time.length + 1))
   return story.map((storyStep, index) => `${times[index]?.padStart(width)}  ${formatReplayStep(storyStep)}`)
 }

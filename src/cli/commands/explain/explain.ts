@@ -1,6 +1,7 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { contentFolder } from '../../../course/loading/content-folder.ts'
 import { type Course, openCompiledCourse } from '../../../course/loading/load.ts'
+import { joinWithOr } from '../../../kernel/join-words.ts'
 import { plainText } from '../../../tui/line.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { createTheme } from '../../../tui/theme.ts'
@@ -24,10 +25,9 @@ const MAX_COLUMNS = 79
 
 const unknownTermError = (query: string, course: Course): UsageError => {
   const system = course.atlas().find(({ id, mentionedAs }) => [id, mentionedAs].some(name => isSameTerm(name, query)))
-  const either = new Intl.ListFormat('en-GB', { type: 'disjunction' })
   const advice = system
     ? `it is a real system, so try "netsplit atlas ${system.id}"`
-    : `did you mean ${either.format(suggestTerms(query, course.glossary()).map(quoted))}? "netsplit explain" lists them all`
+    : `did you mean ${joinWithOr(suggestTerms(query, course.glossary()).map(quoted))}? "netsplit explain" lists them all`
   return new UsageError(`the glossary has no term ${quoted(query)}; ${advice}`)
 }
 

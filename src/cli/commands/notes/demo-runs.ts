@@ -1,5 +1,7 @@
 import type { Page } from '../../../course/lesson/page.ts'
 import { blockTexts } from '../../../course/lesson/prose.ts'
+import { joinWithAnd } from '../../../kernel/join-words.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import type { Session } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-steps.ts'
@@ -14,7 +16,6 @@ import {
   tickLab,
   withSession,
 } from '../../../tui/stage/running-lab.ts'
-import { formatUsAsSeconds } from '../../../tui/stage/story-rows.ts'
 
 /**
  * A run to draw in the printed lessons of `netsplit notes --full`. `steps` say what was done in it on the reader's
@@ -40,8 +41,6 @@ const playUntil = (from: RunningLab, untilUs: number): RunningLab => {
     running = tickLab(running, TICK_MS, ({ nowUs }) => nowUs >= untilUs)
   return stopLab(running)
 }
-
-const listFormat = new Intl.ListFormat('en-GB')
 
 interface KeyPress {
   readonly letter: string
@@ -69,8 +68,8 @@ const describeSteps = (
     pressed[index + 1]?.time === time ? name : `${name} at ${time} s`,
   )
   return [
-    ...(chosen.length > 0 ? [`choose ${listFormat.format(chosen)}`] : []),
-    ...(timed.length > 0 ? [`press ${listFormat.format(timed)}`] : []),
+    ...(chosen.length > 0 ? [`choose ${joinWithAnd(chosen)}`] : []),
+    ...(timed.length > 0 ? [`press ${joinWithAnd(timed)}`] : []),
   ]
 }
 

@@ -3,13 +3,14 @@ import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Json } from '../../../kernel/json.ts'
 import type { Operation } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
 import type { RunReport } from './run-report.ts'
 
 /** Formats simulated time as seconds with three decimals: `1.420 s`. */
-const formatUsAsSeconds = (us: number): string => `${(us / 1e6).toFixed(3)} s`
+const formatTime = (us: number): string => `${formatUsAsSeconds(us, 3)} s`
 
 const formatValue = (value: Json, glyphs: Glyphs): string => {
   const text = typeof value === 'string' ? value : JSON.stringify(value)
@@ -45,7 +46,7 @@ const operationLines = (history: RunReport['history'], glyphs: Glyphs): string[]
     return [
       glyph,
       operation.id,
-      formatUsAsSeconds(operation.invokedUs),
+      formatTime(operation.invokedUs),
       formatRequest(operation, glyphs),
       outcome,
       took,
@@ -86,21 +87,17 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
     [
       ['lab', sanitizeLine(lab)],
       ['seed', String(seed)],
-      ['ended', `${formatUsAsSeconds(nowUs)}, after ${formatCount(trace.length, 'event')}`],
+      ['ended', `${formatTime(nowUs)}, after ${formatCount(trace.length, 'event')}`],
       ['code', sanitizeLine(code)],
     ],
     ['left', 'left'],
     '',
   )
-  const findingRows = findings.map(({ name, atUs, evidence }) => [
-    formatUsAsSeconds(atUs),
-    name,
-    sanitizeLine(evidence),
-  ])
+  const findingRows = findings.map(({ name, atUs, evidence }) => [formatTime(atUs), name, sanitizeLine(evidence)])
   const goalRows = goals.map(({ id, say, reached: isReached, atUs }) => [
     isReached ? glyphs.ok : glyphs.open,
     sanitizeLine(id),
-    isReached && atUs !== null ? formatUsAsSeconds(atUs) : 'not reached',
+    isReached && atUs !== null ? formatTime(atUs) : 'not reached',
     sanitizeLine(say),
   ])
   const skippedRows = skipped.map(({ command, why }) => [sanitizeLine(command), sanitizeLine(why)])
@@ -127,7 +124,7 @@ export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boo
   const { note } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const rows = story.map(({ atUs, kind, text }) => {
     const glyph = kind === 'finding' ? `${note} ` : ''
-    return [formatUsAsSeconds(atUs), `${glyph}${sanitizeLine(text)}`]
+    return [formatTime(atUs), `${glyph}${sanitizeLine(text)}`]
   })
   return `${formatTable(rows, ['right', 'left'], '').join('\n')}\n`
 }

@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../../../kernel/format-number.ts'
 import type { PublishedLatencyName } from '../../../lab/staleness/published-latencies.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDING_SUMMARIES } from '../../../lab/story/default-sentences.ts'
@@ -39,35 +40,33 @@ const bar = (share: number, unicode: boolean, width = BAR_COLUMNS): string =>
   barText(share, 1, width, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
 
 /** Formats a share as `43.69 %`. A share below 1 is never rounded up to 100. */
-const formatPercent = (share: number, digits: number): string => {
+const formatEstimate = (share: number, digits: number): string => {
   const unit = 10 ** digits
   const rounded = Math.round(share * 100 * unit) / unit
   return `${(share < 1 ? Math.min(rounded, 100 - 1 / unit) : 100).toFixed(digits)} %`
 }
 
 const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
-  `${formatPercent(lo, digits).replace(' %', '')} to ${formatPercent(hi, digits)}`
-
-const formatNumber = (number: number): string => number.toLocaleString('en-US')
+  `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
 /** The progress bar that the status line shows during a sweep or while grading. */
 export const formatProgressBar = (done: number, total: number, unicode: boolean): string => {
   const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const filled = bar(done / total, unicode)
-  return `${filled}${shade.repeat(BAR_COLUMNS - filled.length)} ${formatNumber(done)} of ${formatNumber(total)}. Ctrl+c shows the result so far.`
+  return `${filled}${shade.repeat(BAR_COLUMNS - filled.length)} ${formatWithCommas(done)} of ${formatWithCommas(total)}. Ctrl+c shows the result so far.`
 }
 
 const latencyRow = (name: string, latency: LatencyPercentiles | null): readonly string[] =>
   latency === null
     ? [name, 'none']
-    : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${formatNumber(ms)} ms`)]
+    : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${formatWithCommas(ms)} ms`)]
 
 const formatLinearizability = ({ runs, undecided }: ViolationShare, trials: number): string =>
-  `Not linearizable: ${formatNumber(runs)} of ${formatNumber(trials)}.${undecided > 0 ? ` The checker could not decide ${formatNumber(undecided)}.` : ''}`
+  `Not linearizable: ${formatWithCommas(runs)} of ${formatWithCommas(trials)}.${undecided > 0 ? ` The checker could not decide ${formatWithCommas(undecided)}.` : ''}`
 
 const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, unicode: boolean): readonly string[] => {
   const row = (share: RunShare, name: string, description: string): readonly string[] => [
-    formatPercent(share.p, 1),
+    formatEstimate(share.p, 1),
     bar(share.p, unicode),
     name,
     description,
@@ -94,7 +93,7 @@ const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, uni
     ...section('Broken promises: never seen in a strongly consistent database', table.slice(0, broken.length)),
     ...section('Allowed: possible even in a strongly consistent database', table.slice(broken.length)),
     ...(table.length > 0 ? ['Each row gives the share of runs, its 95 % confidence interval and the first seed.'] : []),
-    `No run showed any ${seen.length === 0 ? '' : 'other '}finding, so each occurs in less than ${formatPercent(Math.ceil(upperBound * 1000) / 1000, 1)} of all runs.`,
+    `No run showed any ${seen.length === 0 ? '' : 'other '}finding, so each occurs in less than ${formatEstimate(Math.ceil(upperBound * 1000) / 1000, 1)} of all runs.`,
     ...(notLinearizable === null ? [] : [formatLinearizability(notLinearizable, trials)]),
   ]
 }
@@ -103,12 +102,12 @@ const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, uni
 export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string => {
   const { lab, seed, trials, readMs, writeMs, skipped } = report
   const skippedRows = skipped.map(({ command, runs, why }) => [
-    `in ${formatNumber(runs)} ${runs === 1 ? 'run' : 'runs'}`,
+    `in ${formatWithCommas(runs)} ${runs === 1 ? 'run' : 'runs'}`,
     sanitizeLine(command),
     sanitizeLine(why),
   ])
   return [
-    `${sanitizeLine(lab)}: ${formatNumber(trials)} ${trials === 1 ? 'run' : 'runs'} with seeds from ${seed} to ${seed + trials - 1}`,
+    `${sanitizeLine(lab)}: ${formatWithCommas(trials)} ${trials === 1 ? 'run' : 'runs'} with seeds from ${seed} to ${seed + trials - 1}`,
     '',
     ...findingLines(report, unicode),
     '',
@@ -132,8 +131,8 @@ export const formatStalenessReport = (
   unicode: boolean,
 ): string => {
   const rows = pConsistent.map(({ tMs, p, ...confidence }) => [
-    `${formatNumber(tMs)} ms`,
-    formatPercent(p, 2),
+    `${formatWithCommas(tMs)} ms`,
+    formatEstimate(p, 2),
     bar(p, unicode),
     formatInterval(confidence, 2),
   ])
@@ -147,13 +146,13 @@ export const formatStalenessReport = (
           'Share of fresh reads by time since the write, with its 95 % confidence interval',
           ...formatTable(rows, ['right', 'right', 'left', 'right']),
           '',
-          `99.9 % of the reads are fresh ${formatNumber(t999Ms)} ms after the write.`,
+          `99.9 % of the reads are fresh ${formatWithCommas(t999Ms)} ms after the write.`,
         ]
   return [
-    `N=${n} R=${r} W=${w} with ${latency} latencies: ${formatNumber(trials)} trials`,
+    `N=${n} R=${r} W=${w} with ${latency} latencies: ${formatWithCommas(trials)} trials`,
     '',
     ...freshness,
-    `99.9 % of the reads take at most ${formatNumber(read999Ms)} ms, and 99.9 % of the writes ${formatNumber(write999Ms)} ms.`,
+    `99.9 % of the reads take at most ${formatWithCommas(read999Ms)} ms, and 99.9 % of the writes ${formatWithCommas(write999Ms)} ms.`,
     'The model leaves out failures, read repair and other writes.',
     '',
   ].join('\n')

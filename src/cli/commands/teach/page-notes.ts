@@ -5,7 +5,7 @@ import { type Block, blockTexts } from '../../../course/lesson/prose.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
-import { shuffledOrder } from '../../../course/quiz/shuffle.ts'
+import { shuffle } from '../../../course/quiz/shuffle.ts'
 import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type GradableItem, toGradableItems } from '../../../tui/quiz/gradable-items.ts'
@@ -51,7 +51,7 @@ const beliefNotes = (names: readonly string[], misconceptions: Misconceptions): 
 const voteNotes = (lab: Lab, prediction: Prediction, misconceptions: Misconceptions): readonly LeaderNote[] => {
   const { id, options } = prediction
   const truth = options[trueOptionIndex(lab, prediction)]
-  const shuffled = shuffledOrder(options.length, id).flatMap(index => options[index] ?? [])
+  const shuffled = shuffle(options, id)
   return [
     ...shuffled.map((option, position) => optionNote(option, position, option === truth)),
     ...beliefNotes(

@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../../../kernel/format-number.ts'
 import type { Meter } from '../../code/meter.ts'
 import type { Simulation } from '../simulation.ts'
 
@@ -38,6 +39,6 @@ export class Quota {
     if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#meter.heartbeat()
     const [limit, message] = LIMITS[resource]
     const max = limit * this.#simulation.periods
-    return this.used[resource] > max ? message.replace('#', max.toLocaleString('en-US')) : null
+    return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null
   }
 }

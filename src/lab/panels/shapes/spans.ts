@@ -1,3 +1,4 @@
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Label } from '../label.ts'
 
 /** An interval of time. Its text is drawn inside the bar, or next to it if the bar is too short. */
@@ -96,7 +97,7 @@ export interface SpansShape {
 
 /** Formats a duration for a time axis: `0.5 ms`, `158 ms`, `1.5 s`. */
 export const formatAxisDurationUs = (us: number): string =>
-  Math.abs(us) < 999_500 ? `${Number((us / 1e3).toPrecision(3))} ms` : `${Number((us / 1e6).toFixed(2))} s`
+  Math.abs(us) < 999_500 ? `${Number((us / 1e3).toPrecision(3))} ms` : `${Number(formatUsAsSeconds(us))} s`
 
 /** The first of 1, 2, 5, 10, 20 and so on that is at least `min`. */
 export const niceAxisStep = (min: number): number => {

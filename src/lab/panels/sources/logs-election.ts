@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -18,8 +19,6 @@ interface Countdown {
 
 type Countdowns = ReadonlyMap<NodeId, Countdown>
 
-const formatUsAsSeconds = (us: number): string => (us / 1e6).toFixed(1)
-
 const observe = (before: Countdowns | undefined, { cause, effects, atUs }: TraceEvent): Countdowns | undefined => {
   const timerSet = effects.findLast(effect => effect.type === 'timer-set' && effect.timer === 'election')
   if (timerSet?.type !== 'timer-set') return before
@@ -33,7 +32,7 @@ const noteOf = (log: NodeLog, logs: readonly NodeLog[], countdown: Countdown | u
   if (role === 'down') return ''
   if (role === 'leader') return `${votes}, sends heartbeats`
   if (role === 'candidate') return `timed out, has ${votes}`
-  if (countdown?.isByLeader) return `last heartbeat ${formatUsAsSeconds(nowUs - countdown.fromUs)} s ago`
+  if (countdown?.isByLeader) return `last heartbeat ${formatUsAsSeconds(nowUs - countdown.fromUs, 1)} s ago`
   return votedFor === null ? 'knows of no leader' : `voted for ${votedFor}`
 }
 
@@ -50,7 +49,7 @@ const gaugesOf = (logs: readonly NodeLog[], countdowns: Countdowns, { nowUs }: R
       },
       parts: [{ amount: leftUs, tint: 'cyan' }],
       max,
-      value: countdown ? { text: `${formatUsAsSeconds(leftUs)} s left` } : { text: 'no timer', tint: 'old' },
+      value: countdown ? { text: `${formatUsAsSeconds(leftUs, 1)} s left` } : { text: 'no timer', tint: 'old' },
       note: { text: noteOf(log, logs, countdown, nowUs), tint: role === 'leader' ? 'ok' : 'old' },
     }
   })

@@ -1,3 +1,4 @@
+import { formatPercent } from '../../../kernel/format-number.ts'
 import type { PoolShape, PoolWorker } from '../../../lab/panels/shapes/pool.ts'
 import { fitToWidth, type Line, line, lineWidth, type Span, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -98,7 +99,7 @@ export const poolPanel = (shape: PoolShape): Panel => ({
   describe: () =>
     [
       ...shape.workers.flatMap(({ status, waited }, index) => [
-        `worker ${index + 1}: ${status.text.trim()}${waited > 0 ? `, ${Math.round(waited * 100)} % of the ${shape.timeout}` : ''}.`,
+        `worker ${index + 1}: ${status.text.trim()}${waited > 0 ? `, ${formatPercent(waited)} of the ${shape.timeout}` : ''}.`,
         ...(shape.wall?.after === index + 1 ? [shape.wall.label.text] : []),
       ]),
       `queue: ${shape.queue.length === 0 ? 'empty' : callerTexts(shape).join('; ')}.`,

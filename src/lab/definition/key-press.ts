@@ -1,0 +1,10 @@
+import type { Command, ScheduledCommand } from '../language/command.ts'
+import type { Lab, LabKey } from './lab.ts'
+
+/** The one of the lab's `keys` that a command presses. Undefined for any other command, including a knob's key. */
+export const pressedKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
+  command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
+
+/** Expands a key press into the key's commands. Any other command expands to itself, with the timing `soon`. */
+export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
+  pressedKeyOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]
