@@ -1,4 +1,4 @@
-import { type History, isOpen, type Operation } from '../kernel/operation.ts'
+import { type History, isAnswered, isOpen, type Operation } from '../kernel/operation.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import { invokedRequestOf } from './findings/run-notes.ts'
 import { checkLinearizable } from './linearizable.ts'
@@ -57,8 +57,6 @@ const MAX_STEPS_PER_ANSWER = 3_000
 const MAX_CONFIGURATIONS = 400
 /** Beyond this many operations that will never be answered, the oldest are dropped (see `isIncomplete`). */
 const MAX_UNANSWERED = 200
-
-const isAnswered = (op: Operation): boolean => op.outcome !== 'unknown'
 
 const createLiveObject = (model: ObjectModel): LiveObject => ({
   possible: [{ state: model.init(), done: [], free: [], used: [] }],

@@ -1,4 +1,5 @@
-import { canonicalJson, type Json } from '../kernel/json.ts'
+import type { JsonObject } from '../kernel/json.ts'
+import { canonicalJson, type Json, kvText } from '../kernel/json.ts'
 import type { Operation, OperationKind } from '../kernel/operation.ts'
 
 /**
@@ -60,7 +61,7 @@ export interface ObjectModel {
 export const didSwap = (output: Json): boolean => {
   if (output === false) return false
   if (output !== null && typeof output === 'object' && !Array.isArray(output)) {
-    return (output as { readonly [key: string]: Json | undefined }).swapped !== false
+    return (output as JsonObject).swapped !== false
   }
   return true
 }
@@ -144,13 +145,6 @@ const registerStep = (op: Operation): ModelStep | undefined => {
       return undefined
   }
 }
-
-/**
- * A value of the key-value (`kv`) model as a string. Null counts as the empty string, and other values become JSON
- * text.
- */
-export const kvText = (value: Json): string =>
-  typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)
 
 const kvStep = (op: Operation): ModelStep | undefined => {
   if (op.outcome === 'fail') return undefined

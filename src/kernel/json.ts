@@ -2,7 +2,8 @@
  * A JSON value. All protocol state, messages, inputs and outputs are JSON, so that worlds can be copied, hashed and
  * compared.
  */
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined }
+export type Json = null | boolean | number | string | readonly Json[] | JsonObject
+export type JsonObject = { readonly [key: string]: Json | undefined }
 
 /**
  * Serialises a value with sorted keys, no white space and no `undefined` fields, so that equal values give equal text.
@@ -12,7 +13,7 @@ export const canonicalJson = (value: Json | undefined): string => {
   if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return `${value}`
   if (typeof value !== 'object') return JSON.stringify(value)
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`
-  const record = value as { readonly [key: string]: Json | undefined }
+  const record = value as JsonObject
   let fields = ''
   for (const key of Object.keys(record).sort()) {
     const field = record[key]
@@ -49,3 +50,10 @@ export const copyJson = <T>(value: T): T => {
   }
   return copy
 }
+
+/**
+ * A value of the key-value (`kv`) model as a string. Null counts as the empty string, and other values become JSON
+ * text.
+ */
+export const kvText = (value: Json): string =>
+  typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

@@ -12,7 +12,8 @@ import type { Json } from './json.ts'
  *   value}]`. An `add` step reads a number and writes back the sum, and its output has both: `{f: 'add', key, from,
  *   value}`.
  */
-export type OperationKind = 'read' | 'write' | 'cas' | 'get' | 'put' | 'append' | 'add' | 'txn'
+export const OPERATION_KINDS = ['read', 'write', 'cas', 'get', 'put', 'append', 'add', 'txn'] as const
+export type OperationKind = (typeof OPERATION_KINDS)[number]
 
 /**
  * How an operation ended. `ok`: it took effect. `fail`: it did not and never will. `unknown`: no reply came in time, or
@@ -68,3 +69,6 @@ export type Completion =
   | { readonly outcome: 'ok'; readonly output: Json; readonly servedBy?: NodeId }
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }
+
+/** Whether the operation is known to have taken effect, or to have observed something, before its answer. */
+export const isAnswered = (op: Operation): boolean => op.outcome !== 'unknown'

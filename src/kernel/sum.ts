@@ -1,1 +1,7 @@
-export const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, value) => total + value, 0)
+export const sum = (numbers: Iterable<number>): number => {
+  let total = 0
+  for (const value of numbers) total += value
+  return total
+}
+
+export const mean = (numbers: readonly number[]): number => sum(numbers) / numbers.length

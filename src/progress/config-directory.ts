@@ -1,7 +1,7 @@
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 
-type Environment = { readonly [name: string]: string | undefined }
+export type Environment = { readonly [name: string]: string | undefined }
 
 /**
  * The folder for progress and settings: `NETSPLIT_CONFIG_DIR` if set, otherwise `netsplit` under the first of

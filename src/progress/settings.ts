@@ -62,7 +62,7 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
   }
 }
 
-type JsonObject = { readonly [name: string]: unknown }
+type UncheckedObject = { readonly [name: string]: unknown }
 
 const pathOf = (directory: string): string => join(directory, 'settings.json')
 
@@ -72,9 +72,9 @@ const MAX_FILE_BYTES = 2 ** 20
 const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, MAX_FILE_BYTES) ?? Buffer.alloc(0))
 
 /** conf writes missing `defaults` into the file at once, so a caller that only reads must not give any. */
-const openConf = async (directory: string, defaults?: Settings): Promise<Conf<JsonObject>> => {
+const openConf = async (directory: string, defaults?: Settings): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
-  return new Conf<JsonObject>({
+  return new Conf<UncheckedObject>({
     cwd: directory,
     configName: 'settings',
     defaults: { ...defaults },
@@ -84,14 +84,14 @@ const openConf = async (directory: string, defaults?: Settings): Promise<Conf<Js
   })
 }
 
-const parseJsonObject = (text: string): JsonObject => {
+const parseJsonObject = (text: string): UncheckedObject => {
   const value = parseEditedJson(text) ?? {}
   if (!isRecord(value)) throw new UnreadableFile('is not a JSON object; correct it or delete the file')
   return value
 }
 
 const validateSettings = (
-  conf: Conf<JsonObject>,
+  conf: Conf<UncheckedObject>,
 ): { readonly settings: Settings; readonly mistakes: readonly string[] } => {
   const mistakes: string[] = []
   const get = <T>(key: string, fallback: T, isValid: (value: unknown) => value is T, rule: string): T => {
@@ -114,5 +114,5 @@ const validateSettings = (
 
 const isSpeed = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value > 0
 
-const isRecord = (value: unknown): value is JsonObject =>
+const isRecord = (value: unknown): value is UncheckedObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

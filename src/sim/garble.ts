@@ -1,4 +1,4 @@
-import type { Json } from '../kernel/json.ts'
+import type { Json, JsonObject } from '../kernel/json.ts'
 
 /**
  * The names of the fields in which protocols put a message's payload. Addresses, sequence numbers and types are never
@@ -23,7 +23,7 @@ const flipLowestBit = (value: Json): Json | undefined => {
  */
 export const garble = (message: Json, isPayload = false): Json | undefined => {
   if (message === null || typeof message !== 'object') return isPayload ? flipLowestBit(message) : undefined
-  for (const [name, value] of Object.entries(message as { readonly [name: string]: Json | undefined })) {
+  for (const [name, value] of Object.entries(message as JsonObject)) {
     const isInPayload = isPayload || PAYLOAD_FIELDS.has(name)
     const garbled = value === undefined ? undefined : garble(value, isInPayload)
     if (garbled === undefined) continue

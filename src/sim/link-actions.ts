@@ -6,7 +6,7 @@ import { linkStateOf } from './network.ts'
 import type { LinkSpec, RefusedAction, SimAction } from './spec.ts'
 import type { StepContext } from './step.ts'
 
-type Link = readonly [NodeId, NodeId]
+export type Link = readonly [NodeId, NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
 /**

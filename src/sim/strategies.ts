@@ -1,4 +1,5 @@
 import type { NodeId } from '../kernel/ids.ts'
+import type { JsonObject } from '../kernel/json.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
 import type { ByzantineStrategy, MutableJson, PlannedMessage, StrategyContext } from './strategy.ts'
 
@@ -17,12 +18,10 @@ const alterValue = (value: Json): Json => {
   if (typeof value === 'number') return value + 1
   if (typeof value === 'string') return value === 'attack' ? 'retreat' : value === 'retreat' ? 'attack' : `${value}'`
   if (value === null) return 0
-  return Array.isArray(value) ? value.map(alterValue) : mapFields(value as Fields, alterValue)
+  return Array.isArray(value) ? value.map(alterValue) : mapFields(value as JsonObject, alterValue)
 }
 
-type Fields = { readonly [key: string]: Json | undefined }
-
-const mapFields = (fields: Fields, change: (value: Json, name: string) => Json): Json =>
+const mapFields = (fields: JsonObject, change: (value: Json, name: string) => Json): Json =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, change(value, name)]])),
   )
@@ -34,7 +33,7 @@ const mapFields = (fields: Fields, change: (value: Json, name: string) => Json):
 const falsify = (context: StrategyContext, message: Json): Json => {
   if (message === null || typeof message !== 'object') return message
   if (Array.isArray(message)) return message.map(item => falsify(context, item))
-  const fields = message as Fields
+  const fields = message as JsonObject
   if (typeof fields.tag === 'string' && typeof fields.signer === 'string' && fields.payload !== undefined) {
     if (fields.signer !== context.self) return message
     const { signer, payload, tag } = context.out.sign(falsify(context, fields.payload))

@@ -1,4 +1,4 @@
-import { type Line, type Span, takeColumns } from './line.ts'
+import { type Line, line, lineWidth, type Span, takeColumns } from './line.ts'
 import { stringWidth } from './width.ts'
 
 /** By default, prose is wrapped no wider than this, however wide the screen is. */
@@ -95,3 +95,19 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 /** The space between two words is styled only if both have the same style. */
 const spaceBetween = (before: Span | undefined, after: Span | undefined): Span =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
+
+/** Wraps text after a prefix, with a hanging indent. */
+export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] => {
+  const indent = lineWidth(prefix)
+  return wrapText(text, columns - indent, columns).map((row, index) => [
+    ...(index === 0 ? prefix : line(' '.repeat(indent))),
+    ...row,
+  ])
+}
+
+/** Wraps text after a dimmed marker, such as a bullet or a time. Later rows are indented by `indent`. */
+export const wrapAfterMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
+  wrapText(text, columns - indent, columns).map((row, at) => [
+    { text: at === 0 ? marker : ' '.repeat(indent), style: 'old' },
+    ...row,
+  ])

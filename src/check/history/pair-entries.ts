@@ -1,4 +1,5 @@
 import type { OperationKind } from '../../kernel/operation.ts'
+import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { toShortText } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { ednText, ednToName } from './edn-json.ts'
@@ -7,9 +8,7 @@ import { isNemesis, type JepsenEntry } from './entry.ts'
 /** The kinds of operation in Jepsen's histories. Those of a mutex are converted to a cas; see `ModelName`. */
 type RecordedKind = OperationKind | 'acquire' | 'release'
 
-/** Every `OperationKind`, for checking what a file says. */
-export const operationKinds: readonly OperationKind[] = ['read', 'write', 'cas', 'get', 'put', 'append', 'add', 'txn']
-const recordedKinds: readonly RecordedKind[] = [...operationKinds, 'acquire', 'release']
+const recordedKinds: readonly RecordedKind[] = [...OPERATION_KINDS, 'acquire', 'release']
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 
 /** A call with its completion, if the file has one. */

@@ -1,10 +1,10 @@
 import { nodeId, type RequestId } from '../../kernel/ids.ts'
-import type { Json } from '../../kernel/json.ts'
+import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { History, Operation, Outcome } from '../../kernel/operation.ts'
+import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { formatValue, toShortText } from '../format.ts'
 import { type ModelName, objectModels } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
-import { operationKinds } from './pair-entries.ts'
 
 /** The value of the `format` field in netsplit's own history files. */
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
@@ -26,9 +26,8 @@ const parse = (text: string, file: string): Json => {
   }
 }
 
-type Fields = { readonly [name: string]: Json | undefined }
-const asFields = (value: Json | undefined): Fields | undefined =>
-  value !== null && typeof value === 'object' && !Array.isArray(value) ? (value as Fields) : undefined
+const asFields = (value: Json | undefined): JsonObject | undefined =>
+  value !== null && typeof value === 'object' && !Array.isArray(value) ? (value as JsonObject) : undefined
 
 const outcomes: readonly Outcome[] = ['ok', 'fail', 'unknown']
 
@@ -66,8 +65,8 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
     outcomes.find(known => known === raw.outcome) ??
     fail(`unknown outcome ${formatValue(raw.outcome)}; use one of ok, fail, unknown`)
   const kind =
-    operationKinds.find(known => known === raw.kind) ??
-    fail(`unknown operation ${formatValue(raw.kind)}; use one of ${operationKinds.join(', ')}`)
+    OPERATION_KINDS.find(known => known === raw.kind) ??
+    fail(`unknown operation ${formatValue(raw.kind)}; use one of ${OPERATION_KINDS.join(', ')}`)
   const invokedUs = time('invokedUs')
   const returnedUs = outcome === 'unknown' ? null : time('returnedUs')
   if (outcome === 'unknown' && typeof raw.returnedUs === 'number')

@@ -1,8 +1,8 @@
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { canonicalJson, type Json, kvText } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import { describeOperation, formatName, formatValue, type TimeFormat, timeInSeconds, toShortText } from '../format.ts'
-import { casInput, casMissed, kvText, type ObjectState } from '../model.ts'
+import { casInput, casMissed, type ObjectState } from '../model.ts'
 import type { HistoryPartition } from '../partition.ts'
 
 /** Whether an operation may have overwritten the value of a register or a key. */
@@ -20,7 +20,7 @@ const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
     ? `asked ${timeFormat.at(op.invokedUs)}, never answered`
     : `asked ${timeFormat.at(op.invokedUs)}, answered ${timeFormat.at(op.returnedUs)}`
 
-const precedes = (a: Operation, b: Operation): boolean =>
+const answeredBefore = (a: Operation, b: Operation): boolean =>
   a.outcome !== 'unknown' && a.returnedUs !== null && a.returnedUs < b.invokedUs
 
 const formatResult = (read: Operation): string => formatValue(read.kind === 'get' ? (read.output ?? '') : read.output)
@@ -54,8 +54,8 @@ const overwriterOf = (read: Operation, history: History, partition: HistoryParti
     op =>
       isOverwrite(op) &&
       !wroteResultOf(read, op) &&
-      precedes(op, read) &&
-      sources.every(source => precedes(source, op)),
+      answeredBefore(op, read) &&
+      sources.every(source => answeredBefore(source, op)),
   )
 }
 

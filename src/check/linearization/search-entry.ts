@@ -1,4 +1,5 @@
 import type { History, Operation } from '../../kernel/operation.ts'
+import { isAnswered } from '../../kernel/operation.ts'
 import type { ModelStep, ObjectModel } from '../model.ts'
 
 /**
@@ -22,9 +23,6 @@ interface Endpoint {
   readonly atUs: number
   readonly side: 'call' | 'answer'
 }
-
-/** Whether the operation is known to have taken effect, or to have observed something, before its answer. */
-const isAnswered = (op: Operation): boolean => op.outcome !== 'unknown'
 
 /**
  * Makes the search's entries, in order of their calls, from those operations of one object that constrain its order.

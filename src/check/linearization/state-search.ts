@@ -1,3 +1,4 @@
+import { sum } from '../../kernel/sum.ts'
 import type { ModelStep, ObjectModel, ObjectState } from '../model.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { AnsweredEntry, SearchPlan, UnansweredGroup } from './plan.ts'
@@ -24,7 +25,6 @@ export interface SearchConfiguration {
 
 type Counts = readonly number[]
 const isAtMost = (a: Counts, b: Counts): boolean => a.every((count, at) => count <= (b[at] as number))
-const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0)
 
 /** The measured memory of a visited configuration. Each group of unanswered operations adds one number. */
 const BYTES_PER_CONFIGURATION = 300

@@ -1,3 +1,4 @@
+import { MAX_HISTORY_BYTES } from '../../check/history/read-history.ts'
 import type { Json } from '../../kernel/json.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
@@ -12,8 +13,6 @@ import {
 import { readSingleInput } from '../read-input.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
 
-/** The size limit for a history file. For scale, Jepsen's etcd logs are about 20 kB. */
-const MAX_HISTORY_BYTES = 32 * 1024 * 1024
 /** A history with more characters than this takes long enough to parse that a status line is shown. */
 const LARGE_HISTORY_CHARACTERS = 2 * 1024 * 1024
 

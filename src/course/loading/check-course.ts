@@ -10,7 +10,7 @@ import { checkRoute } from '../route/check-route.ts'
 import { type RouteContext, routeFiles, routeId } from '../route/read-route.ts'
 import { checkLesson, type LessonCheckResult, type ScreenRules } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import type { CourseFile } from './course-file.ts'
+import { listedLessonIds } from './course-file.ts'
 import { createLabRunner } from './lab-runner.ts'
 import type { Course } from './load.ts'
 import {
@@ -53,7 +53,7 @@ export const partsToCheck = (folder: string, rules: CourseCheckRules): readonly 
   const shared = readSharedContent(folder, rules.bundled)
   const quizzes = readTrackQuizzes(folder, course, shared)
   const labs = join(folder, 'labs')
-  const lessons = lessonIds(course).map(id => memoizeCheck(lessonPart(id, join(folder, id), shared, rules)))
+  const lessons = listedLessonIds(course).map(id => memoizeCheck(lessonPart(id, join(folder, id), shared, rules)))
   const lesson = (id: string): Lesson => {
     const found = lessons.find(({ name }) => name === id)?.check().lesson
     if (!found) throw new ContentError({ file: join(folder, id) }, 'a route needs this lesson; correct it first')
@@ -74,12 +74,9 @@ export const partsToCheck = (folder: string, rules: CourseCheckRules): readonly 
 export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
     const course = join(exerciseFolder, '..', '..')
-    const localIds = findFile(course, 'course.yaml') ? lessonIds(readCourseFile(course)) : []
+    const localIds = findFile(course, 'course.yaml') ? listedLessonIds(readCourseFile(course)) : []
     checkPrecedingLesson(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
   })
-
-const lessonIds = ({ tracks }: CourseFile): readonly string[] =>
-  tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))
 
 const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
   let result: LessonCheckResult | undefined

@@ -24,3 +24,6 @@ export const courseSchema = z.strictObject({
 
 /** The validated contents of `course.yaml`. */
 export type CourseFile = z.infer<typeof courseSchema>
+
+export const listedLessonIds = ({ tracks }: Pick<CourseFile, 'tracks'>): readonly string[] =>
+  tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))

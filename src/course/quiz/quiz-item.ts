@@ -140,3 +140,6 @@ export type QuizItem = z.infer<typeof quizItemSchema>
 
 /** The `quiz.yaml` of a lesson or a track. */
 export const quizSchema = z.strictObject({ items: z.array(quizItemSchema).min(1) })
+
+/** A question that needs no run of a lab. */
+export type StandaloneItem = Exclude<QuizItem, { kind: 'run' }>

@@ -5,7 +5,7 @@ import { GENERATED_KINDS, type GeneratedKind } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import type { Route } from '../route/route.ts'
 import { GUESS, SURE } from './grade.ts'
-import { shuffledOrder } from './shuffle.ts'
+import { shuffle } from './shuffle.ts'
 
 /**
  * Identifies a question in a quiz that is taken outside a lesson: one written in a `quiz.yaml`, or one generated from a
@@ -113,8 +113,7 @@ const masteryOf = (progress: Progress, lesson: string, item: string): number => 
 
 /** A lesson's questions, the least known first. Ties are in a shuffled order that is seeded by the lesson's id. */
 const questionsByMastery = (lesson: QuestionSet, progress: Progress): readonly QuestionSource[] =>
-  shuffledOrder(lesson.quizItems.length, lesson.id)
-    .map(index => lesson.quizItems[index] ?? '')
+  shuffle(lesson.quizItems, lesson.id)
     .map(item => ({ item, mastery: masteryOf(progress, lesson.id, item) }))
     .sort((a, b) => a.mastery - b.mastery)
     .map(({ item }) => ({ kind: 'lesson', lesson: lesson.id, item }))

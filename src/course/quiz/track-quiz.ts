@@ -7,11 +7,9 @@ import { readYaml, validateYaml } from '../loading/yaml-file.ts'
 import type { Misconceptions } from './misconceptions.ts'
 import { checkMisconceptions } from './misconceptions.ts'
 import { checkQuestionPage } from './parse-quiz.ts'
-import type { QuizItem } from './quiz-item.ts'
+import type { StandaloneItem } from './quiz-item.ts'
 import { quizSchema } from './quiz-item.ts'
 import { linkedPageId } from './teaching-pages.ts'
-
-type StandaloneItem = Exclude<QuizItem, { kind: 'run' }>
 
 /** The questions in each track's own `quiz.yaml`, which belong to no lesson, by track id. */
 export type TrackQuizzes = { readonly [track: string]: readonly StandaloneItem[] }

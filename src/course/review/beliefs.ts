@@ -4,7 +4,7 @@ import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import type { Course } from '../loading/load.ts'
 import { type Answer, gradeAnswer } from '../quiz/grade.ts'
-import type { QuizItem } from '../quiz/quiz-item.ts'
+import type { StandaloneItem } from '../quiz/quiz-item.ts'
 
 /** A wrong first answer, paired with the right one. */
 export interface CorrectedBelief {
@@ -17,13 +17,11 @@ export interface CorrectedBelief {
   readonly known: string
 }
 
-type Question = Exclude<QuizItem, { kind: 'run' }>
-
 /**
  * The mistaken and the right part of an answer. Null if the question has changed so that the stored answer no longer
  * fits it.
  */
-const contrastAnswer = (item: Question, answer: Answer): Pick<CorrectedBelief, 'believed' | 'known'> | null => {
+const contrastAnswer = (item: StandaloneItem, answer: Answer): Pick<CorrectedBelief, 'believed' | 'known'> | null => {
   if (item.kind === 'order') {
     const order = answer.kind === 'order' ? answer.order : []
     const at = order.findIndex((step, index) => step !== index)
@@ -51,7 +49,7 @@ export const correctedBeliefsIn = (
   course: Course,
   { id, title, quizItems }: LessonSummary,
   progress: Progress,
-  questionOf: (item: string) => Question,
+  questionOf: (item: string) => StandaloneItem,
 ): readonly CorrectedBelief[] => {
   const { predictions, answers } = lessonProgress(progress, id)
   const predicted = [...predictions].flatMap(([name, { option, truth }]) => {

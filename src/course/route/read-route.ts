@@ -6,6 +6,7 @@ import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseFile } from '../loading/course-file.ts'
+import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { readYaml, validateYaml } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
@@ -43,15 +44,12 @@ const readRouteFile = (
   }
 }
 
-const lessonIds = ({ tracks }: RouteContext): readonly string[] =>
-  tracks.flatMap(({ id, lessons }) => lessons.map(name => `${id}/${name}`))
-
 const stopOf = (
   definition: RouteFile['stops'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): RouteStop => {
-  const known = lessonIds(context)
+  const known = listedLessonIds(context)
   if (!known.includes(definition.lesson))
     throw errorAt(
       ['lesson'],
@@ -84,7 +82,7 @@ const questionOf = (
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): Route['questions'][number] => {
-  const known = [...lessonIds(context), ...context.tracks.map(track => track.id)]
+  const known = [...listedLessonIds(context), ...context.tracks.map(track => track.id)]
   if (!known.includes(from))
     throw errorAt(['from'], `there is no lesson or track "${from}"; ${formatSuggestion(from, known)}`)
   const ids = (from.includes('/') ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(item => item.id)
@@ -106,7 +104,7 @@ const recommendationOf = (
   }
   const track = context.tracks.find(candidate => candidate.id === id)
   if (track !== undefined) return { kind: 'track', id, title: track.title, why }
-  if (lessonIds(context).includes(id)) return { kind: 'lesson', id, title: context.lesson(id).title, why }
+  if (listedLessonIds(context).includes(id)) return { kind: 'lesson', id, title: context.lesson(id).title, why }
   const exercise = context.exercises().find(candidate => candidate.id === id)
   if (exercise !== undefined) return { kind: 'exercise', id, title: exercise.title, why }
   throw errorAt(['open'], `there is nothing called "${id}"; name a route, a track, a lesson or an exercise`)
@@ -169,7 +167,7 @@ export const readRoutes = (context: RouteContext): Pick<CourseIndex, 'routes' | 
     if (result instanceof ContentError) brokenRoutes.push({ id: routeId(name), error: result })
     else valid.push(result.route)
   }
-  const firstLessonIndex = ({ stops }: Route): number => lessonIds(context).indexOf(stops[0]?.lesson ?? '')
+  const firstLessonIndex = ({ stops }: Route): number => listedLessonIds(context).indexOf(stops[0]?.lesson ?? '')
   const isAvailable = ({ kind, id }: RouteRecommendation): boolean =>
     kind !== 'route' || valid.some(route => route.id === id)
   const routes = valid

@@ -81,3 +81,5 @@ export type Condition =
   | { readonly type: 'all'; readonly of: readonly Condition[] }
   | { readonly type: 'any'; readonly of: readonly Condition[] }
   | { readonly type: 'not'; readonly of: Condition }
+
+export type ConditionOf<Type extends Condition['type']> = Extract<Condition, { readonly type: Type }>

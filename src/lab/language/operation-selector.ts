@@ -1,5 +1,6 @@
 import { nodeId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
+import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { isInNodeSet, type NodeSet, type NodeSetContext, printNodeSet, scanClients } from './node-set.ts'
 import { type Scanner, withoutUndefined } from './scanner.ts'
 
@@ -13,8 +14,6 @@ export interface OperationSelector {
   /** The position among each client's operations or, with `kind`, among those of that kind. */
   readonly nth?: number
 }
-
-export const OPERATION_KINDS: readonly OperationKind[] = ['read', 'write', 'cas', 'get', 'put', 'append', 'add', 'txn']
 
 /** Scans an operation selector. Pass `clients` if they have been scanned already. */
 export const scanOperationSelector = (scanner: Scanner, clients: NodeSet = scanClients(scanner)): OperationSelector => {

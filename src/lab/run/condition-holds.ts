@@ -9,7 +9,7 @@ import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { KnobSettings } from '../definition/lab.ts'
-import type { Condition, OperationStatus } from '../language/condition.ts'
+import type { Condition, ConditionOf, OperationStatus } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { matchesMessage } from '../language/message-selector.ts'
 import { isInNodeSet, matchingNodes, type NodeSet, type NodeSetContext, resolveNodeSet } from '../language/node-set.ts'
@@ -34,7 +34,6 @@ export interface ConditionContext extends RunContext, Pick<NodeSetContext, 'grou
   countOperations(condition: OperationCondition): number
 }
 
-type ConditionOf<Type extends Condition['type']> = Extract<Condition, { readonly type: Type }>
 /** A condition on clients' operations, such as `alice.write ok`. */
 export type OperationCondition = ConditionOf<'operation'>
 

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { sum } from '../../kernel/sum.ts'
 import { balancerOptions, loadBalancer, repliesNeeded } from '../../protocols/services/balancer.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
@@ -15,7 +16,7 @@ const probabilityTooFewUp = (unavailabilities: readonly number[], needed: number
     probabilities = [...probabilities, 0].map(
       (probability, up) => probability * down + (probabilities[up - 1] ?? 0) * (1 - down),
     )
-  return probabilities.slice(0, needed).reduce((sum, probability) => sum + probability, 0)
+  return sum(probabilities.slice(0, needed))
 }
 
 /**

@@ -1,6 +1,6 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { Operation } from '../../kernel/operation.ts'
-import type { Condition } from '../language/condition.ts'
+import type { Condition, ConditionOf } from '../language/condition.ts'
 import { printCondition } from '../language/condition-text.ts'
 import { matchesOperation, printOperationSelector } from '../language/operation-selector.ts'
 import {
@@ -9,8 +9,6 @@ import {
   createOperationKindLookup,
   matchingFindings,
 } from './condition-holds.ts'
-
-type ConditionOf<Type extends Condition['type']> = Extract<Condition, { readonly type: Type }>
 
 const describeOperation = (op: Operation): string => {
   const gaveUp = op.gaveUpUs !== null && op.gaveUpUs !== undefined

@@ -2,6 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
+import type { Link } from '../../sim/link-actions.ts'
 import type { LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
@@ -23,7 +24,6 @@ type Resolution =
   | { readonly refused: string }
 
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
-type Link = readonly [NodeId, NodeId]
 type Found<T> = { readonly found: T } | { readonly missing: string }
 
 const nodesOf = (set: NodeSet, run: RunView, otherSide: readonly NodeId[] = []): Found<readonly NodeId[]> => {

@@ -1,3 +1,5 @@
+import { sum } from '../../kernel/sum.ts'
+
 /**
  * A histogram of durations. Durations share a bin if they agree in their first 12 significant binary digits, so
  * percentiles are accurate to three significant digits, regardless of the number of samples or of how histograms were
@@ -34,14 +36,14 @@ export const recordDurationMs = (histogram: LatencyHistogram, ms: number): void 
 }
 
 export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): LatencyHistogram => {
-  const sum = a.slice()
-  for (let bin = 0; bin < BIN_COUNT; bin++) sum[bin] = (a[bin] as number) + (b[bin] as number)
-  return sum
+  const merged = a.slice()
+  for (let bin = 0; bin < BIN_COUNT; bin++) merged[bin] = (a[bin] as number) + (b[bin] as number)
+  return merged
 }
 
 /** The percentile for a fraction from 0 to 1, by the nearest-rank method, in ms and to three significant digits. */
 export const histogramPercentileMs = (histogram: LatencyHistogram, fraction: number): number => {
-  const total = histogram.reduce((sum, count) => sum + count, 0)
+  const total = sum(histogram)
   let remaining = Math.max(1, Math.ceil(total * fraction))
   const bin = histogram.findIndex(count => {
     remaining -= count

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { mean } from '../../kernel/sum.ts'
 import { clientOptions } from '../../protocols/clients/client.ts'
 import { quorumOptions } from '../../protocols/quorum/config.ts'
 import { quorum } from '../../protocols/quorum/quorum.ts'
@@ -68,8 +69,6 @@ const simulatePair = (
     stale: 1 - fractionAtMost(freshAfterMs, fromWriter + afterMs + toReader),
   }
 }
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 const pointsOf = (lab: Lab, tradeoff: LabTradeoff, settings: KnobSettings): readonly TradeoffPoint[] =>
   tradeoff.knob.values.flatMap(({ name, label }) => {

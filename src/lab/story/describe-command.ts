@@ -1,6 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { formatPercent } from '../../kernel/format-number.ts'
 import type { MessageId } from '../../kernel/ids.ts'
+import { pressedKeyOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import { printCommand } from '../language/command-text.ts'
@@ -93,10 +94,11 @@ export const describeCommand = (command: Command): string => {
  * Like `describeCommand`, but describes a key press by what it does in this lab: by the key's first command or, if that
  * is a request or the key sets a knob, by its label.
  */
-export const describeCommandInLab = ({ keys, knobs }: Lab, command: Command): string => {
+export const describeCommandInLab = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
-  const first = keys.find(({ letter }) => letter === command.key)?.commands[0]?.do
+  const pressed = pressedKeyOf(lab, command)
+  const first = pressed?.commands[0]?.do
   if (first !== undefined && first.verb !== 'request') return describeCommand(first)
-  const keyOrKnob = keys.find(({ letter }) => letter === command.key) ?? knobs.find(({ key }) => key === command.key)
+  const keyOrKnob = pressed ?? lab.knobs.find(({ key }) => key === command.key)
   return keyOrKnob?.label ?? `key ${command.key}`
 }

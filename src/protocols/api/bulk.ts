@@ -16,6 +16,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { type ClientRequest, isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { sum } from '../../kernel/sum.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
@@ -83,8 +84,7 @@ const takeTokens = (memory: BulkMemory, bytes: number, now: number): number => {
   return 0
 }
 
-const bytesInFlight = ({ inFlight }: Transfer): number =>
-  Object.values(inFlight).reduce((total, bytes) => total + bytes, 0)
+const bytesInFlight = ({ inFlight }: Transfer): number => sum(Object.values(inFlight))
 
 const sendPiece = (memory: BulkMemory, op: string, n: number, bytes: number, out: Out): void => {
   const { to } = memory.config

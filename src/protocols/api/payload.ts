@@ -111,7 +111,7 @@ export interface EncodedPayload {
   readonly readNs: number
 }
 
-const sum = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
+const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
   parts.reduce((total, part) => total + amountOf(part), 0)
 
 /**
@@ -131,15 +131,15 @@ export const encodePayload = (
       jsonSize: bytes,
       bytes: binary ? Math.ceil(bytes * BINARY_SIZE_RATIO[content]) : bytes,
     }))
-  const raw = sum(parts, ({ bytes }) => bytes)
+  const raw = sumBy(parts, ({ bytes }) => bytes)
   const timeRatio = binary ? BINARY_TIME_RATIO : 1
-  const writeNs = sum(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
-  const readNs = sum(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
+  const writeNs = sumBy(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
+  const readNs = sumBy(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
   if (!gzip || raw === 0) return { bytes: raw, raw, writeNs, readNs }
   // A gzip stream is framed only once, but each part's size includes the framing: about 20 bytes, the size of an empty
   // input in `GZIP_SIZES`.
   const extraFramingBytes = 20 * (parts.length - 1)
-  const bytes = sum(parts, part => compressedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
+  const bytes = sumBy(parts, part => compressedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
   return {
     bytes,
     raw,

@@ -34,13 +34,13 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
+  armAntiEntropyTimer,
   createExchange,
   type DigestsMessage,
   describeAntiEntropy,
   digestsOf,
   type ExchangeMessage,
   itemBytes,
-  jitteredInterval,
   selectItems,
 } from '../shared/anti-entropy.ts'
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
@@ -231,17 +231,12 @@ const receive = (state: CrdtState, from: NodeId, m: CrdtMessage, now: number, ou
   }
 }
 
-const armGossip = ({ antiEntropyMs }: CrdtConfig, out: Out): void => {
-  if (antiEntropyMs > 0) out.setTimer('gossip', jitteredInterval(antiEntropyMs))
-  else out.cancelTimer('gossip')
-}
-
 /** Starts an anti-entropy round with the next peer, round-robin. */
 const gossip = ({ disk, memory }: CrdtState, out: Out): void => {
   const peer = memory.peers[memory.gossipRound % memory.peers.length]
   memory.gossipRound += 1
   if (peer !== undefined) out.send(peer, { t: 'digests', digests: digestsOf(disk.items) })
-  armGossip(memory.config, out)
+  armAntiEntropyTimer(memory.config, out)
 }
 
 const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<CrdtConfig>>, out: Out): void => {
@@ -251,7 +246,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
       if (event.restarted) disk.actor = `${memory.self}~${event.now}`
       else for (const peer of memory.peers) memory.caughtUpUs[peer] = event.now
       out.sync()
-      armGossip(memory.config, out)
+      armAntiEntropyTimer(memory.config, out)
       break
     case 'message':
       receive(state, event.from, event.message, event.now, out)
@@ -264,7 +259,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
       break
     case 'configured':
       memory.config = crdtOptions.withDefaults(event.config)
-      armGossip(memory.config, out)
+      armAntiEntropyTimer(memory.config, out)
       break
     case 'synced':
       break

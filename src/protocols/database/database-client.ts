@@ -11,7 +11,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { dataFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import type { Json } from '../../kernel/json.ts'
+import type { Json, JsonObject } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -82,7 +82,7 @@ type Out = Outbox<DatabaseMessage, Timer>
 
 const isStep = (step: Json | undefined): step is Step => {
   if (typeof step !== 'object' || step === null || Array.isArray(step)) return false
-  const { f, key, value } = step as { readonly [name: string]: Json | undefined }
+  const { f, key, value } = step as JsonObject
   return typeof key === 'string' && (f === 'r' || ((f === 'w' || f === 'add') && typeof value === 'number'))
 }
 

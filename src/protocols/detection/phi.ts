@@ -1,3 +1,5 @@
+import { mean } from '../../kernel/sum.ts'
+
 /**
  * Hayashibara, Défago, Yared and Katayama, "The φ Accrual Failure Detector", SRDS 2004. The recent gaps between
  * heartbeats are assumed to be normally distributed. Phi is -log10 of the probability that a gap is longer than the
@@ -10,8 +12,6 @@ export type GapDistribution = { readonly meanUs: number; readonly deviationUs: n
  * default.
  */
 const MIN_DEVIATION_US = 100_000
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 /** The mean and standard deviation of the gaps between heartbeats. The deviation is at least `MIN_DEVIATION_US`. */
 export const fitGapDistribution = (gapsUs: readonly number[]): GapDistribution => {

@@ -33,6 +33,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
 import { callOf } from '../shared/call.ts'
 import { countDotsFrom } from '../shared/causal-context.ts'
 import { timerSuffix } from '../shared/timer.ts'
@@ -48,7 +49,6 @@ import {
 import { describeQuorumMessage, type QuorumMessage } from './messages.ts'
 import { isRejoining, receiveCopyReply, receiveCopyRequest, requestCopies, startRejoin } from './rejoin.ts'
 import {
-  armAntiEntropyTimer,
   handOffHints,
   receiveDigests,
   receiveExchange,
@@ -129,7 +129,7 @@ const handleStart = (state: QuorumState, restarted: boolean, now: number, out: Q
   disk.hasStarted = true
   out.sync()
   requestCopies(state, out)
-  armAntiEntropyTimer(state, out)
+  armAntiEntropyTimer(state.memory.config, out)
   armProbeTimer(state, out)
   handOffHints(state, out)
 }
@@ -155,7 +155,7 @@ const on = (
       break
     case 'configured':
       memory.config = quorumOptions.withDefaults(event.config)
-      armAntiEntropyTimer(state, out)
+      armAntiEntropyTimer(state.memory.config, out)
       armProbeTimer(state, out)
       break
     case 'synced':

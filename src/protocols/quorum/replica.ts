@@ -1,10 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import {
+  armAntiEntropyTimer,
   createExchange,
   type DigestsMessage,
   digestsOf,
   type ExchangeMessage,
-  jitteredInterval,
   selectItems,
 } from '../shared/anti-entropy.ts'
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
@@ -147,14 +147,7 @@ export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): vo
   const peer = peers[memory.gossipRound % peers.length]
   memory.gossipRound += 1
   if (peer !== undefined) out.send(peer, { t: 'digests', digests: sharedDigests(state, peer) })
-  armAntiEntropyTimer(state, out)
-}
-
-/** Sets the `gossip` timer for the next round of anti-entropy, or cancels it if `antiEntropyMs` is 0. */
-export const armAntiEntropyTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
-  const { antiEntropyMs } = memory.config
-  if (antiEntropyMs > 0) out.setTimer('gossip', jitteredInterval(antiEntropyMs))
-  else out.cancelTimer('gossip')
+  armAntiEntropyTimer(state.memory.config, out)
 }
 
 /** Anti-entropy, second step: replies to a peer's digests with the items that differ, if there are any. */

@@ -23,6 +23,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
+import { sum } from '../../kernel/sum.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import {
   booleanOption,
@@ -262,7 +263,7 @@ const on = (state: Server, event: NodeEvent<SecureMessage, never, Partial<Config
 }
 
 const view = ({ disk, memory }: Server): NodeView => {
-  const refused = Object.values(memory.refusals).reduce((sum, count) => sum + count, 0)
+  const refused = sum(Object.values(memory.refusals))
   const facts: Fact[] = [
     numberFact('refused', refused),
     ...Object.entries(memory.refusals).map(([label, count]) => numberFact(label, count)),

@@ -27,6 +27,7 @@ import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
   type AttemptHistory,
+  attemptIdOf,
   emptyAttemptHistory,
   wasAccepted,
   wasRefused,
@@ -103,8 +104,6 @@ type BalancerMemory = {
 type BalancerTimer = `try:${string}` | `back:${string}` | 'check'
 type BalancerState = ProtocolState<BalancerDisk, BalancerMemory>
 type Out = Outbox<ServiceMessage, BalancerTimer>
-
-const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
 
 /**
  * How many servers must reply successfully to a call. `all` and `majority` count every backend, including those that

@@ -1,5 +1,5 @@
 import { lookup } from '../../kernel/lookup.ts'
-import type { MessageInfo, TimerRange } from '../../kernel/protocol.ts'
+import type { MessageInfo, Outbox, TimerRange } from '../../kernel/protocol.ts'
 import { jsonBytes, messageInfo } from './call-message.ts'
 import { itemDigest, type VersionedItem } from './versioned-item.ts'
 
@@ -55,7 +55,7 @@ export const createExchange = (
  * The timer range for the next round of anti-entropy: `intervalMs` with 10% jitter either way, so that nodes do not
  * synchronise.
  */
-export const jitteredInterval = (intervalMs: number): TimerRange => ({
+const jitteredInterval = (intervalMs: number): TimerRange => ({
   minUs: Math.round(intervalMs * 900),
   maxUs: Math.round(intervalMs * 1100),
 })
@@ -74,4 +74,13 @@ export const describeAntiEntropy = (m: DigestsMessage | ExchangeMessage): Messag
   if (m.t === 'exchange') return messageInfo(`exchange +${m.items.length}`, 'repair', totalItemBytes(m.items))
   const count = Object.keys(m.digests).length
   return messageInfo(`digests of ${count}`, 'repair', 16 * count)
+}
+
+/** Sets the `gossip` timer for the next round of anti-entropy, or cancels it if `antiEntropyMs` is 0. */
+export const armAntiEntropyTimer = (
+  { antiEntropyMs }: { readonly antiEntropyMs: number },
+  out: Outbox<never, 'gossip'>,
+): void => {
+  if (antiEntropyMs > 0) out.setTimer('gossip', jitteredInterval(antiEntropyMs))
+  else out.cancelTimer('gossip')
 }

@@ -13,7 +13,7 @@ export const emptyAttemptHistory: AttemptHistory = { accepted: [], refused: [] }
 /** The length limit of each list. A duplicate that arrives after this many other attempts is not recognised. */
 const MAX_ATTEMPT_IDS = 64
 
-const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
+export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
 
 const withId = (ids: readonly string[], id: string): readonly string[] =>
   ids.includes(id) ? ids : [...ids, id].slice(-MAX_ATTEMPT_IDS)

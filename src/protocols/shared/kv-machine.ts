@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, copyJson, isSameJson, type Json } from '../../kernel/json.ts'
+import { canonicalJson, copyJson, isSameJson, type Json, kvText } from '../../kernel/json.ts'
 import type { Call } from './call.ts'
 
 /**
@@ -110,8 +110,6 @@ export const cacheResponse = (
   }
 }
 
-const toText = (value: Json): string => (typeof value === 'string' ? value : value === null ? '' : canonicalJson(value))
-
 /**
  * The value after `add`: a number (1 for null) increments a counter. Anything else is added to a set, and so is a
  * number if the old value is a set already.
@@ -153,7 +151,7 @@ export const executeCommand = (
     }
     case 'append': {
       const old = readValue(machine, key)
-      set(key, toText(old) + toText(input))
+      set(key, kvText(old) + kvText(input))
       return null
     }
     case 'add':

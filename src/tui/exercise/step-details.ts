@@ -8,18 +8,12 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { labelSpan } from '../stage/shapes/label.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { currentAndPreviousStates, machineDisplayName, solutionMachines } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
-
-const wrapWithPrefix = (prefix: string, text: Line, columns: number): Line[] =>
-  wrapText(text, columns - prefix.length, columns).map((row, index) => [
-    { text: index === 0 ? prefix : ' '.repeat(prefix.length), style: 'old' },
-    ...row,
-  ])
 
 const bodyLines = ({ title, json, length }: MessageBody, columns: number): Line[] => {
   const isComplete = json.length === length
@@ -29,7 +23,7 @@ const bodyLines = ({ title, json, length }: MessageBody, columns: number): Line[
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
-      return wrapWithPrefix(indent, line(toPrintable(row.trim()), 'accent'), columns)
+      return wrapAfterMarker(indent, line(toPrintable(row.trim()), 'accent'), columns)
     }),
     ...(isComplete ? [] : wrapText(line(note, 'old'), columns)),
   ]
@@ -47,7 +41,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
       const [value, remark] = stateCellLabels(cell, formatSnapshot)
       const aside = value.text && remark.text ? ` (${remark.text})` : remark.text
       const text = [labelSpan(value), labelSpan({ ...remark, text: aside })]
-      return wrapWithPrefix(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
+      return wrapAfterMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
     }),
   ])
 }
@@ -61,7 +55,7 @@ export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCu
   const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.folded) || step.text })
   const { inspectProblem } = cursor.replay
   const parts = [
-    wrapWithPrefix(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
+    wrapAfterMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
     step.message === null ? [] : bodyLines(step.message, columns),
     inspectProblem === null ? [] : wrapText(line(inspectProblem, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),

@@ -1,6 +1,7 @@
 import type { IncidentEvidence } from '../../course/incidents/evidence.ts'
 import { OUTAGE_ROUND_MS, type Outage } from '../../course/incidents/outage.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_THRESHOLD_MS } from '../../course/incidents/telemetry.ts'
+import { sum } from '../../kernel/sum.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { blankLine, type Line, line, lineWidth, type Span } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -42,7 +43,7 @@ export const drawDashboard = (
     const counts = seconds.map(symptoms => symptoms.filter(candidate => candidate === symptom).length)
     const last = counts.findLastIndex(count => count > 0)
     const first = counts.findIndex(count => count > 0)
-    const total = counts.reduce((sum, count) => sum + count, 0)
+    const total = sum(counts)
     const when = `${total} from ${firstS + first} s on, last seen at ${firstS + last} s`
     if (screenReader) return line(`${symptom}: ${last < 0 ? 'none' : when}`)
     return [{ text: symptom.padEnd(LABEL_COLUMNS), style: last < 0 ? 'old' : 'plain' }, ...counts.flatMap(cell)]

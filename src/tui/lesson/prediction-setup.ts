@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { blockTexts } from '../../course/lesson/prose.ts'
+import { pressedKeyOf } from '../../lab/definition/key-press.ts'
 import type { Knob, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
@@ -19,7 +20,7 @@ export const openingFaults = (
 ): { readonly commands: readonly ScheduledCommand[]; readonly atUs: number } | null => {
   const isFault = ({ do: command }: ScheduledCommand): boolean =>
     command.verb === 'key'
-      ? (lab.keys.find(({ letter }) => letter === command.key)?.commands.some(isFault) ?? false)
+      ? (pressedKeyOf(lab, command)?.commands.some(isFault) ?? false)
       : FAULT_VERBS.includes(command.verb)
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))

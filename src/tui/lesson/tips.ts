@@ -4,6 +4,7 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
 import { attemptGoal, explainLostGoal } from '../../lab/tasks/lost-goal.ts'
+import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
 
 /**
  * Whether a text mentions a key, as in `Press p, then w.` The article "a" and the s in "n1's" or "2 s" do not count.
@@ -79,13 +80,6 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
  * apart.
  */
 const SAME_MOMENT_US = 100
-
-const keyPressesIn = (
-  commands: readonly ScheduledCommand[],
-): readonly { readonly key: string; readonly atUs: number }[] =>
-  commands.flatMap(({ do: command, when }) =>
-    command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
-  )
 
 /**
  * The hint for a learner who has the solution's knob settings and has just pressed its keys in the right order, but

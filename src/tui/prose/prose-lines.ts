@@ -4,7 +4,7 @@ import type { Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
 import { drawTable } from './table.ts'
 
 const STYLES: { readonly [style in NonNullable<Inline['style']>]: Style } = {
@@ -32,12 +32,6 @@ export const listMarkerOf = (
   index: number,
 ): string => margin + (ordered ? `${start + index}. ` : '• ')
 
-const wrapHanging = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
-  wrapText(text, columns - indent, columns).map((line, at) => [
-    { text: at === 0 ? marker : ' '.repeat(indent), style: 'old' },
-    ...line,
-  ])
-
 /** Splits a line into its code and its comment, at the first `//` outside a string. */
 const CODE_AND_COMMENT = /^((?:[^'"`]|'[^']*'|"[^"]*"|`[^`]*`)*?)((?<!\S)\/\/.*)$/
 
@@ -46,7 +40,7 @@ const codeLines = (line: string, columns: number): Line[] => {
   const [, code = line, comment = ''] = CODE_AND_COMMENT.exec(line) ?? []
   if (stringWidth(line) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
   const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, columns >> 1))
-  if (comment === '') return wrapHanging(indent, [{ text: code }], columns, indent.length + 4)
+  if (comment === '') return wrapAfterMarker(indent, [{ text: code }], columns, indent.length + 4)
   return [
     ...wrapText([{ text: comment.slice(2), style: 'accent' }], columns - indent.length - 3).map(
       (part): Line => [{ text: `${indent}// `, style: 'accent' }, ...part],
@@ -59,10 +53,10 @@ const blockLines = (block: Block, columns: number, screenReader: boolean): Line[
   const { margin = '' } = block
   switch (block.kind) {
     case 'paragraph':
-      return wrapHanging(margin, inlinesToSpans(block.text), columns)
+      return wrapAfterMarker(margin, inlinesToSpans(block.text), columns)
     case 'list':
       return block.items.flatMap((item, index) =>
-        wrapHanging(listMarkerOf(block, index), inlinesToSpans(item), columns),
+        wrapAfterMarker(listMarkerOf(block, index), inlinesToSpans(item), columns),
       )
     case 'code':
       return block.lines.flatMap(line => codeLines(margin + sanitizeLine(line), columns))

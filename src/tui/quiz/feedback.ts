@@ -3,7 +3,8 @@ import { type Line, line, lineWidth, type Span } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
-import { joinWithBlankRows, type LineBlock, wrapHanging } from './line-blocks.ts'
+import { wrapHanging } from '../wrap-text.ts'
+import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
 import { currentQuizItem, type QuizState } from './quiz-state.ts'
 
 /**

@@ -1,17 +1,7 @@
-import { blankLine, type Line, line, lineWidth } from '../line.ts'
-import { wrapText } from '../wrap-text.ts'
+import { blankLine, type Line } from '../line.ts'
 
 /** Rows that belong together. */
 export type LineBlock = readonly Line[]
-
-/** Wraps text after a prefix, with a hanging indent. */
-export const wrapHanging = (prefix: Line, text: Line, columns: number): LineBlock => {
-  const indent = lineWidth(prefix)
-  return wrapText(text, columns - indent, columns).map((row, index) => [
-    ...(index === 0 ? prefix : line(' '.repeat(indent))),
-    ...row,
-  ])
-}
 
 /** Joins the non-empty blocks, with a blank row between them. */
 export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>

@@ -7,14 +7,15 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
+import { wrapHanging } from '../wrap-text.ts'
 import type { GradableItem } from './gradable-items.ts'
-import { joinWithBlankRows, takeBlocksThatFit, wrapHanging } from './line-blocks.ts'
+import { joinWithBlankRows, takeBlocksThatFit } from './line-blocks.ts'
 import type { ItemResult } from './quiz-state.ts'
 
 export const wronglyAnsweredItems = (results: readonly ItemResult[]): readonly GradableItem[] =>
   results.flatMap(({ item, right }) => (right ? [] : [item]))
 
-const formatScore = (results: readonly ItemResult[]): string =>
+export const formatScore = (results: readonly Pick<ItemResult, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
 /** The score for a lesson's questions. */

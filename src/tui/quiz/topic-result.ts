@@ -15,9 +15,10 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
-import { joinWithBlankRows, type LineBlock, takeBlocksThatFit, wrapHanging } from './line-blocks.ts'
+import { wrapHanging } from '../wrap-text.ts'
+import { joinWithBlankRows, type LineBlock, takeBlocksThatFit } from './line-blocks.ts'
 import { CERTAINTY_KEYS } from './question.ts'
-import { drawCorrectItems } from './result.tsx'
+import { drawCorrectItems, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuiz } from './topic-quiz.ts'
 
 /**
@@ -33,9 +34,6 @@ export const paginateWeakTopics = (
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
   return { pages, current: Math.min(state.weakTopicsPage, Math.max(0, pages.length - 1)) }
 }
-
-const formatScore = (answers: readonly ScoredAnswer[]): string =>
-  `${answers.filter(({ right }) => right).length} of ${answers.length}`
 
 /** The score for each level of certainty. Empty if the learner marked no answer as sure or as a guess. */
 const byCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>

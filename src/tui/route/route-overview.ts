@@ -1,11 +1,11 @@
 import { type Route, routePages } from '../../course/route/route.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
-import { joinWithBlankRows, wrapHanging } from '../quiz/line-blocks.ts'
+import { joinWithBlankRows } from '../quiz/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapHanging, wrapText } from '../wrap-text.ts'
 
 /**
  * The state of a route's overview. Before the first page it lists the stops (the lessons that the route visits), and

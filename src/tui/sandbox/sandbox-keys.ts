@@ -1,4 +1,5 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { pressedKeyOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { MapSelection } from '../../lab/session/possible-commands.ts'
@@ -84,8 +85,7 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
  */
 const latestFaultIndex = ({ lab, commands }: Session): number => {
   const isFault = ({ do: command }: ScheduledCommand): boolean => {
-    const first =
-      command.verb === 'key' ? lab.keys.find(({ letter }) => letter === command.key)?.commands[0]?.do : command
+    const first = command.verb === 'key' ? pressedKeyOf(lab, command)?.commands[0]?.do : command
     return first?.verb !== 'request'
   }
   const index = commands.findLastIndex(isFault)

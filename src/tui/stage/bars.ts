@@ -1,3 +1,4 @@
+import { sum } from '../../kernel/sum.ts'
 import type { LabChart } from '../../lab/definition/lab.ts'
 import type { MeasureSelector } from '../../lab/language/measure-selector.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
@@ -74,9 +75,7 @@ const barsOf = (session: Session, { title, unit, bars }: LabChart): Omit<BarsVie
 const tableLines = (table: Table, width: number): readonly Line[] => {
   const widths = (table[0] ?? []).map((_, column) => Math.max(...table.map(row => stringWidth(row[column] ?? ''))))
   const room = width - (widths[0] ?? 0)
-  const gap = Math.floor(
-    (room - widths.slice(1).reduce((sum, columnWidth) => sum + columnWidth, 0)) / Math.max(1, widths.length - 1),
-  )
+  const gap = Math.floor((room - sum(widths.slice(1))) / Math.max(1, widths.length - 1))
   return table.map((row, index) =>
     row.map((text, column) =>
       column === 0

@@ -1,18 +1,12 @@
-import type { Zone } from '../../lab/definition/resolve-map.ts'
+import type { MapPosition, Zone } from '../../lab/definition/resolve-map.ts'
 import type { Hue } from '../../lab/panels/label.ts'
 import type { Style } from '../theme.ts'
-
-/** A position on the map, as fractions of the available space from the upper left (0, 0) to the lower right (1, 1). */
-export interface MapSpot {
-  readonly x: number
-  readonly y: number
-}
 
 /** A machine on the map, drawn as a card with the state that matters for the page. */
 export interface MapCard {
   readonly id: string
   readonly name: string
-  readonly spot: MapSpot
+  readonly spot: MapPosition
   /** The card's text, most important line first. A small card leaves out the last lines, and any that are too wide. */
   readonly lines: readonly string[]
   /**
@@ -33,7 +27,7 @@ export interface MapCard {
 export interface MapPerson {
   readonly id: string
   readonly name: string
-  readonly spot: MapSpot
+  readonly spot: MapPosition
   /** The id of the machine that this client is attached to, if any. */
   readonly beside: string | null
   /** The status text below the name, such as `waits` or `booked ✓`. */

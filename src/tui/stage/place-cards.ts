@@ -1,7 +1,8 @@
+import type { MapPosition } from '../../lab/definition/resolve-map.ts'
 import { createKeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, boxesOverlap, type Extent, expandBox, FreeSpace } from './free-space.ts'
-import type { MapSpot, MapView } from './map-view.ts'
+import type { MapView } from './map-view.ts'
 
 /** The number of columns that a card has for text, inside its borders and padding. */
 export const cardTextWidth = ({ width }: Box): number => width - 4
@@ -71,7 +72,7 @@ const arrange = (view: MapView, size: Extent, card: Extent): MapPlacement => {
   const inset = zones.length > 0 ? 1 : 0
   const padding = size.width < 58 ? inset : 2 * inset
   const top = mapMarginRows(view) - inset
-  const boxAt = (spot: MapSpot, extent: Extent): Box => ({
+  const boxAt = (spot: MapPosition, extent: Extent): Box => ({
     x: padding + Math.round(spot.x * Math.max(0, size.width - 2 * padding - extent.width)),
     y: top + Math.round(spot.y * Math.max(0, size.height - mapMarginRows(view) - extent.height)),
     ...extent,

@@ -1,7 +1,6 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
-
-type Environment = { readonly [name: string]: string | undefined }
+import type { Environment } from '../../progress/config-directory.ts'
 
 /** The text editor in which the learner's file is opened. */
 export interface Editor {

@@ -1,4 +1,4 @@
-import type { Json } from '../../../kernel/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { printValue, ScriptError } from '../../../lab/language/scanner.ts'
 import { parseScript } from '../../../lab/language/script-text.ts'
@@ -23,12 +23,10 @@ export const parseLegacyScript = (text: string): readonly ScheduledCommand[] => 
   }
 }
 
-type Fields = { readonly [name: string]: Json | undefined }
-
-const filters = (fields: Fields, names: readonly string[]): string =>
+const filters = (fields: JsonObject, names: readonly string[]): string =>
   names.map(name => (fields[name] === undefined ? '' : ` ${name} ${fields[name]}`)).join('')
 
-const outcome = (m: Fields): string =>
+const outcome = (m: JsonObject): string =>
   `${m.is ?? 'ok'}${m.value === undefined ? '' : ` =${printValue(m.value)}`}${filters(m, ['key', 'from', 'min'])}`
 
 const pair = (value: Json): string => (Object.entries(value ?? {})[0] ?? []).map(part => printValue(part)).join('=')
@@ -44,7 +42,7 @@ const COMPARISONS = Object.entries({ atLeast: '>=', atMost: '<=', is: '=' })
  * A form of condition record: the field that identifies it, the other fields that it may have, and how to write it as
  * text.
  */
-type Form = readonly [member: string, others: readonly string[], text: (fields: Fields) => string]
+type Form = readonly [member: string, others: readonly string[], text: (fields: JsonObject) => string]
 
 const FORMS: readonly Form[] = [
   ['all', [], m => joinConditions(m.all, 'and')],
@@ -88,5 +86,5 @@ export const migrateCondition = (condition: Json): string => {
     ([mainField, otherFields]) =>
       names.includes(mainField) && names.every(name => name === mainField || otherFields.includes(name)),
   )
-  return form?.[2](condition as Fields) ?? JSON.stringify(condition)
+  return form?.[2](condition as JsonObject) ?? JSON.stringify(condition)
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../kernel/sum.ts'
 import type { Gauge } from '../../../lab/panels/shapes/gauges.ts'
 import type { Line, Span } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -11,7 +12,7 @@ export const gaugeFillOf = (index: number, unicode: boolean): string => (unicode
 
 /** The amount that fills the whole bar. Never 0, because it is used as a divisor. */
 const scaleOf = ({ parts, max, limit }: Gauge): number => {
-  const total = parts.reduce((sum, { amount }) => sum + Math.max(0, amount), 0)
+  const total = parts.reduce((total, { amount }) => total + Math.max(0, amount), 0)
   return Math.max(max, limit?.amount ?? 0, total) || 1
 }
 
@@ -25,7 +26,7 @@ export const gaugeLimitColumn = (gauge: Gauge, width: number): number =>
 /** Rounds the parts' widths to whole cells. Each non-empty part gets at least one, at the expense of the largest. */
 const cellCounts = (exact: readonly number[]): readonly number[] => {
   const counts = exact.map(cells => (cells > 0 ? Math.max(1, Math.round(cells)) : 0))
-  const excess = Math.round(counts.reduce((sum, count, index) => sum + count - exact[index]!, 0))
+  const excess = Math.round(counts.reduce((extra, count, index) => extra + count - exact[index]!, 0))
   const largest = exact.indexOf(Math.max(...exact))
   return counts.map((count, index) => (index === largest && count > 0 ? Math.max(1, count - excess) : count))
 }
@@ -40,7 +41,7 @@ const exactCells = (gauge: Gauge, width: number): readonly number[] =>
 export const gaugePartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
   cellCounts(exactCells(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
-    const start = counts.slice(0, index).reduce((sum, cells) => sum + cells, 0)
+    const start = sum(counts.slice(0, index))
     return gauge.limit && start >= gaugeLimitColumn(gauge, width) ? start + 1 : start
   })
 
