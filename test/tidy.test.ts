@@ -128,9 +128,7 @@ describe('the layers', () => {
   })
 
   it('have no import cycles, not even between types', () => {
-    // A `Lab` holds its panels, which read a `RunView`, which holds the `Lab`. Biome forbids cycles of values there.
-    const labTypes = /^src\/lab\/(definition|panels|run|story)\//
-    expect(sources.filter(file => !labTypes.test(file) && reachableFrom(file).includes(file))).toEqual([])
+    expect(sources.filter(file => reachableFrom(file).includes(file))).toEqual([])
   })
 
   it('have no file that only hands on what others export', () => {

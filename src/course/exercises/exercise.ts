@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 import { lookup } from '../../kernel/lookup.ts'
-import type { MapPositions } from '../../lab/definition/resolve-map.ts'
+import type { MapPositions } from '../../lab/definition/lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import type { exerciseSchema } from './exercise-schema.ts'
 

@@ -10,12 +10,10 @@ import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
-import type { PanelSource } from '../panels/source.ts'
 import type { labDefaults } from './defaults.ts'
 import type { LabDefinition } from './lab-schema.ts'
-import type { ChartUnit } from './numbers-schema.ts'
-import type { Price } from './price.ts'
-import type { MapPositions, Zone } from './resolve-map.ts'
+import type { ChartUnit, PriceDefinition } from './numbers-schema.ts'
+import type { PanelDefinition } from './panels/panel-schema.ts'
 
 /** The name of the chosen value, by knob. */
 export type KnobSettings = { readonly [knob: string]: string }
@@ -53,6 +51,34 @@ export interface LabNode {
 export interface LabRole extends ProtocolEntry {
   readonly kind: 'server' | 'client'
   readonly config: ProtocolConfig
+}
+
+/** A node's position on the map, from top left (0, 0) to bottom right (1, 1), whatever the size of the screen. */
+export interface MapPosition {
+  readonly x: number
+  readonly y: number
+}
+
+/** The position of each node on the map, by node id. */
+export type MapPositions = { readonly [node: string]: MapPosition }
+
+/** A labelled frame on the map around nodes that belong together, such as those of one region or data centre. */
+export interface Zone {
+  readonly label: string
+  readonly nodes: readonly string[]
+}
+
+/**
+ * An entry of a lab's `prices`, from which the measure `cost` is computed. `usd` is the price of one `per`: a GB sent
+ * over `links`, an hour of CPU time at `nodes`, or a million calls to `nodes`.
+ */
+export interface Price {
+  readonly id: string
+  readonly usd: number
+  readonly per: PriceDefinition['per']
+  /** Directed links, such as `n1>n2`. */
+  readonly links: readonly string[]
+  readonly nodes: readonly NodeId[]
 }
 
 /** One value of a knob, with everything that it overrides in the lab. */
@@ -341,7 +367,8 @@ export interface Lab extends FromDefinition {
   /** The commands that are part of every run. */
   readonly script: readonly ScheduledCommand[]
   readonly workloads: readonly Workload[]
-  readonly panels: ReadonlyMap<string, PanelSource>
+  /** The panels by name, including the default ones. `panelSourcesOf` turns them into code that reads a run. */
+  readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
   readonly tradeoff: LabTradeoff | null
   /** The prices from which the measure `cost` works out what a run costs. */

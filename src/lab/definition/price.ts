@@ -4,23 +4,10 @@ import type { NodeView } from '../../kernel/view.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import { parseLinks } from '../language/link-text.ts'
 import type { RunCounters } from '../run/counters.ts'
+import type { Price } from './lab.ts'
 import { parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
-import type { PriceDefinition } from './numbers-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
-
-/**
- * An entry of a lab's `prices`, from which the measure `cost` is computed. `usd` is the price of one `per`: a GB sent
- * over `links`, an hour of CPU time at `nodes`, or a million calls to `nodes`.
- */
-export interface Price {
-  readonly id: string
-  readonly usd: number
-  readonly per: PriceDefinition['per']
-  /** Directed links, such as `n1>n2`. */
-  readonly links: readonly string[]
-  readonly nodes: readonly NodeId[]
-}
 
 /** Resolves a lab's prices, in file order. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>

@@ -4,7 +4,7 @@ import { msToUs } from '../../kernel/time.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
-import { resolvePanels } from '../panels/resolve-panels.ts'
+import { panelDefinitionsOf, panelSourcesOf } from '../panels/resolve-panels.ts'
 import { checkReservedNames } from './check-reserved-names.ts'
 import { labDefaults } from './defaults.ts'
 import type { Knob, Lab, LabKey, ProtocolRegistry } from './lab.ts'
@@ -127,7 +127,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     puzzle,
   }
   const addresses = Object.entries(withDefaults.addresses ?? {})
-  const lab: Omit<Lab, 'panels'> = {
+  const lab: Lab = {
     ...withDefaults,
     ...taskContext,
     ...parts,
@@ -150,7 +150,10 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     charts: resolveCharts(withDefaults.charts ?? [], names),
     tradeoff: withDefaults.tradeoff === undefined ? null : resolveTradeoff(withDefaults.tradeoff, { nodes, knobs }),
     prices,
+    panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),
   }
-  return { ...lab, panels: resolvePanels(lab) }
+  // Creating the sources reports mistakes in the panels now, rather than during a run.
+  panelSourcesOf(lab)
+  return lab
 }

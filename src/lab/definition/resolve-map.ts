@@ -1,19 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import type { LabNode } from './lab.ts'
+import type { LabNode, MapPositions, Zone } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import { parseNodeList, requireNode } from './resolve-nodes.ts'
 
-/** A node's position on the map, from top left (0, 0) to bottom right (1, 1), whatever the size of the screen. */
-export interface MapPosition {
-  readonly x: number
-  readonly y: number
-}
-
 type MapNode = Pick<LabNode, 'id' | 'role' | 'kind' | 'at'>
-
-/** The position of each node on the map, by node id. */
-export type MapPositions = { readonly [node: string]: MapPosition }
 
 /** The names in an ASCII picture of the map, with their rows and columns. */
 const namesInPicture = (picture: readonly string[]): readonly { name: string; column: number; row: number }[] =>
@@ -154,12 +145,6 @@ export const resolveMap = (picture: readonly string[] | undefined, nodes: readon
       return position === undefined ? [] : [[node.id, position]]
     }),
   )
-}
-
-/** A labelled frame on the map around nodes that belong together, such as those of one region or data centre. */
-export interface Zone {
-  readonly label: string
-  readonly nodes: readonly string[]
 }
 
 /**

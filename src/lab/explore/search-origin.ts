@@ -4,8 +4,9 @@ import type { Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { Envelope, World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
-import { type RunChoice, type RunState, startRun } from '../run/run-state.ts'
+import type { RunChoice, RunState } from '../run/run-state.ts'
 import { advanceRun, idleRunUntil } from '../run/scheduler.ts'
+import { startRun } from '../run/start-run.ts'
 
 /** A run at the moment from which the search branches off. */
 export interface SearchOrigin {

@@ -12,7 +12,7 @@ import type { PanelViewpoint } from './source.ts'
  */
 export const resolveLiveCaption = (
   definition: LiveLabelDefinition | undefined,
-  lab: Omit<Lab, 'panels'>,
+  lab: Lab,
   path: DefinitionPath,
 ): ((run: RunView, viewpoint: PanelViewpoint) => readonly TextShape[]) => {
   if (definition === undefined) return () => []

@@ -1,13 +1,12 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { PanelStates } from '../run/run-state.ts'
 import type { RunView } from '../run/run-view.ts'
-
-/** The state that each panel has accumulated from a run's events, by panel name. */
-export type PanelStates = ReadonlyMap<string, unknown>
+import { panelSourcesOf } from './resolve-panels.ts'
 
 /** Folds an event into every panel's state. Returns the same object if nothing changes. */
 export const observePanels = (before: PanelStates, event: TraceEvent, run: RunView): PanelStates => {
   let states = before
-  for (const [name, source] of run.lab.panels) {
+  for (const [name, source] of panelSourcesOf(run.lab)) {
     const state = source.observe?.(before.get(name), event, run)
     if (state !== before.get(name)) states = new Map(states).set(name, state)
   }

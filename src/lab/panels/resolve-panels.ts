@@ -1,6 +1,6 @@
 import type { Lab } from '../definition/lab.ts'
 import type { PanelDefinition, PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
-import type { PanelSourceFactory } from './source.ts'
+import type { PanelSource, PanelSourceFactory } from './source.ts'
 import { breakerSource } from './sources/breaker.ts'
 import { chainSource } from './sources/chain.ts'
 import { gaugesSource } from './sources/gauges.ts'
@@ -58,11 +58,18 @@ const defaultPanels = ({ roles }: Lab['definition']): { readonly [name: string]:
 export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [name: string]: PanelDefinition } =>
   definition.panels ?? defaultPanels(definition)
 
-/** Resolves a lab's panels, by name. Throws LabError. */
-export const resolvePanels = (lab: Omit<Lab, 'panels'>): Lab['panels'] =>
-  new Map(
-    Object.entries(panelDefinitionsOf(lab.definition)).map(([name, definition]) => {
-      const create = SOURCES[definition.kind] as PanelSourceFactory<PanelDefinition>
-      return [name, create(definition, lab, ['panels', name])]
-    }),
-  )
+/** Keyed by a lab's `panels`, which copies of the lab share. */
+const sourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelSource>>()
+
+/** The source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */
+export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelSource> => {
+  const cached = sourcesCache.get(lab.panels)
+  if (cached !== undefined) return cached
+  const sources = new Map<string, PanelSource>()
+  for (const [name, definition] of lab.panels) {
+    const create = SOURCES[definition.kind] as PanelSourceFactory<PanelDefinition>
+    sources.set(name, create(definition, lab, ['panels', name]))
+  }
+  sourcesCache.set(lab.panels, sources)
+  return sources
+}

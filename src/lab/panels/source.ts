@@ -33,6 +33,6 @@ export interface PanelSource<State = unknown> {
 /** Creates a source from its entry in a lab file. Throws LabError at `path` if the entry does not fit the lab. */
 export type PanelSourceFactory<Definition, State = unknown> = (
   definition: Definition,
-  lab: Omit<Lab, 'panels'>,
+  lab: Lab,
   path: DefinitionPath,
 ) => PanelSource<State>

@@ -1,15 +1,16 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Goal, Lab } from '../definition/lab.ts'
 import { findingNamesIn } from './condition-holds.ts'
-import { type AnalysisOptions, type RunChoice, startRun } from './run-state.ts'
+import type { AnalysisOptions, RunChoice } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { advanceRun, idleRunUntil } from './scheduler.ts'
+import { startRun } from './start-run.ts'
 
 /**
  * Runs a lab from start to end. The run is determined by the lab and by `choice` (the seed, the knobs and the commands)
  * alone. The result's `trace` is empty unless `options.trace` is set.
  *
- * `startRun` (run-state.ts) creates the world and schedules the commands. `advanceRun` (scheduler.ts) performs one step
+ * `startRun` (start-run.ts) creates the world and schedules the commands. `advanceRun` (scheduler.ts) performs one step
  * at a time: a command, a client's request or a simulator event. After each event, `recordEvent` (record-event.ts)
  * updates what is derived from the run, and the returned view exposes the results. The screen shows the same run, event
  * for event, because `Session` calls the same `advanceRun` and merely pauses between calls.

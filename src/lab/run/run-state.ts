@@ -1,25 +1,21 @@
 import type { FindingName } from '../../check/finding.ts'
-import { findingDetectors } from '../../check/findings/detectors.ts'
 import type { SkippingDetector } from '../../check/findings/routine.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { copyWorld, createWorld } from '../../sim/simulator.ts'
+import { copyWorld } from '../../sim/simulator.ts'
 import type { SimAction, SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
-import { buildSimSpec, completeKnobSettings } from '../definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
-import type { PanelStates } from '../panels/observe-panels.ts'
-import { EMPTY_STORY, type Story } from '../story/story.ts'
-import { createRunCounters, type RunCounters } from './counters.ts'
-import { INITIAL_LINEARIZABILITY_CHECK, type LinearizabilityCheck } from './history-check.ts'
-import { addCommand } from './run-commands.ts'
-import { type ClientWorkload, startWorkloads } from './workloads.ts'
+import type { Story } from '../story/story.ts'
+import type { RunCounters } from './counters.ts'
+import type { LinearizabilityCheck } from './history-check.ts'
+import type { ClientWorkload } from './workloads.ts'
 
 /** The inputs that, together with a lab, determine one run. An omitted seed or knob takes the lab's default. */
 export interface RunChoice {
@@ -109,6 +105,9 @@ export type CommandStep = { readonly id: string } & (
   | { readonly action: SimAction; readonly verb: string }
 )
 
+/** The state that each panel has accumulated from a run's events, by panel name. */
+export type PanelStates = ReadonlyMap<string, unknown>
+
 /** When a goal was reached, and the index of the event that reached it. */
 export interface GoalReached {
   readonly atUs: number
@@ -177,63 +176,6 @@ export interface RunState {
   story: Story
   /** What each panel's `observe` has collected from the events so far; empty unless the run is narrated. */
   panelStates: PanelStates
-}
-
-const setUpRun = (lab: Lab, choice: RunChoice, { findings, judging, narrating }: AnalysisOptions): RunSetup => {
-  const settings = completeKnobSettings(lab, choice.settings ?? {})
-  const spec = buildSimSpec(lab, settings, choice.seed ?? lab.seed)
-  const nodesOfKind = (kind: 'server' | 'client'): readonly NodeId[] =>
-    spec.nodes.filter(node => node.kind === kind).map(node => node.id)
-  return {
-    lab,
-    spec,
-    settings,
-    commands: choice.commands ?? [],
-    untilUs: choice.untilUs ?? null,
-    servers: nodesOfKind('server'),
-    clients: nodesOfKind('client'),
-    detectors:
-      findings === undefined ? findingDetectors : findingDetectors.filter(({ name }) => findings.includes(name)),
-    judging: judging ?? true,
-    narrating: narrating ?? false,
-  }
-}
-
-/**
- * Creates a run in its initial state, with the lab's script and the chosen commands scheduled. No event happens until
- * `advanceRun` is called.
- */
-export const startRun = (lab: Lab, choice: RunChoice, options: AnalysisOptions = {}): RunState => {
-  const setup = setUpRun(lab, choice, options)
-  const { spec, settings } = setup
-  const nodes = spec.nodes.map(node => node.id)
-  const run: RunState = {
-    setup,
-    world: createWorld(spec),
-    event: null,
-    ended: false,
-    settings,
-    log: [],
-    waitingCommands: [],
-    commandSteps: [],
-    workloads: startWorkloads(lab.workloads, nodes, spec.seed),
-    instant: { us: 0, events: 0 },
-    generatedValueCount: 0,
-    views: new Map(),
-    detectorStates: setup.detectors.map(detector => detector.initial),
-    skipsRoutineUntilUs: setup.detectors.map(() => 0),
-    faulty: undefined,
-    verdicts: new Map(),
-    measureCache: new WeakMap(),
-    liveCheck: setup.judging ? INITIAL_LINEARIZABILITY_CHECK : null,
-    goals: {},
-    lastExecutedUs: {},
-    counters: createRunCounters(),
-    story: EMPTY_STORY,
-    panelStates: new Map(),
-  }
-  for (const command of [...lab.script, ...setup.commands]) addCommand(run, command)
-  return run
 }
 
 /** Copies a run, so that the copy and the original can advance independently. */

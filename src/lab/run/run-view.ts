@@ -15,8 +15,6 @@ import { buildSimSpec } from '../definition/lab-spec.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { isFixedNodeSet } from '../language/node-set.ts'
 import type { OperationKindLookup } from '../language/operation-selector.ts'
-import type { Picture } from '../panels/picture.ts'
-import type { PanelViewpoint } from '../panels/source.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
 import type { StoryLine } from '../story/story.ts'
 import {
@@ -155,10 +153,6 @@ export class RunView implements ConditionContext {
     if (plan?.protocol.details === undefined) return {}
     const { durable, config = plan.spec.config } = this.world.nodes[node] ?? {}
     return plan.protocol.details(plan.protocol.boot(node, plan.spec.peers, durable && copyJson(durable), config))
-  }
-  /** What the lab's panel of this name shows now; undefined if the lab has no such panel. */
-  picture(panel: string, viewpoint: PanelViewpoint): Picture | undefined {
-    return this.lab.panels.get(panel)?.picture(this, viewpoint, this.run.panelStates.get(panel))
   }
   /**
    * What the node believes itself to be in charge of, and in which term, as a leader does. It equals

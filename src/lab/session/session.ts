@@ -2,10 +2,14 @@ import { isOpen } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
+import type { Picture } from '../panels/picture.ts'
+import { panelSourcesOf } from '../panels/resolve-panels.ts'
+import type { PanelViewpoint } from '../panels/source.ts'
 import { isCommandHandled } from '../run/run-commands.ts'
-import { type RunChoice, type RunState, startRun } from '../run/run-state.ts'
+import type { RunChoice, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
+import { startRun } from '../run/start-run.ts'
 import {
   type CommandTree,
   commandsUpTo,
@@ -69,6 +73,11 @@ export class Session extends RunView {
   get isIdle(): boolean {
     if (this.run.setup.untilUs !== null) return false
     return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
+  }
+
+  /** What the lab's panel of this name shows now; undefined if the lab has no such panel. */
+  picture(panel: string, viewpoint: PanelViewpoint): Picture | undefined {
+    return panelSourcesOf(this.lab).get(panel)?.picture(this, viewpoint, this.run.panelStates.get(panel))
   }
 
   /** One event forward. */

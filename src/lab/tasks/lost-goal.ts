@@ -5,9 +5,10 @@ import type { MeasureSelector } from '../language/measure-selector.ts'
 import { isFixedNodeSet } from '../language/node-set.ts'
 import { type ConditionContext, conditionHolds, findingNamesIn } from '../run/condition-holds.ts'
 import { statisticOf } from '../run/measure.ts'
-import { type RunChoice, startRun } from '../run/run-state.ts'
+import type { RunChoice } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { advanceRun, idleRunUntil } from '../run/scheduler.ts'
+import { startRun } from '../run/start-run.ts'
 import { goalStepStates } from './goal-steps.ts'
 
 /** Findings about the fate of a write, which later events can overturn. */

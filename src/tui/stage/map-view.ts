@@ -1,4 +1,4 @@
-import type { MapPosition, Zone } from '../../lab/definition/resolve-map.ts'
+import type { MapPosition, Zone } from '../../lab/definition/lab.ts'
 import type { Hue } from '../../lab/panels/label.ts'
 import type { Style } from '../theme.ts'
 

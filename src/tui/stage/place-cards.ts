@@ -1,4 +1,4 @@
-import type { MapPosition } from '../../lab/definition/resolve-map.ts'
+import type { MapPosition } from '../../lab/definition/lab.ts'
 import { createKeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, boxesOverlap, type Extent, expandBox, FreeSpace } from './free-space.ts'

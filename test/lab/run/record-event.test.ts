@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { startRun } from '../../../src/lab/run/run-state.ts'
 import { RunView } from '../../../src/lab/run/run-view.ts'
 import { advanceRun } from '../../../src/lab/run/scheduler.ts'
+import { startRun } from '../../../src/lab/run/start-run.ts'
 import { hasActiveFault } from '../../../src/sim/simulator.ts'
 import { raftLab } from '../mini-labs.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { startRun } from '../../../src/lab/run/run-state.ts'
+import { startRun } from '../../../src/lab/run/start-run.ts'
 import { seekRecording, startRunRecording } from '../../../src/lab/session/recording.ts'
 import { raftLab } from '../mini-labs.ts'
 

@@ -1,5 +1,6 @@
 import type { Lab } from '../../../lab/definition/lab.ts'
-import { type RunChoice, startRun } from '../../../lab/run/run-state.ts'
+import type { RunChoice } from '../../../lab/run/run-state.ts'
+import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**

@@ -68,7 +68,7 @@ const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugeP
 
 const resolveLiveGauge = (
   definition: GaugeDefinition,
-  lab: Omit<Lab, 'panels'>,
+  lab: Lab,
   scope: AmountScope,
   path: DefinitionPath,
 ): Live<Reading | undefined> => {

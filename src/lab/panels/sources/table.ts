@@ -31,12 +31,7 @@ const cellOf = (label: Label | undefined, { colourOf }: PanelViewpoint): GridCel
   }
 }
 
-const resolveRow = (
-  row: Definition['rows'][number],
-  lab: Omit<Lab, 'panels'>,
-  path: DefinitionPath,
-  node?: NodeId,
-): Live<GridRow> => {
+const resolveRow = (row: Definition['rows'][number], lab: Lab, path: DefinitionPath, node?: NodeId): Live<GridRow> => {
   const visibility = resolveLiveLabel({ text: '', when: row.when }, lab, path, node)
   const head = resolveLiveLabel(row.label, lab, [...path, 'label'], node)
   const cells = row.cells.map((cell, index) => resolveLiveLabel(cell, lab, [...path, 'cells', index], node))
@@ -54,7 +49,7 @@ const resolveRow = (
 
 const resolveFrames = (
   { frames = [], columns: { length } }: Definition,
-  lab: Omit<Lab, 'panels'>,
+  lab: Lab,
   path: DefinitionPath,
 ): Live<GridShape['frame']> => {
   const choices = frames.map(({ columns, label }, index) => {

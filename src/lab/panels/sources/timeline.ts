@@ -16,7 +16,6 @@ import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
-type LabWithoutPanels = Omit<Lab, 'panels'>
 
 /** What has been recorded for one bar, mark or rule (a vertical line). An entry without a label ends a bar. */
 interface Recording {
@@ -85,7 +84,7 @@ const isAboutMessages = (condition: Condition): boolean =>
 
 const markRecorder = (
   { when, note, outcome, text }: NonNullable<RowDefinition['marks']>[number],
-  lab: LabWithoutPanels,
+  lab: Lab,
   path: DefinitionPath,
   node?: NodeId,
 ): Recorder => {
@@ -110,7 +109,7 @@ const markRecorder = (
 
 const resolveRows = (
   { label, bar, thin, marks = [], for: nodes }: RowDefinition,
-  lab: LabWithoutPanels,
+  lab: Lab,
   path: DefinitionPath,
 ): readonly Row[] =>
   (nodes === undefined ? [undefined] : parseNodes(nodes, lab.names, [...path, 'for'])).map(node => ({

@@ -70,7 +70,7 @@ const gaugeReading = (
   }
 }
 
-const resolveRows = ({ rows }: Definition, lab: Omit<Lab, 'panels'>, path: DefinitionPath): readonly Row[] => {
+const resolveRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): readonly Row[] => {
   const roleAssignments = [lab.roles, ...lab.knobs.flatMap(({ values }) => values.map(({ protocols }) => protocols))]
   const holders = lab.nodes
     .filter(({ role }) => roleAssignments.some(roles => roles[role]?.protocol.details))

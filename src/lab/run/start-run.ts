@@ -1,0 +1,68 @@
+import { findingDetectors } from '../../check/findings/detectors.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import { createWorld } from '../../sim/simulator.ts'
+import type { Lab } from '../definition/lab.ts'
+import { buildSimSpec, completeKnobSettings } from '../definition/lab-spec.ts'
+import { EMPTY_STORY } from '../story/story.ts'
+import { createRunCounters } from './counters.ts'
+import { INITIAL_LINEARIZABILITY_CHECK } from './history-check.ts'
+import { addCommand } from './run-commands.ts'
+import type { AnalysisOptions, RunChoice, RunSetup, RunState } from './run-state.ts'
+import { startWorkloads } from './workloads.ts'
+
+const setUpRun = (lab: Lab, choice: RunChoice, { findings, judging, narrating }: AnalysisOptions): RunSetup => {
+  const settings = completeKnobSettings(lab, choice.settings ?? {})
+  const spec = buildSimSpec(lab, settings, choice.seed ?? lab.seed)
+  const nodesOfKind = (kind: 'server' | 'client'): readonly NodeId[] =>
+    spec.nodes.filter(node => node.kind === kind).map(node => node.id)
+  return {
+    lab,
+    spec,
+    settings,
+    commands: choice.commands ?? [],
+    untilUs: choice.untilUs ?? null,
+    servers: nodesOfKind('server'),
+    clients: nodesOfKind('client'),
+    detectors:
+      findings === undefined ? findingDetectors : findingDetectors.filter(({ name }) => findings.includes(name)),
+    judging: judging ?? true,
+    narrating: narrating ?? false,
+  }
+}
+
+/**
+ * Creates a run in its initial state, with the lab's script and the chosen commands scheduled. No event happens until
+ * `advanceRun` is called.
+ */
+export const startRun = (lab: Lab, choice: RunChoice, options: AnalysisOptions = {}): RunState => {
+  const setup = setUpRun(lab, choice, options)
+  const { spec, settings } = setup
+  const nodes = spec.nodes.map(node => node.id)
+  const run: RunState = {
+    setup,
+    world: createWorld(spec),
+    event: null,
+    ended: false,
+    settings,
+    log: [],
+    waitingCommands: [],
+    commandSteps: [],
+    workloads: startWorkloads(lab.workloads, nodes, spec.seed),
+    instant: { us: 0, events: 0 },
+    generatedValueCount: 0,
+    views: new Map(),
+    detectorStates: setup.detectors.map(detector => detector.initial),
+    skipsRoutineUntilUs: setup.detectors.map(() => 0),
+    faulty: undefined,
+    verdicts: new Map(),
+    measureCache: new WeakMap(),
+    liveCheck: setup.judging ? INITIAL_LINEARIZABILITY_CHECK : null,
+    goals: {},
+    lastExecutedUs: {},
+    counters: createRunCounters(),
+    story: EMPTY_STORY,
+    panelStates: new Map(),
+  }
+  for (const command of [...lab.script, ...setup.commands]) addCommand(run, command)
+  return run
+}
