@@ -1,3 +1,4 @@
+import { showsFinding } from './shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
@@ -44,7 +45,7 @@ export const countOrders = (space: StateSpace, maxTransitions: number): OrderCou
     space.expand(state, (transition, after, length) => successors.push([transition, after.slice(0, length)]))
     if (successors.length === 0) {
       orders++
-      if (space.isFound(state)) showing++
+      if (showsFinding(space, state)) showing++
     }
     const enabled = new Set(successors.map(([transition]) => transition))
     for (const [transition, after] of successors) {

@@ -1,3 +1,4 @@
+import { showsFinding } from './shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { StateTable } from './state-table.ts'
 import {
@@ -68,7 +69,7 @@ export class StateSpaceSearch {
         const state = table.row(index)
         const depth = depths[index] as number
         this.depth = Math.max(this.depth, depth)
-        if (space.isFound(state, this.isDelayBounded)) {
+        if (showsFinding(space, state, this.isDelayBounded)) {
           yield table.pathTo(index).map(transition => decodeTransition(transition, space.tables))
           // Its successors show the finding too, and would only repeat this counterexample.
           continue

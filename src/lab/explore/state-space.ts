@@ -1,12 +1,11 @@
 import { type NodeId, requestId } from '../../kernel/ids.ts'
-import { isOpen } from '../../kernel/operation.ts'
-import { toRealTimeRange } from '../../sim/timers.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import { type PartitionChoice, partitionChoicesOf } from './cuts.ts'
-import { FindingMonitor, type FindingWait, NETWORK_REACTIONS } from './finding-monitor.ts'
+import { FindingMonitor, NETWORK_REACTIONS } from './finding-monitor.ts'
+import { initialStateOf } from './initial-state.ts'
 import { ReactionCache } from './reaction-cache.ts'
-import { pendingEnvelopes, type SearchOrigin } from './search-origin.ts'
+import type { SearchOrigin } from './search-origin.ts'
 import { StateInspector } from './state-inspector.ts'
 import {
   CUT_SLOT,
@@ -18,7 +17,7 @@ import {
   type StateDelta,
   StateVectors,
 } from './state-vectors.ts'
-import { isQueuedSync, pendingSyncs } from './sync-timers.ts'
+import { isQueuedSync } from './sync-timers.ts'
 import {
   KIND_COUNT,
   KIND_CRASH,
@@ -50,12 +49,6 @@ interface DueTimer {
   readonly elapsedUs: number
 }
 
-/**
- * The most transitions that `persistsThroughWait` takes. Messages take no time in a search, so without a limit nodes
- * that reply to each other forever would never let the wait end.
- */
-const MAX_WAIT_TRANSITIONS = 5000
-
 /** The state space of a lab from one starting point: its initial state, and the transitions out of any state. */
 export class StateSpace {
   readonly reactions: ReactionCache
@@ -64,7 +57,7 @@ export class StateSpace {
   readonly start: Int32Array
   private readonly bounds: StateSpaceBounds
   private readonly vectors: StateVectors
-  private readonly inspector: StateInspector
+  readonly inspector: StateInspector
   private readonly cuts: readonly PartitionChoice[]
   /**
    * The sets of blocked links, indexed by a state's `CUT_SLOT` minus 1. Those of `cuts` come first. Then each node has
@@ -77,7 +70,7 @@ export class StateSpace {
   private readonly isServer: readonly boolean[]
   private readonly usesClock: readonly boolean[]
   private readonly startUs: number
-  private readonly lab: Lab
+  readonly lab: Lab
   /** Each client that makes requests, with the stimulus ids of its requests in order. */
   private readonly clients: readonly { readonly node: number; readonly stimuli: readonly number[] }[]
   private readonly timerNames: string[] = []
@@ -117,52 +110,23 @@ export class StateSpace {
     this.restart = this.reactions.internStimulus({ type: 'start', disk: 'kept' })
     this.emptyRestart = this.reactions.internStimulus({ type: 'start', disk: 'lost' })
     this.monitor = new FindingMonitor(bounds.finding, origin)
+    const isTimed = this.usesClock.includes(true)
     this.vectors = new StateVectors({
       reactions: this.reactions,
       clients: clientIds.length,
-      isTimed: this.usesClock.includes(true),
+      isTimed,
       isFifo: this.ids.flatMap(a => this.ids.map(b => linkSpecOf(spec, a, b).fifo)),
       keepsMessages: bounds.keepsMessages === true,
       spanUs: run.setup.lab.untilUs - world.nowUs,
     })
     this.inspector = new StateInspector(this.reactions, this.vectors, run.setup.lab)
-    this.start = this.initialState(origin)
-  }
-
-  private initialState({ run, world, ranges }: SearchOrigin): Int32Array {
-    const localStates: number[] = []
-    const windows: number[] = []
-    for (const [index, id] of this.ids.entries()) {
-      const node = world.nodes[id]
-      if (node === undefined) continue
-      const syncs = pendingSyncs(world, id)
-      const timers = [...node.timers.map(({ name }) => name), ...syncs.map(({ timer }) => timer)].sort()
-      const { state: protocolState, durable = null, seals } = node
-      localStates.push(
-        this.reactions.internLocalState(index, {
-          state: protocolState,
-          durable,
-          timers,
-          syncs: syncs.map(({ disk }) => disk),
-          seals,
-        }),
-      )
-      for (const name of timers) {
-        const dueUs = syncs.find(({ timer }) => timer === name)?.doneUs ?? this.startUs
-        const { setUs, ...range } = ranges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: dueUs }
-        const { minUs, maxUs } = toRealTimeRange(range, node.clock.ratePpm)
-        const isNever = minUs > run.setup.lab.untilUs - setUs
-        for (const us of [minUs, maxUs]) windows.push(isNever ? NEVER_US : Math.max(0, us + setUs - this.startUs))
-      }
-    }
-    const isWaiting = (node: number) => world.history.some(op => op.client === this.ids[node] && isOpen(op))
-    const clients = this.clients.map(({ node }) => (isWaiting(node) ? 1 : 0))
-    const time = this.usesClock.includes(true) ? this.startUs : 0
-    const head = [time, 0, 0, this.monitor.start, ...clients]
-    const messages = pendingEnvelopes(world).flatMap(
-      ({ message, content }) => this.reactions.internMessage(message.from, message.to, content) ?? [],
-    )
-    return this.vectors.withMessages([...head, ...localStates, ...windows], messages)
+    this.start = initialStateOf(origin, {
+      reactions: this.reactions,
+      vectors: this.vectors,
+      clients: clientIds,
+      isTimed,
+      monitorStart: this.monitor.start,
+    })
   }
 
   /** Visits every successor of a state. */
@@ -179,7 +143,7 @@ export class StateSpace {
 
   private expandRequests(state: Int32Array, visit: SuccessorVisitor): void {
     for (let index = 0; index < this.clients.length; index++) {
-      const { node, stimuli } = this.clients[index] as StateSpace['clients'][number]
+      const { node, stimuli } = this.clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
       // `progress` is twice the number of requests made, plus one while the client waits for a reply.
       const stimulus = progress % 2 === 0 ? stimuli[progress / 2] : undefined
@@ -366,59 +330,23 @@ export class StateSpace {
    * Whether the delay-bounded search may delay messages for good. It does so only for findings that can be decided
    * without a wait.
    */
-  private get mayDelayForever(): boolean {
+  get mayDelayForever(): boolean {
     const { wait } = this.monitor
     return wait === undefined || wait.orAtOnce === true
   }
 
-  /**
-   * Whether the state shows the finding, either at once or after the time for which it has to last (`FINDING_WAITS`).
-   * If the caller `isDelayBounded` and may have delayed messages, only the former counts, because they would arrive
-   * during that time.
-   */
-  isFound(state: Int32Array, isDelayBounded = false): boolean {
-    const { monitor } = this
-    if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
-    const { wait } = monitor
-    if (wait === undefined || (isDelayBounded && this.mayDelayForever)) return false
-    return this.isFoundAtEnd(state, wait) && this.persistsThroughWait(state, wait)
+  /** The state after the first message in flight has arrived; undefined if there is none. */
+  deliverFirst(state: Int32Array): Int32Array | undefined {
+    const firstMessage = this.vectors.messagesAt(state)
+    if (firstMessage === state.length) return undefined
+    return onlySuccessor(visit => this.deliver(state, firstMessage, { removeAt: firstMessage }, visit))
   }
 
-  /**
-   * Whether the finding would be reported if the run ended in this state. False while servers have more than heartbeats
-   * in flight or, for a finding that waits `withoutFaults`, while a fault is active.
-   */
-  private isFoundAtEnd(state: Int32Array, { withoutFaults }: FindingWait): boolean {
-    if ((withoutFaults && this.inspector.isFaulty(state)) || !this.inspector.isQuiet(state)) return false
-    return this.monitor.isFoundAtEnd(state[MONITOR_SLOT] as number, this.inspector.snapshotOf(state))
-  }
-
-  /**
-   * Whether the finding persists when the run continues, without delays or new faults, for as long as the simulator
-   * waits before it reports it. A quiet network is not enough, because recovery waits for timers: a restarted Raft
-   * server has an empty state machine until a leader tells it what is committed. One schedule is enough, because the
-   * search visits the others.
-   */
-  private persistsThroughWait(start: Int32Array, wait: FindingWait): boolean {
-    let state = start
-    const take: SuccessorVisitor = (_, next, length) => {
-      state = next.slice(0, length)
-    }
-    let leftUs = this.lab[wait.time]
-    for (let steps = 0; steps < MAX_WAIT_TRANSITIONS; steps++) {
-      const firstMessage = this.vectors.messagesAt(state)
-      if (firstMessage < state.length) {
-        if (wait.withoutMessages && !this.inspector.isQuiet(state)) return false
-        this.deliver(state, firstMessage, { removeAt: firstMessage }, take)
-        continue
-      }
-      if (!this.isFoundAtEnd(state, wait)) return false
-      const [next] = this.dueTimers(state, firstMessage).sort((a, b) => a.elapsedUs - b.elapsedUs)
-      if (next === undefined || next.elapsedUs > leftUs) return true
-      leftUs -= next.elapsedUs
-      this.fire(state, next, take)
-    }
-    return this.isFoundAtEnd(state, wait)
+  /** The state after the earliest timer has fired, and the time that took; undefined if none is due `withinUs`. */
+  fireEarliest(state: Int32Array, withinUs: number): { state: Int32Array; elapsedUs: number } | undefined {
+    const [timer] = this.dueTimers(state, this.vectors.messagesAt(state)).sort((a, b) => a.elapsedUs - b.elapsedUs)
+    if (timer === undefined || timer.elapsedUs > withinUs) return undefined
+    return { state: onlySuccessor(visit => this.fire(state, timer, visit)), elapsedUs: timer.elapsedUs }
   }
 
   /** The tables that are needed to decode transitions. */
@@ -430,3 +358,12 @@ export class StateSpace {
 
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
+
+/** A copy of the one state that `expand` visits. */
+const onlySuccessor = (expand: (visit: SuccessorVisitor) => void): Int32Array => {
+  let successor = new Int32Array()
+  expand((_, next, length) => {
+    successor = next.slice(0, length)
+  })
+  return successor
+}
