@@ -15,26 +15,26 @@ export interface MigrationNote {
 /** Records what the migration does to a YAML file, so that notes and errors point at the author's lines. */
 export class MigrationLog {
   readonly notes: MigrationNote[] = []
-  private readonly origins = new Map<string, YamlPath>()
-  private readonly source: YamlFile
+  readonly #origins = new Map<string, YamlPath>()
+  readonly #source: YamlFile
 
   constructor(source: YamlFile) {
-    this.source = source
+    this.#source = source
   }
 
   /** Records something that could not be carried over. `path` is its place in the original file. */
   note(kind: MigrationNote['kind'], path: YamlPath, message: string): void {
-    this.notes.push({ kind, line: this.source.locate(path).line, message })
+    this.notes.push({ kind, line: this.#source.locate(path).line, message })
   }
 
   /** Makes an error, without throwing it, that points at `path` in the original file. */
   error(path: YamlPath, sentence: string): ContentError {
-    return new ContentError(this.source.locate(path), sentence)
+    return new ContentError(this.#source.locate(path), sentence)
   }
 
   /** Records that the value at `from` in the original is at `to` in the migrated file. */
   recordMove(from: YamlPath, to: YamlPath): void {
-    this.origins.set(to.join('\n'), from)
+    this.#origins.set(to.join('\n'), from)
   }
 
   /**
@@ -58,13 +58,13 @@ export class MigrationLog {
 
   /** A YamlFile that holds the migrated value, minus undefined fields, and locates paths in the original text. */
   fileWith(value: unknown): YamlFile {
-    const locate: YamlFile['locate'] = path => this.source.locate(this.originOf(path))
-    return { file: this.source.file, value: JSON.parse(JSON.stringify(value)), locate }
+    const locate: YamlFile['locate'] = path => this.#source.locate(this.#originOf(path))
+    return { file: this.#source.file, value: JSON.parse(JSON.stringify(value)), locate }
   }
 
-  private originOf(path: YamlPath): YamlPath {
+  #originOf(path: YamlPath): YamlPath {
     if (path.length === 0) return path
-    return this.origins.get(path.join('\n')) ?? [...this.originOf(path.slice(0, -1)), ...path.slice(-1)]
+    return this.#origins.get(path.join('\n')) ?? [...this.#originOf(path.slice(0, -1)), ...path.slice(-1)]
   }
 }
 

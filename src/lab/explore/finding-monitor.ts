@@ -72,14 +72,14 @@ const DETECTOR_NOTES = ['applied', 'rolled back', 'suspect', 'trust', 'decided']
  * between them (see `watchesAuthority`).
  */
 export class FindingMonitor {
-  private readonly detector: Detector
-  private readonly states = new Interner<MonitorState>()
+  readonly #detector: Detector
+  readonly #states = new Interner<MonitorState>()
   /** The id of the next monitor state, by the ids of the previous one and of the reaction. */
-  private readonly cache: Map<number, number>[] = []
-  private readonly parts = new Interner<unknown>()
-  private readonly partIds = new WeakMap<object, number>()
-  private readonly texts = new WeakMap<object, string>()
-  private readonly relevance: boolean[] = []
+  readonly #cache: Map<number, number>[] = []
+  readonly #parts = new Interner<unknown>()
+  readonly #partIds = new WeakMap<object, number>()
+  readonly #texts = new WeakMap<object, string>()
+  readonly #relevance: boolean[] = []
   /** The id of the monitor state in which the search starts. */
   readonly start: number
   /** Whether the detector reads the current state of other nodes, so that its results cannot be cached. */
@@ -90,36 +90,36 @@ export class FindingMonitor {
    * Whether it matters when nodes gained authority, such as by becoming leader. If so, every request and reply gets its
    * own tick.
    */
-  private readonly watchesAuthority: boolean
+  readonly #watchesAuthority: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
     const detector = findingDetectors.find(({ name }) => name === finding)
     if (detector === undefined) throw new Error(`no detector of ${finding}`)
-    this.detector = detector
+    this.#detector = detector
     this.needsSnapshot = NEEDS_SNAPSHOT.includes(finding)
     this.wait = FINDING_WAITS[finding]
-    this.watchesAuthority = this.needsSnapshot || finding === 'split-brain' || finding === 'two-leaders'
+    this.#watchesAuthority = this.needsSnapshot || finding === 'split-brain' || finding === 'two-leaders'
     // The detector continues from its state in the simulator, such as who was elected, so logical time must start after
     // the simulated time. A tick is 2 µs. The first one is even, because `nextTick` gives even ticks to requests.
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
     const tick = 2 * Math.ceil(world.nowUs / 4) + 2
-    this.start = this.intern({ history: world.history, tick, detector: state, isFound: false })
+    this.start = this.#intern({ history: world.history, tick, detector: state, isFound: false })
   }
 
   /** Whether the detector has already reported the finding as final, in the monitor state with this id. */
   isFound(stateId: number): boolean {
-    return this.states.at(stateId).isFound
+    return this.#states.at(stateId).isFound
   }
 
   /** Whether the reaction (what one node does on one event) can affect the detector. */
   isRelevant(reaction: NodeReaction): boolean {
-    this.relevance[reaction.number] ??= this.couldMatter(reaction)
-    return this.relevance[reaction.number] as boolean
+    this.#relevance[reaction.number] ??= this.#couldMatter(reaction)
+    return this.#relevance[reaction.number] as boolean
   }
 
-  private couldMatter({ cause, effects, changesAuthority }: NodeReaction): boolean {
+  #couldMatter({ cause, effects, changesAuthority }: NodeReaction): boolean {
     if (changesAuthority || cause.type === 'invoke' || cause.type === 'start' || cause.type === 'act') return true
-    const { name } = this.detector
+    const { name } = this.#detector
     // Replicas have converged once the last message has arrived, whatever it contains.
     if (name === 'converged') return true
     if (name === 'refused-at-live-node' && namesOperation(cause, effects)) return true
@@ -136,31 +136,31 @@ export class FindingMonitor {
    * `cluster` returns the cluster as it is after the reaction. The result is cached unless `needsSnapshot` is set.
    */
   advance(before: number, reaction: NodeReaction, cluster: () => ClusterSnapshot): number {
-    if (this.needsSnapshot) return this.computeNext(before, reaction, cluster())
-    this.cache[before] ??= new Map()
-    const cases = this.cache[before]
+    if (this.needsSnapshot) return this.#computeNext(before, reaction, cluster())
+    this.#cache[before] ??= new Map()
+    const cases = this.#cache[before]
     const cached = cases.get(reaction.number)
     if (cached !== undefined) return cached
-    const after = this.computeNext(before, reaction, cluster())
+    const after = this.#computeNext(before, reaction, cluster())
     cases.set(reaction.number, after)
     return after
   }
 
   /** Whether the finding would be reported if the run ended here. */
   isFoundAtEnd(stateId: number, cluster: ClusterSnapshot): boolean {
-    const { history, tick, detector } = this.states.at(stateId)
+    const { history, tick, detector } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
     const atUs = 2 * tick + 1
     const snapshot = { ...cluster, nowUs: atUs, history, ended: true, settlingUs: 0 }
-    const state = this.detector.observe(detector, { index: atUs, atUs, cause, effects: [] }, snapshot)
-    return this.detector.report(state, snapshot).some(({ final }) => final)
+    const state = this.#detector.observe(detector, { index: atUs, atUs, cause, effects: [] }, snapshot)
+    return this.#detector.report(state, snapshot).some(({ final }) => final)
   }
 
-  private computeNext(before: number, { cause, effects, completions }: NodeReaction, cluster: ClusterSnapshot): number {
-    const { history: past, tick: earlier, detector } = this.states.at(before)
+  #computeNext(before: number, { cause, effects, completions }: NodeReaction, cluster: ClusterSnapshot): number {
+    const { history: past, tick: earlier, detector } = this.#states.at(before)
     const isCall = cause.type === 'invoke'
     const advancesTime = isCall || completions.length > 0
-    const tick = advancesTime ? this.nextTick(earlier, isCall && completions.length === 0) : earlier
+    const tick = advancesTime ? this.#nextTick(earlier, isCall && completions.length === 0) : earlier
     const atUs = advancesTime ? 2 * tick : 2 * tick + 1
     let history = past
     if (isCall) history = withCall(history, openOperation(cause, atUs))
@@ -174,51 +174,51 @@ export class FindingMonitor {
       ended: false,
       settlingUs: Number.POSITIVE_INFINITY,
     }
-    const state = this.detector.observe(detector, event, snapshot)
-    const isFound = state !== detector && this.detector.report(state, snapshot).some(({ final }) => final)
-    return this.intern({ history, tick, detector: state, isFound })
+    const state = this.#detector.observe(detector, event, snapshot)
+    const isFound = state !== detector && this.#detector.report(state, snapshot).some(({ final }) => final)
+    return this.#intern({ history, tick, detector: state, isFound })
   }
 
   /**
    * Requests get even ticks and replies odd ones, so that consecutive requests, or replies, share a tick and their
    * order is forgotten.
    */
-  private nextTick(earlier: number, isCall: boolean): number {
-    if (this.watchesAuthority) return earlier + 1
+  #nextTick(earlier: number, isCall: boolean): number {
+    if (this.#watchesAuthority) return earlier + 1
     return (earlier % 2 === 0) === isCall ? earlier : earlier + 1
   }
 
-  private intern(state: MonitorState): number {
-    const parts = [state.tick, this.internPart(state.detector)]
-    for (const op of state.history) parts.push(this.internPart(op))
-    return this.states.intern(parts.join(), () => state)
+  #intern(state: MonitorState): number {
+    const parts = [state.tick, this.#internPart(state.detector)]
+    for (const op of state.history) parts.push(this.#internPart(op))
+    return this.#states.intern(parts.join(), () => state)
   }
 
   /** Interns an operation or a detector's state, so that the key of a monitor state stays short. */
-  private internPart(value: unknown): number {
+  #internPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
-    const known = isObject ? this.partIds.get(value) : undefined
+    const known = isObject ? this.#partIds.get(value) : undefined
     if (known !== undefined) return known
-    const id = this.parts.intern(this.textOf(value), () => value)
-    if (isObject) this.partIds.set(value, id)
+    const id = this.#parts.intern(this.#textOf(value), () => value)
+    if (isObject) this.#partIds.set(value, id)
     return id
   }
 
   /** A canonical text for any detector state. The states are immutable, so each object is serialised only once. */
-  private textOf(value: unknown): string {
+  #textOf(value: unknown): string {
     if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `"${value}"` : String(value)
-    const known = this.texts.get(value)
+    const known = this.#texts.get(value)
     if (known !== undefined) return known
-    const text = this.serialise(value)
-    this.texts.set(value, text)
+    const text = this.#serialise(value)
+    this.#texts.set(value, text)
     return text
   }
 
-  private serialise(value: object): string {
-    if (Array.isArray(value)) return `[${value.map(item => this.textOf(item)).join()}]`
-    if (value instanceof Set) return `{${[...value].map(item => this.textOf(item)).sort()}}`
+  #serialise(value: object): string {
+    if (Array.isArray(value)) return `[${value.map(item => this.#textOf(item)).join()}]`
+    if (value instanceof Set) return `{${[...value].map(item => this.#textOf(item)).sort()}}`
     const entries = value instanceof Map ? [...value] : Object.entries(value)
-    return `{${entries.map(([name, field]) => `${this.textOf(name)}:${this.textOf(field)}`).sort()}}`
+    return `{${entries.map(([name, field]) => `${this.#textOf(name)}:${this.#textOf(field)}`).sort()}}`
   }
 }
 

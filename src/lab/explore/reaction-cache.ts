@@ -60,67 +60,67 @@ export class ReactionCache {
   readonly plans: readonly NodePlan[]
   readonly messages = new Interner<SearchMessage>()
   readonly stimuli = new Interner<NodeStimulus>()
-  private readonly localStates: readonly Interner<NodeLocalState>[]
-  private readonly timerCounts: readonly number[][]
-  private readonly stimuliOfMessages: number[] = []
-  private reactionCount = 0
-  private readonly views: (NodeView | undefined)[][]
+  readonly #localStates: readonly Interner<NodeLocalState>[]
+  readonly #timerCounts: readonly number[][]
+  readonly #stimuliOfMessages: number[] = []
+  #reactionCount = 0
+  readonly #views: (NodeView | undefined)[][]
   /** Cached reactions, by node, local state and stimulus. */
-  private readonly cache: Map<number, NodeReaction>[][]
+  readonly #cache: Map<number, NodeReaction>[][]
   /**
    * The same for reactions after the search's starting time, which is then part of the key. Only nodes that read their
    * clock have any.
    */
-  private readonly timedCache: Map<string, NodeReaction> = new Map()
-  private readonly nodeIndexes: ReadonlyMap<string, number>
-  private readonly spec: SimSpec
-  private readonly world: World
+  readonly #timedCache: Map<string, NodeReaction> = new Map()
+  readonly #nodeIndexes: ReadonlyMap<string, number>
+  readonly #spec: SimSpec
+  readonly #world: World
 
   constructor(spec: SimSpec, world: World) {
-    this.spec = spec
-    this.world = world
+    this.#spec = spec
+    this.#world = world
     this.plans = [...simPlanOf(spec).nodes.values()]
-    this.nodeIndexes = new Map(this.plans.map((plan, index) => [plan.spec.id, index]))
-    this.localStates = this.plans.map(() => new Interner())
-    this.timerCounts = this.plans.map(() => [])
-    this.views = this.plans.map(() => [])
-    this.cache = this.plans.map(() => [])
+    this.#nodeIndexes = new Map(this.plans.map((plan, index) => [plan.spec.id, index]))
+    this.#localStates = this.plans.map(() => new Interner())
+    this.#timerCounts = this.plans.map(() => [])
+    this.#views = this.plans.map(() => [])
+    this.#cache = this.plans.map(() => [])
   }
 
   /** Whether the node's behaviour depends on its clock's reading, and not only on its timers. */
   usesClock(node: number): boolean {
-    const { protocol, config } = this.plan(node)
+    const { protocol, config } = this.#plan(node)
     return protocol.ignoresClock?.(config as object) !== true
   }
 
-  private plan(node: number) {
+  #plan(node: number) {
     const { protocol, spec, instantDisk } = this.plans[node] as NodePlan
-    return { protocol, spec, instantDisk, config: this.world.nodes[spec.id]?.config ?? spec.config }
+    return { protocol, spec, instantDisk, config: this.#world.nodes[spec.id]?.config ?? spec.config }
   }
 
   localState(node: number, localId: number): NodeLocalState {
-    return (this.localStates[node] as Interner<NodeLocalState>).at(localId)
+    return (this.#localStates[node] as Interner<NodeLocalState>).at(localId)
   }
 
   /** How many timers the node has in this local state. */
   timerCount(node: number, localId: number): number {
-    return (this.timerCounts[node] as number[])[localId] as number
+    return (this.#timerCounts[node] as number[])[localId] as number
   }
 
   /** Returns the id of a local state. Each node has its own ids, and equal states share one. */
   internLocalState(node: number, local: NodeLocalState): number {
     const { state, durable, timers, syncs, seals } = local
     const text = canonicalJson([state as unknown as Json, durable, timers, syncs, seals])
-    const localId = (this.localStates[node] as Interner<NodeLocalState>).intern(text, () => local)
-    ;(this.timerCounts[node] as number[])[localId] = timers.length
+    const localId = (this.#localStates[node] as Interner<NodeLocalState>).intern(text, () => local)
+    ;(this.#timerCounts[node] as number[])[localId] = timers.length
     return localId
   }
 
   /** The protocol's view of the node in this local state, cached. */
   view(node: number, localId: number): NodeView {
-    const views = this.views[node] as (NodeView | undefined)[]
+    const views = this.#views[node] as (NodeView | undefined)[]
     const { state } = this.localState(node, localId)
-    views[localId] ??= state === null ? { role: 'down', values: {}, facts: [] } : this.plan(node).protocol.view(state)
+    views[localId] ??= state === null ? { role: 'down', values: {}, facts: [] } : this.#plan(node).protocol.view(state)
     return views[localId]
   }
 
@@ -133,22 +133,22 @@ export class ReactionCache {
    * null if it leads to no node.
    */
   internMessage(from: NodeId, address: NodeId, content: Json): number | null {
-    const entry = lookup(this.world.addresses, address)
+    const entry = lookup(this.#world.addresses, address)
     const to = entry === undefined ? address : entry
-    const [sender, receiver] = [this.nodeIndexes.get(from), to === null ? undefined : this.nodeIndexes.get(to)]
+    const [sender, receiver] = [this.#nodeIndexes.get(from), to === null ? undefined : this.#nodeIndexes.get(to)]
     if (sender === undefined || receiver === undefined || to === null) return null
     const messageId = this.messages.intern(`${from}>${to} ${canonicalJson(content)}`, () => {
-      const info = this.plan(sender).protocol.describe(content)
+      const info = this.#plan(sender).protocol.describe(content)
       const id = `${from}>${to}#0` as MessageRecord['id']
       return { record: { id, from, to, info, sentUs: 0, sentAt: 0 }, content, from: sender, to: receiver }
     })
-    this.stimuliOfMessages[messageId] ??= this.internStimulus({ type: 'message', message: messageId })
+    this.#stimuliOfMessages[messageId] ??= this.internStimulus({ type: 'message', message: messageId })
     return messageId
   }
 
   /** The id of the stimulus that delivers this message. */
   stimulusOf(message: number): number {
-    return this.stimuliOfMessages[message] as number
+    return this.#stimuliOfMessages[message] as number
   }
 
   /**
@@ -157,16 +157,16 @@ export class ReactionCache {
    * cached reaction serves for all times.
    */
   react(node: number, localId: number, stimulus: number, nowUs: number): NodeReaction {
-    const isTimed = nowUs !== this.world.nowUs
+    const isTimed = nowUs !== this.#world.nowUs
     const key = isTimed ? `${node} ${localId} ${stimulus} ${nowUs}` : ''
-    const cases = this.cache[node] as Map<number, NodeReaction>[]
-    const cached = isTimed ? this.timedCache.get(key) : cases[localId]?.get(stimulus)
+    const cases = this.#cache[node] as Map<number, NodeReaction>[]
+    const cached = isTimed ? this.#timedCache.get(key) : cases[localId]?.get(stimulus)
     if (cached !== undefined) return cached
-    const result = this.compute(node, this.localState(node, localId), this.stimuli.at(stimulus), nowUs)
+    const result = this.#compute(node, this.localState(node, localId), this.stimuli.at(stimulus), nowUs)
     const [before, after] = [localId, result.next].map(id => this.view(node, id).authority)
     const changesAuthority = before?.over !== after?.over || before?.term !== after?.term
-    const reaction = { ...result, number: this.reactionCount++, changesAuthority }
-    if (isTimed) this.timedCache.set(key, reaction)
+    const reaction = { ...result, number: this.#reactionCount++, changesAuthority }
+    if (isTimed) this.#timedCache.set(key, reaction)
     else {
       cases[localId] ??= new Map()
       cases[localId].set(stimulus, reaction)
@@ -174,10 +174,10 @@ export class ReactionCache {
     return reaction
   }
 
-  private compute(node: number, before: NodeLocalState, stimulus: NodeStimulus, nowUs: number): Result {
-    const { protocol, spec, instantDisk, config } = this.plan(node)
+  #compute(node: number, before: NodeLocalState, stimulus: NodeStimulus, nowUs: number): Result {
+    const { protocol, spec, instantDisk, config } = this.#plan(node)
     const { id, peers } = spec
-    const clock = this.world.nodes[id]?.clock
+    const clock = this.#world.nodes[id]?.clock
     if (clock === undefined) throw new Error(`no node ${id} in this run`)
     const durable = instantDisk && before.state !== null ? before.state.disk : before.durable
     if (stimulus.type === 'crash') {
@@ -198,11 +198,11 @@ export class ReactionCache {
       stimulus.type === 'start'
         ? protocol.boot(id, peers, disk === null ? undefined : copyJson(disk), copyJson(config))
         : copyJson(before.state as ProtocolState<Json, Json>)
-    const out = new ReactionOutbox(this, this.spec.seed, id, before, clock.ratePpm)
+    const out = new ReactionOutbox(this, this.#spec.seed, id, before, clock.ratePpm)
     if (stimulus.type === 'start') out.effects.push({ type: 'status', node: id, status: 'up' })
     const syncedDisk = stimulus.type === 'timer' && stimulus.timer === OLDEST_SYNC_TIMER ? out.finishSync() : undefined
     const now = wallClockUs(clock, nowUs)
-    out.immediateEvents.push(this.eventOf(stimulus))
+    out.immediateEvents.push(this.#eventOf(stimulus))
     if (stimulus.type === 'timer' && syncedDisk === undefined) out.cancelTimer(stimulus.timer)
     for (let event = out.immediateEvents.shift(); event !== undefined; event = out.immediateEvents.shift()) {
       protocol.on(state, { ...event, now } as NodeEvent<Json, string, Json>, out)
@@ -218,13 +218,13 @@ export class ReactionCache {
       next: this.internLocalState(node, local),
       timers: timers.map(name => out.timers.get(name) ?? 0),
       sends: out.sends,
-      cause: this.causeOf(id, stimulus),
+      cause: this.#causeOf(id, stimulus),
       effects: out.effects,
       completions: out.completions,
     }
   }
 
-  private eventOf(stimulus: Exclude<NodeStimulus, { type: 'crash' }>) {
+  #eventOf(stimulus: Exclude<NodeStimulus, { type: 'crash' }>) {
     switch (stimulus.type) {
       case 'message': {
         const { record, content } = this.messages.at(stimulus.message)
@@ -239,7 +239,7 @@ export class ReactionCache {
     }
   }
 
-  private causeOf(node: NodeId, stimulus: Exclude<NodeStimulus, { type: 'crash' }>): TraceCause {
+  #causeOf(node: NodeId, stimulus: Exclude<NodeStimulus, { type: 'crash' }>): TraceCause {
     switch (stimulus.type) {
       case 'message':
         return { type: 'deliver', node, message: this.messages.at(stimulus.message).record }

@@ -42,28 +42,28 @@ export class ReactionOutbox implements Outbox<Json, string> {
   wantsSync = false
   // How many times the node has called `seal`, earlier events included.
   seals: number
-  private readonly registry: MessageRegistry
-  private readonly seed: number
-  private readonly self: NodeId
-  private readonly ratePpm: number
+  readonly #registry: MessageRegistry
+  readonly #seed: number
+  readonly #self: NodeId
+  readonly #ratePpm: number
 
   constructor(registry: MessageRegistry, seed: number, self: NodeId, before: NodeLocalState, ratePpm: number) {
-    this.registry = registry
-    this.seed = seed
-    this.self = self
+    this.#registry = registry
+    this.#seed = seed
+    this.#self = self
     this.timers = new Map(before.timers.map((name, index) => [name, index]))
     this.seals = before.seals
     this.syncs = [...before.syncs]
-    this.ratePpm = ratePpm
+    this.#ratePpm = ratePpm
   }
 
   send(to: NodeId, message: Json): void {
-    const id = this.registry.internMessage(this.self, to, copyJson(message))
+    const id = this.#registry.internMessage(this.#self, to, copyJson(message))
     if (id === null) return
-    const { record } = this.registry.messages.at(id)
+    const { record } = this.#registry.messages.at(id)
     this.effects.push({ type: 'sent', message: record })
-    if (record.to === this.self)
-      this.immediateEvents.push({ type: 'message', from: this.self, message: copyJson(message) })
+    if (record.to === this.#self)
+      this.immediateEvents.push({ type: 'message', from: this.#self, message: copyJson(message) })
     else this.sends.push(id)
   }
 
@@ -71,11 +71,11 @@ export class ReactionOutbox implements Outbox<Json, string> {
     const result = copyJson(completion)
     this.completions.push({ op, result })
     const output = result.outcome === 'ok' ? result.output : null
-    this.effects.push({ type: 'completed', node: this.self, op, outcome: result.outcome, output })
+    this.effects.push({ type: 'completed', node: this.#self, op, outcome: result.outcome, output })
   }
 
   setTimer(timer: string, range: TimerRange): void {
-    this.timers.set(timer, toRealTimeRange(range, this.ratePpm))
+    this.timers.set(timer, toRealTimeRange(range, this.#ratePpm))
   }
 
   cancelTimer(timer: string): void {
@@ -107,23 +107,23 @@ export class ReactionOutbox implements Outbox<Json, string> {
   }
 
   note(text: string, data: Json = null): void {
-    this.effects.push({ type: 'note', node: this.self, text, data: copyJson(data) })
+    this.effects.push({ type: 'note', node: this.#self, text, data: copyJson(data) })
   }
 
   sign<P extends Json>(payload: P): Signed<P> {
-    return signPayload(this.seed, this.self, copyJson(payload))
+    return signPayload(this.#seed, this.#self, copyJson(payload))
   }
 
   verify<P extends Json>(signed: Signed<P>): boolean {
-    return verifySignature(this.seed, signed)
+    return verifySignature(this.#seed, signed)
   }
 
   seal<P extends Json>(readers: readonly NodeId[], payload: P): Sealed<P> {
     this.seals += 1
-    return sealPayload(this.seed, readers, `${this.self}#${this.seals}`, payload)
+    return sealPayload(this.#seed, readers, `${this.#self}#${this.seals}`, payload)
   }
 
   open<P extends Json>(sealed: Sealed<P>): P | undefined {
-    return openSealed(this.seed, this.self, sealed)
+    return openSealed(this.#seed, this.#self, sealed)
   }
 }

@@ -45,23 +45,23 @@ export const replayPath = (
 
 class PathReplayer {
   readonly commands: ScheduledCommand[] = []
-  private readonly run: RunState
-  private readonly requests: readonly RequestCommand[]
-  private readonly pace: Pace
-  private readonly requestCounts = new Map<NodeId, number>()
+  readonly #run: RunState
+  readonly #requests: readonly RequestCommand[]
+  readonly #pace: Pace
+  readonly #requestCounts = new Map<NodeId, number>()
   /** When a server last restarted. */
-  private startedUs = 0
+  #startedUs = 0
 
   constructor(run: RunState, requests: readonly RequestCommand[], pace: Pace) {
-    this.run = run
-    this.requests = requests
-    this.pace = pace
+    this.#run = run
+    this.#requests = requests
+    this.#pace = pace
   }
 
   /** Releases all held messages. */
   releaseAll(): boolean {
     return (
-      this.run.world.held.length === 0 || this.execute({ verb: 'message', do: 'release', selector: { which: 'all' } })
+      this.#run.world.held.length === 0 || this.#execute({ verb: 'message', do: 'release', selector: { which: 'all' } })
     )
   }
 
@@ -69,35 +69,35 @@ class PathReplayer {
   replay(transition: SearchTransition): boolean {
     switch (transition.type) {
       case 'deliver':
-        return this.deliver(transition.message)
+        return this.#deliver(transition.message)
       case 'drop':
-        return this.actOnMessage(this.findMessageId(transition.message), 'drop')
+        return this.#actOnMessage(this.#findMessageId(transition.message), 'drop')
       case 'delay':
       case 'nothing':
         return true
       case 'timer':
-        return this.waitFor(transition.node, transition.timer)
+        return this.#waitFor(transition.node, transition.timer)
       case 'request': {
-        const count = this.requestCounts.get(transition.client) ?? 0
-        this.requestCounts.set(transition.client, count + 1)
-        const command = this.requests.filter(({ clients }) => clients.includes(transition.client))[count]
-        this.waitBeforeRequest()
-        return command !== undefined && this.execute(command)
+        const count = this.#requestCounts.get(transition.client) ?? 0
+        this.#requestCounts.set(transition.client, count + 1)
+        const command = this.#requests.filter(({ clients }) => clients.includes(transition.client))[count]
+        this.#waitBeforeRequest()
+        return command !== undefined && this.#execute(command)
       }
       case 'crash':
-        return this.execute({ verb: 'crash', nodes: [transition.node] })
+        return this.#execute({ verb: 'crash', nodes: [transition.node] })
       case 'restart':
       case 'empty restart':
-        this.startedUs = this.run.world.nowUs
-        return this.execute({
+        this.#startedUs = this.#run.world.nowUs
+        return this.#execute({
           verb: 'restart',
           nodes: [transition.node],
           disk: transition.type === 'restart' ? 'kept' : 'lost',
         })
       case 'cut':
-        return this.execute(transition.cut.command)
+        return this.#execute(transition.cut.command)
       case 'heal':
-        return this.execute({ verb: 'heal', sides: [], oneWay: false })
+        return this.#execute({ verb: 'heal', sides: [], oneWay: false })
     }
   }
 
@@ -105,16 +105,16 @@ class PathReplayer {
    * The checkers treat a request as concurrent with a reply or a server's restart in the same microsecond. To put it
    * after them, move the clock on by 1 µs, unless an event is due by then.
    */
-  private waitBeforeRequest(): void {
-    const { world } = this.run
-    const isTied = this.startedUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
+  #waitBeforeRequest(): void {
+    const { world } = this.#run
+    const isTied = this.#startedUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      idleRunUntil(this.run, world.nowUs + 1)
+      idleRunUntil(this.#run, world.nowUs + 1)
   }
 
   /** The id of the oldest message, in flight or held, with the same endpoints and label. */
-  private findMessageId({ record }: SearchMessage): string | undefined {
-    const { queue, held } = this.run.world
+  #findMessageId({ record }: SearchMessage): string | undefined {
+    const { queue, held } = this.#run.world
     const envelopes = [
       ...queue.flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope] : [])),
       ...held.map(entry => entry.envelope),
@@ -125,8 +125,8 @@ class PathReplayer {
       .sort((a, b) => a.sentAt - b.sentAt)[0]?.id
   }
 
-  private execute(command: Command): boolean {
-    const { run } = this
+  #execute(command: Command): boolean {
+    const run = this.#run
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
     addCommand(run, scheduled)
@@ -134,39 +134,38 @@ class PathReplayer {
     return run.log.at(-1)?.state === 'done'
   }
 
-  private actOnMessage(id: string | undefined, action: MessageCommand): boolean {
-    return id !== undefined && this.execute({ verb: 'message', do: action, selector: { id: id as never } })
+  #actOnMessage(id: string | undefined, action: MessageCommand): boolean {
+    return id !== undefined && this.#execute({ verb: 'message', do: action, selector: { id: id as never } })
   }
 
-  private deliver(message: SearchMessage): boolean {
-    const id = this.findMessageId(message)
+  #deliver(message: SearchMessage): boolean {
+    const id = this.#findMessageId(message)
     if (id === undefined) return false
     const isTarget = ({ due }: QueueEntry): boolean => due.type === 'deliver' && due.envelope.message.id === id
-    const isHeld = this.run.world.held.some(({ envelope }) => envelope.message.id === id)
-    if (isHeld || this.pace === 'at once') {
-      if (!this.actOnMessage(id, 'deliver')) return false
-      return this.advanceTo(isTarget) === 'there'
+    const isHeld = this.#run.world.held.some(({ envelope }) => envelope.message.id === id)
+    if (isHeld || this.#pace === 'at once') {
+      if (!this.#actOnMessage(id, 'deliver')) return false
+      return this.#advanceTo(isTarget) === 'there'
     }
-    if (this.advanceTo(isTarget) === 'there') return true
-    return this.actOnMessage(id, 'deliver') && this.advanceTo(isTarget) === 'there'
+    if (this.#advanceTo(isTarget) === 'there') return true
+    return this.#actOnMessage(id, 'deliver') && this.#advanceTo(isTarget) === 'there'
   }
 
-  private waitFor(node: NodeId, timer: string): boolean {
+  #waitFor(node: NodeId, timer: string): boolean {
     const isTarget = ({ due }: QueueEntry): boolean =>
       timer === OLDEST_SYNC_TIMER
         ? due.type === 'synced' && due.node === node
         : due.type === 'timer' && due.node === node && due.timer === timer
-    return this.advanceTo(isTarget) === 'there'
+    return this.#advanceTo(isTarget) === 'there'
   }
 
   /**
    * Advances the run to the target event, holding back every message that would arrive before it. Gives up if another
    * timer would fire first.
    */
-  private advanceTo(isTarget: (entry: QueueEntry) => boolean): 'there' | 'not next' {
-    const { run } = this
+  #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'there' | 'not next' {
     for (;;) {
-      const next = run.world.queue[0]
+      const next = this.#run.world.queue[0]
       if (next === undefined) return 'not next'
       const { due } = next
       if (!isTarget(next)) {
@@ -174,13 +173,13 @@ class PathReplayer {
         if (due.type === 'deliver') {
           if (
             due.envelope.message.from !== due.envelope.message.to &&
-            !this.actOnMessage(due.envelope.message.id, 'hold')
+            !this.#actOnMessage(due.envelope.message.id, 'hold')
           )
             return 'not next'
           if (due.envelope.message.from !== due.envelope.message.to) continue
         }
       }
-      while (advanceRun(run, next.us) === null);
+      while (advanceRun(this.#run, next.us) === null);
       if (isTarget(next)) return 'there'
     }
   }

@@ -40,19 +40,19 @@ export class StateSpaceSearch {
   depth = 0
   /** Whether every state within the depth limit has been visited. */
   isDone = false
-  private readonly space: StateSpace
-  private readonly limits: SearchLimits
-  private readonly isDelayBounded: boolean
-  private readonly costs: number[] = [0]
-  private readonly depths: number[] = [0]
+  readonly #space: StateSpace
+  readonly #limits: SearchLimits
+  readonly #isDelayBounded: boolean
+  readonly #costs: number[] = [0]
+  readonly #depths: number[] = [0]
   /** The frontier: the indexes of the states that are waiting to be expanded, by the cost of their path. */
-  private readonly frontier: number[][]
+  readonly #frontier: number[][]
 
   constructor(space: StateSpace, limits: SearchLimits, order: 'exhaustive' | 'delay-bounded') {
-    this.space = space
-    this.limits = limits
-    this.isDelayBounded = order === 'delay-bounded'
-    this.frontier = [[this.table.intern(space.start, space.start.length, -1, 0)]]
+    this.#space = space
+    this.#limits = limits
+    this.#isDelayBounded = order === 'delay-bounded'
+    this.#frontier = [[this.table.intern(space.start, space.start.length, -1, 0)]]
   }
 
   /**
@@ -60,59 +60,52 @@ export class StateSpaceSearch {
    * looks for the next path. A path is only a candidate until the simulator has replayed it.
    */
   *counterexamples(): Generator<readonly SearchTransition[] | null, void, void> {
-    const { space, table, frontier, costs, depths, limits } = this
+    const { table } = this
     let count = 0
-    for (let cost = 0; cost < frontier.length; cost++) {
-      for (const index of frontier[cost] ?? []) {
+    for (let cost = 0; cost < this.#frontier.length; cost++) {
+      for (const index of this.#frontier[cost] ?? []) {
         // Skip a state that has since been reached by a cheaper path.
-        if (costs[index] !== cost) continue
+        if (this.#costs[index] !== cost) continue
         const state = table.row(index)
-        const depth = depths[index] as number
+        const depth = this.#depths[index] as number
         this.depth = Math.max(this.depth, depth)
-        if (showsFinding(space, state, this.isDelayBounded)) {
-          yield table.pathTo(index).map(transition => decodeTransition(transition, space.tables))
+        if (showsFinding(this.#space, state, this.#isDelayBounded)) {
+          yield table.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
           // Its successors show the finding too, and would only repeat this counterexample.
           continue
         }
-        if (depth >= limits.depth) continue
-        if (table.size >= limits.states) return
+        if (depth >= this.#limits.depth) continue
+        if (table.size >= this.#limits.states) return
         if (count++ % 256 === 0) yield null
         const visit = (transition: number, next: Int32Array, size: number): void =>
-          this.enqueue(
+          this.#enqueue(
             index,
             transition,
             next,
             size,
-            cost + (this.isDelayBounded ? transitionCost(transition) : 1),
+            cost + (this.#isDelayBounded ? transitionCost(transition) : 1),
             depth + 1,
           )
-        if (this.isDelayBounded) space.expandDelayBounded(state, visit)
-        else space.expand(state, visit)
+        if (this.#isDelayBounded) this.#space.expandDelayBounded(state, visit)
+        else this.#space.expand(state, visit)
       }
-      frontier[cost] = []
+      this.#frontier[cost] = []
     }
     this.isDone = true
   }
 
   // Adds a state to the frontier, unless it has already been reached at the same cost or less.
-  private enqueue(
-    parent: number,
-    transition: number,
-    state: Int32Array,
-    size: number,
-    cost: number,
-    depth: number,
-  ): void {
-    const { table, costs, frontier } = this
+  #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
+    const { table } = this
     const oldSize = table.size
     const index = table.intern(state, size, parent, transition)
     if (index < oldSize) {
-      if ((costs[index] as number) <= cost) return
+      if ((this.#costs[index] as number) <= cost) return
       table.setParent(index, parent, transition)
     }
-    costs[index] = cost
-    this.depths[index] = depth
-    frontier[cost] ??= []
-    ;(frontier[cost] as number[]).push(index)
+    this.#costs[index] = cost
+    this.#depths[index] = depth
+    this.#frontier[cost] ??= []
+    ;(this.#frontier[cost] as number[]).push(index)
   }
 }

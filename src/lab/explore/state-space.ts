@@ -55,50 +55,50 @@ export class StateSpace {
   readonly monitor: FindingMonitor
   /** The initial state, as a vector (see state-vectors.ts). */
   readonly start: Int32Array
-  private readonly bounds: StateSpaceBounds
-  private readonly vectors: StateVectors
+  readonly #bounds: StateSpaceBounds
+  readonly #vectors: StateVectors
   readonly inspector: StateInspector
-  private readonly cuts: readonly PartitionChoice[]
+  readonly #cuts: readonly PartitionChoice[]
   /**
    * The sets of blocked links, indexed by a state's `CUT_SLOT` minus 1. Those of `cuts` come first. Then each node has
    * one that cuts it off from all servers, or "silences" it, which is how the delay-bounded search delays all its
    * messages.
    */
-  private readonly blockedLinks: readonly ReadonlySet<string>[]
-  private readonly ids: readonly NodeId[]
-  private readonly servers: readonly NodeId[]
-  private readonly isServer: readonly boolean[]
-  private readonly usesClock: readonly boolean[]
-  private readonly startUs: number
+  readonly #blockedLinks: readonly ReadonlySet<string>[]
+  readonly #ids: readonly NodeId[]
+  readonly #servers: readonly NodeId[]
+  readonly #isServer: readonly boolean[]
+  readonly #usesClock: readonly boolean[]
+  readonly #startUs: number
   readonly lab: Lab
   /** Each client that makes requests, with the stimulus ids of its requests in order. */
-  private readonly clients: readonly { readonly node: number; readonly stimuli: readonly number[] }[]
-  private readonly timerNames: string[] = []
-  private readonly timerIds = new Map<string, number>()
-  private readonly timerStimuli: number[] = []
+  readonly #clients: readonly { readonly node: number; readonly stimuli: readonly number[] }[]
+  readonly #timerNames: string[] = []
+  readonly #timerIds = new Map<string, number>()
+  readonly #timerStimuli: number[] = []
   /** The stimulus ids of a crash, a restart and a restart with an empty disk. */
-  private readonly crash: number
-  private readonly restart: number
-  private readonly emptyRestart: number
+  readonly #crash: number
+  readonly #restart: number
+  readonly #emptyRestart: number
 
   constructor(origin: SearchOrigin, bounds: StateSpaceBounds) {
     const { spec, world, run } = origin
-    this.bounds = bounds
+    this.#bounds = bounds
     this.reactions = new ReactionCache(spec, world)
-    this.ids = spec.nodes.map(({ id }) => id)
-    this.servers = run.setup.servers
-    this.isServer = this.ids.map(id => this.servers.includes(id))
-    this.usesClock = this.ids.map((_, index) => this.reactions.usesClock(index))
-    this.startUs = world.nowUs
+    this.#ids = spec.nodes.map(({ id }) => id)
+    this.#servers = run.setup.servers
+    this.#isServer = this.#ids.map(id => this.#servers.includes(id))
+    this.#usesClock = this.#ids.map((_, index) => this.reactions.usesClock(index))
+    this.#startUs = world.nowUs
     this.lab = run.setup.lab
-    this.cuts = partitionChoicesOf(run)
-    this.blockedLinks = [
-      ...this.cuts.map(({ links }) => links),
-      ...this.ids.map(id => linksToAndFrom(id, this.servers)),
+    this.#cuts = partitionChoicesOf(run)
+    this.#blockedLinks = [
+      ...this.#cuts.map(({ links }) => links),
+      ...this.#ids.map(id => linksToAndFrom(id, this.#servers)),
     ]
     const clientIds = [...new Set(bounds.requests.map(({ client }) => client))]
-    this.clients = clientIds.map(client => ({
-      node: this.ids.indexOf(client),
+    this.#clients = clientIds.map(client => ({
+      node: this.#ids.indexOf(client),
       stimuli: bounds.requests
         .filter(entry => entry.client === client)
         .map(({ request }, index) => {
@@ -106,23 +106,23 @@ export class StateSpace {
           return this.reactions.internStimulus({ type: 'request', request: { id, ...request } })
         }),
     }))
-    this.crash = this.reactions.internStimulus({ type: 'crash' })
-    this.restart = this.reactions.internStimulus({ type: 'start', disk: 'kept' })
-    this.emptyRestart = this.reactions.internStimulus({ type: 'start', disk: 'lost' })
+    this.#crash = this.reactions.internStimulus({ type: 'crash' })
+    this.#restart = this.reactions.internStimulus({ type: 'start', disk: 'kept' })
+    this.#emptyRestart = this.reactions.internStimulus({ type: 'start', disk: 'lost' })
     this.monitor = new FindingMonitor(bounds.finding, origin)
-    const isTimed = this.usesClock.includes(true)
-    this.vectors = new StateVectors({
+    const isTimed = this.#usesClock.includes(true)
+    this.#vectors = new StateVectors({
       reactions: this.reactions,
       clients: clientIds.length,
       isTimed,
-      isFifo: this.ids.flatMap(a => this.ids.map(b => linkSpecOf(spec, a, b).fifo)),
+      isFifo: this.#ids.flatMap(a => this.#ids.map(b => linkSpecOf(spec, a, b).fifo)),
       keepsMessages: bounds.keepsMessages === true,
       spanUs: run.setup.lab.untilUs - world.nowUs,
     })
-    this.inspector = new StateInspector(this.reactions, this.vectors, run.setup.lab)
+    this.inspector = new StateInspector(this.reactions, this.#vectors, run.setup.lab)
     this.start = initialStateOf(origin, {
       reactions: this.reactions,
-      vectors: this.vectors,
+      vectors: this.#vectors,
       clients: clientIds,
       isTimed,
       monitorStart: this.monitor.start,
@@ -131,24 +131,23 @@ export class StateSpace {
 
   /** Visits every successor of a state. */
   expand(state: Int32Array, visit: SuccessorVisitor): void {
-    const { vectors } = this
-    const firstMessage = vectors.messagesAt(state)
+    const firstMessage = this.#vectors.messagesAt(state)
     for (let index = firstMessage; index < state.length; index++)
       if (state[index - 1] !== state[index] || index === firstMessage)
-        this.expandMessage(state, firstMessage, index, visit)
-    if (!this.bounds.prompt || firstMessage === state.length) this.expandTimers(state, firstMessage, visit)
-    this.expandRequests(state, visit)
-    this.expandFaults(state, visit)
+        this.#expandMessage(state, firstMessage, index, visit)
+    if (!this.#bounds.prompt || firstMessage === state.length) this.#expandTimers(state, firstMessage, visit)
+    this.#expandRequests(state, visit)
+    this.#expandFaults(state, visit)
   }
 
-  private expandRequests(state: Int32Array, visit: SuccessorVisitor): void {
-    for (let index = 0; index < this.clients.length; index++) {
-      const { node, stimuli } = this.clients[index]!
+  #expandRequests(state: Int32Array, visit: SuccessorVisitor): void {
+    for (let index = 0; index < this.#clients.length; index++) {
+      const { node, stimuli } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
       // `progress` is twice the number of requests made, plus one while the client waits for a reply.
       const stimulus = progress % 2 === 0 ? stimuli[progress / 2] : undefined
       if (stimulus !== undefined)
-        this.applyStimulus(state, node, stimulus, KIND_REQUEST + KIND_COUNT * index, visit, { requester: index })
+        this.#applyStimulus(state, node, stimulus, KIND_REQUEST + KIND_COUNT * index, visit, { requester: index })
     }
   }
 
@@ -158,22 +157,22 @@ export class StateSpace {
    * first, are delivered next, because deliveries to different nodes are independent and their order does not matter.
    */
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
-    const { vectors, reactions, cuts } = this
-    const firstMessage = vectors.messagesAt(state)
-    const silentNode = (state[CUT_SLOT] as number) - cuts.length - 1
+    const { reactions } = this
+    const firstMessage = this.#vectors.messagesAt(state)
+    const silentNode = (state[CUT_SLOT] as number) - this.#cuts.length - 1
     if (firstMessage === state.length) {
       if (silentNode >= 0) {
-        this.visitSuccessor(state, KIND_NOTHING, visit, { cut: 0 })
+        this.#visitSuccessor(state, KIND_NOTHING, visit, { cut: 0 })
         return
       }
-      this.expandTimers(state, firstMessage, visit)
-      this.expandRequests(state, visit)
-      this.expandFaults(state, visit)
+      this.#expandTimers(state, firstMessage, visit)
+      this.#expandRequests(state, visit)
+      this.#expandFaults(state, visit)
       return
     }
     const { from, to } = reactions.messages.at(state[firstMessage] as number)
     if (silentNode >= 0 && (from === silentNode || to === silentNode)) {
-      this.visitSuccessor(state, KIND_NOTHING, visit, { removeAt: firstMessage })
+      this.#visitSuccessor(state, KIND_NOTHING, visit, { removeAt: firstMessage })
       return
     }
     for (let index = firstMessage; index < state.length; index++)
@@ -181,50 +180,49 @@ export class StateSpace {
         (state[index - 1] !== state[index] || index === firstMessage) &&
         reactions.messages.at(state[index] as number).to === to
       )
-        this.expandMessage(state, firstMessage, index, visit)
+        this.#expandMessage(state, firstMessage, index, visit)
     // A delay removes the first message, or silences its sender if that is a server. A finding that always needs a wait
     // cannot be decided while a delayed message is still on its way, so searches for it delay nothing.
     if (this.mayDelayForever) {
-      this.visitSuccessor(state, KIND_DELAY, visit, { removeAt: firstMessage })
-      if (state[CUT_SLOT] === 0 && this.isServer[from])
-        this.visitSuccessor(state, KIND_DELAY, visit, { cut: cuts.length + 1 + from })
+      this.#visitSuccessor(state, KIND_DELAY, visit, { removeAt: firstMessage })
+      if (state[CUT_SLOT] === 0 && this.#isServer[from])
+        this.#visitSuccessor(state, KIND_DELAY, visit, { cut: this.#cuts.length + 1 + from })
     }
-    if (silentNode < 0) this.expandFaults(state, visit, to)
+    if (silentNode < 0) this.#expandFaults(state, visit, to)
   }
 
-  private expandMessage(state: Int32Array, firstMessage: number, index: number, visit: SuccessorVisitor): void {
-    const { vectors, bounds } = this
-    if (vectors.isBehind(state, firstMessage, index)) return
-    this.deliver(state, index, bounds.keepsMessages ? {} : { removeAt: index }, visit)
-    if (bounds.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < bounds.maxFaults)
-      this.visitSuccessor(state, KIND_DROP + KIND_COUNT * (state[index] as number), visit, {
+  #expandMessage(state: Int32Array, firstMessage: number, index: number, visit: SuccessorVisitor): void {
+    if (this.#vectors.isBehind(state, firstMessage, index)) return
+    this.#deliver(state, index, this.#bounds.keepsMessages ? {} : { removeAt: index }, visit)
+    if (this.#bounds.faults.includes('drop') && (state[FAULT_COUNT_SLOT] as number) < this.#bounds.maxFaults)
+      this.#visitSuccessor(state, KIND_DROP + KIND_COUNT * (state[index] as number), visit, {
         removeAt: index,
         faults: 1,
       })
   }
 
-  private deliver(state: Int32Array, index: number, change: StateDelta, visit: SuccessorVisitor): void {
-    const { vectors, reactions } = this
+  #deliver(state: Int32Array, index: number, change: StateDelta, visit: SuccessorVisitor): void {
+    const { reactions } = this
     const message = state[index] as number
     const { to } = reactions.messages.at(message)
-    if (vectors.isDown(state, to)) this.visitSuccessor(state, KIND_DELIVER + KIND_COUNT * message, visit, change)
+    if (this.#vectors.isDown(state, to)) this.#visitSuccessor(state, KIND_DELIVER + KIND_COUNT * message, visit, change)
     else
-      this.applyStimulus(state, to, reactions.stimulusOf(message), KIND_DELIVER + KIND_COUNT * message, visit, change)
+      this.#applyStimulus(state, to, reactions.stimulusOf(message), KIND_DELIVER + KIND_COUNT * message, visit, change)
   }
 
-  private expandTimers(state: Int32Array, end: number, visit: SuccessorVisitor): void {
-    for (const timer of this.dueTimers(state, end)) this.fire(state, timer, visit)
+  #expandTimers(state: Int32Array, end: number, visit: SuccessorVisitor): void {
+    for (const timer of this.#dueTimers(state, end)) this.#fire(state, timer, visit)
   }
 
   /** The timers that can fire next: those whose earliest time is not after any timer's latest time. */
-  private dueTimers(state: Int32Array, end: number): DueTimer[] {
-    const { vectors } = this
+  #dueTimers(state: Int32Array, end: number): DueTimer[] {
     let latest = Number.MAX_SAFE_INTEGER
-    for (let index = vectors.timersAt; index < end; index += 2) latest = Math.min(latest, state[index + 1] as number)
+    for (let index = this.#vectors.timersAt; index < end; index += 2)
+      latest = Math.min(latest, state[index + 1] as number)
     const due: DueTimer[] = []
-    let index = vectors.timersAt
-    for (let node = 0; node < this.ids.length; node++) {
-      for (const name of vectors.timersOf(state, node)) {
+    let index = this.#vectors.timersAt
+    for (let node = 0; node < this.#ids.length; node++) {
+      for (const name of this.#vectors.timersOf(state, node)) {
         const elapsedUs = state[index] as number
         index += 2
         if (elapsedUs <= latest && elapsedUs !== NEVER_US && !isQueuedSync(name)) due.push({ node, name, elapsedUs })
@@ -233,47 +231,47 @@ export class StateSpace {
     return due
   }
 
-  private fire(state: Int32Array, { node, name, elapsedUs }: DueTimer, visit: SuccessorVisitor): void {
-    const timerId = this.timerIdOf(name)
+  #fire(state: Int32Array, { node, name, elapsedUs }: DueTimer, visit: SuccessorVisitor): void {
+    const timerId = this.#timerIdOf(name)
     const transition = KIND_TIMER + KIND_COUNT * (timerId * MAX_SEARCH_NODES + node)
-    this.applyStimulus(state, node, this.timerStimuli[timerId] as number, transition, visit, { elapsedUs })
+    this.#applyStimulus(state, node, this.#timerStimuli[timerId] as number, transition, visit, { elapsedUs })
   }
 
-  private timerIdOf(name: string): number {
-    const known = this.timerIds.get(name)
+  #timerIdOf(name: string): number {
+    const known = this.#timerIds.get(name)
     if (known !== undefined) return known
-    const timerId = this.timerIds.size
-    this.timerIds.set(name, timerId)
-    this.timerNames.push(name)
-    this.timerStimuli.push(this.reactions.internStimulus({ type: 'timer', timer: name }))
+    const timerId = this.#timerIds.size
+    this.#timerIds.set(name, timerId)
+    this.#timerNames.push(name)
+    this.#timerStimuli.push(this.reactions.internStimulus({ type: 'timer', timer: name }))
     return timerId
   }
 
   /** Visits partitions, heals, crashes and restarts. If `onlyNode` is set, no other node crashes or restarts. */
-  private expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNode = -1): void {
-    const { faults: allowed, maxFaults } = this.bounds
+  #expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNode = -1): void {
+    const { faults: allowed, maxFaults } = this.#bounds
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
     const isCut = state[CUT_SLOT] !== 0
-    if (isCut) this.visitSuccessor(state, KIND_HEAL, visit, { cut: 0 }, 'heal')
+    if (isCut) this.#visitSuccessor(state, KIND_HEAL, visit, { cut: 0 }, 'heal')
     else if (mayAddFault && allowed.includes('cut'))
-      for (let index = 0; index < this.cuts.length; index++)
-        this.visitSuccessor(state, KIND_CUT + KIND_COUNT * index, visit, { cut: index + 1, faults: 1 }, 'cut')
+      for (let index = 0; index < this.#cuts.length; index++)
+        this.#visitSuccessor(state, KIND_CUT + KIND_COUNT * index, visit, { cut: index + 1, faults: 1 }, 'cut')
     if (!allowed.includes('crash') && !allowed.includes('disk')) return
-    for (const server of this.servers) {
-      const node = this.ids.indexOf(server)
+    for (const server of this.#servers) {
+      const node = this.#ids.indexOf(server)
       if (onlyNode >= 0 && node !== onlyNode) continue
-      if (!this.vectors.isDown(state, node)) {
+      if (!this.#vectors.isDown(state, node)) {
         if (mayAddFault)
-          this.applyStimulus(state, node, this.crash, KIND_CRASH + KIND_COUNT * node, visit, { faults: 1 })
+          this.#applyStimulus(state, node, this.#crash, KIND_CRASH + KIND_COUNT * node, visit, { faults: 1 })
         continue
       }
-      this.applyStimulus(state, node, this.restart, KIND_RESTART + KIND_COUNT * node, visit, {})
+      this.#applyStimulus(state, node, this.#restart, KIND_RESTART + KIND_COUNT * node, visit, {})
       if (allowed.includes('disk'))
-        this.applyStimulus(state, node, this.emptyRestart, KIND_EMPTY_RESTART + KIND_COUNT * node, visit, {})
+        this.#applyStimulus(state, node, this.#emptyRestart, KIND_EMPTY_RESTART + KIND_COUNT * node, visit, {})
     }
   }
 
-  private applyStimulus(
+  #applyStimulus(
     state: Int32Array,
     node: number,
     stimulus: number,
@@ -281,28 +279,32 @@ export class StateSpace {
     visit: SuccessorVisitor,
     change: StateDelta,
   ): void {
-    const nowUs = this.usesClock[node] ? (state[NOW_SLOT] as number) + (change.elapsedUs ?? 0) : this.startUs
-    const reaction = this.reactions.react(node, this.vectors.localStateId(state, node), stimulus, nowUs)
+    const nowUs = this.#usesClock[node] ? (state[NOW_SLOT] as number) + (change.elapsedUs ?? 0) : this.#startUs
+    const reaction = this.reactions.react(node, this.#vectors.localStateId(state, node), stimulus, nowUs)
     change.node = node
     change.reaction = reaction
-    this.visitSuccessor(state, transition, visit, change)
+    this.#visitSuccessor(state, transition, visit, change)
   }
 
-  private visitSuccessor(
+  #visitSuccessor(
     state: Int32Array,
     transition: number,
     visit: SuccessorVisitor,
     change: StateDelta,
     networkAction?: 'cut' | 'heal',
   ): void {
-    const { vectors, monitor } = this
+    const { monitor } = this
     const { node, reaction } = change
-    const blocked = this.blockedLinks[(state[CUT_SLOT] as number) - 1]
-    const length = vectors.write(state, change, blocked === undefined ? null : message => this.isCut(blocked, message))
-    const { next } = vectors
+    const blocked = this.#blockedLinks[(state[CUT_SLOT] as number) - 1]
+    const length = this.#vectors.write(
+      state,
+      change,
+      blocked === undefined ? null : message => this.#isCut(blocked, message),
+    )
+    const { next } = this.#vectors
     if (reaction !== undefined) {
       if (reaction.completions.length > 0) {
-        const index = this.clients.findIndex(entry => entry.node === node)
+        const index = this.#clients.findIndex(entry => entry.node === node)
         // Clearing the lowest bit marks the client as no longer waiting.
         if (index >= 0) next[FIRST_CLIENT_SLOT + index] = (next[FIRST_CLIENT_SLOT + index] as number) & ~1
       }
@@ -321,7 +323,7 @@ export class StateSpace {
     visit(transition, next, length)
   }
 
-  private isCut(links: ReadonlySet<string>, message: number): boolean {
+  #isCut(links: ReadonlySet<string>, message: number): boolean {
     const { from, to } = this.reactions.messages.at(message).record
     return links.has(`${from}>${to}`)
   }
@@ -337,22 +339,28 @@ export class StateSpace {
 
   /** The state after the first message in flight has arrived; undefined if there is none. */
   deliverFirst(state: Int32Array): Int32Array | undefined {
-    const firstMessage = this.vectors.messagesAt(state)
+    const firstMessage = this.#vectors.messagesAt(state)
     if (firstMessage === state.length) return undefined
-    return onlySuccessor(visit => this.deliver(state, firstMessage, { removeAt: firstMessage }, visit))
+    return onlySuccessor(visit => this.#deliver(state, firstMessage, { removeAt: firstMessage }, visit))
   }
 
   /** The state after the earliest timer has fired, and the time that took; undefined if none is due `withinUs`. */
   fireEarliest(state: Int32Array, withinUs: number): { state: Int32Array; elapsedUs: number } | undefined {
-    const [timer] = this.dueTimers(state, this.vectors.messagesAt(state)).sort((a, b) => a.elapsedUs - b.elapsedUs)
+    const [timer] = this.#dueTimers(state, this.#vectors.messagesAt(state)).sort((a, b) => a.elapsedUs - b.elapsedUs)
     if (timer === undefined || timer.elapsedUs > withinUs) return undefined
-    return { state: onlySuccessor(visit => this.fire(state, timer, visit)), elapsedUs: timer.elapsedUs }
+    return { state: onlySuccessor(visit => this.#fire(state, timer, visit)), elapsedUs: timer.elapsedUs }
   }
 
   /** The tables that are needed to decode transitions. */
   get tables(): TransitionTables {
-    const { ids, reactions, timerNames, clients, cuts } = this
-    return { ids, messages: reactions.messages, timerNames, clients, cuts }
+    const { reactions } = this
+    return {
+      ids: this.#ids,
+      messages: reactions.messages,
+      timerNames: this.#timerNames,
+      clients: this.#clients,
+      cuts: this.#cuts,
+    }
   }
 }
 

@@ -4,12 +4,12 @@
  * its integers, and a hash collision never merges two different states.
  */
 export class StateTable {
-  private cells = new Int32Array(1 << 16)
-  private starts = new Int32Array(1 << 12)
-  private parents = new Int32Array(1 << 12)
-  private transitions = new Int32Array(1 << 12)
+  #cells = new Int32Array(1 << 16)
+  #starts = new Int32Array(1 << 12)
+  #parents = new Int32Array(1 << 12)
+  #transitions = new Int32Array(1 << 12)
   /** The hash table. A slot holds a row's index plus 1, or 0 if it is free. */
-  private slots = new Int32Array(1 << 13)
+  #slots = new Int32Array(1 << 13)
   size = 0
 
   /**
@@ -18,71 +18,75 @@ export class StateTable {
    */
   intern(row: Int32Array, length: number, parent: number, transition: number): number {
     const hash = hashOf(row, length)
-    let slot = hash & (this.slots.length - 1)
-    for (let known = this.slots[slot] as number; known !== 0; known = this.slots[slot] as number) {
-      if (this.isSame(known - 1, row, length)) return known - 1
-      slot = (slot + 1) & (this.slots.length - 1)
+    let slot = hash & (this.#slots.length - 1)
+    for (let known = this.#slots[slot] as number; known !== 0; known = this.#slots[slot] as number) {
+      if (this.#isSame(known - 1, row, length)) return known - 1
+      slot = (slot + 1) & (this.#slots.length - 1)
     }
     const index = this.size
-    const start = this.starts[index] as number
-    this.reserve(index, start + length)
-    for (let k = 0; k < length; k++) this.cells[start + k] = row[k] as number
-    this.starts[index + 1] = start + length
-    this.parents[index] = parent
-    this.transitions[index] = transition
-    this.slots[slot] = index + 1
+    const start = this.#starts[index] as number
+    this.#reserve(index, start + length)
+    for (let k = 0; k < length; k++) this.#cells[start + k] = row[k] as number
+    this.#starts[index + 1] = start + length
+    this.#parents[index] = parent
+    this.#transitions[index] = transition
+    this.#slots[slot] = index + 1
     this.size = index + 1
-    if (this.size * 2 > this.slots.length) this.rehash()
+    if (this.size * 2 > this.#slots.length) this.#rehash()
     return index
   }
 
   /** Records a cheaper path to a row. */
   setParent(index: number, parent: number, transition: number): void {
-    this.parents[index] = parent
-    this.transitions[index] = transition
+    this.#parents[index] = parent
+    this.#transitions[index] = transition
   }
 
   /** A view of a row in the table's own memory. Do not modify it. */
   row(index: number): Int32Array {
-    return this.cells.subarray(this.starts[index] as number, this.starts[index + 1] as number)
+    return this.#cells.subarray(this.#starts[index] as number, this.#starts[index + 1] as number)
   }
 
   /** The transitions that lead from the initial state to this row. */
   pathTo(index: number): readonly number[] {
     const path: number[] = []
-    for (let row = index; (this.parents[row] as number) >= 0; row = this.parents[row] as number)
-      path.push(this.transitions[row] as number)
+    for (let row = index; (this.#parents[row] as number) >= 0; row = this.#parents[row] as number)
+      path.push(this.#transitions[row] as number)
     return path.reverse()
   }
 
   get bytes(): number {
-    const { cells, starts, parents, transitions, slots } = this
+    const cells = this.#cells
+    const starts = this.#starts
+    const parents = this.#parents
+    const transitions = this.#transitions
+    const slots = this.#slots
     return [cells, starts, parents, transitions, slots].reduce((sum, array) => sum + array.byteLength, 0)
   }
 
-  private isSame(index: number, row: Int32Array, length: number): boolean {
-    const start = this.starts[index] as number
-    if ((this.starts[index + 1] as number) - start !== length) return false
-    for (let k = 0; k < length; k++) if (this.cells[start + k] !== row[k]) return false
+  #isSame(index: number, row: Int32Array, length: number): boolean {
+    const start = this.#starts[index] as number
+    if ((this.#starts[index + 1] as number) - start !== length) return false
+    for (let k = 0; k < length; k++) if (this.#cells[start + k] !== row[k]) return false
     return true
   }
 
-  private reserve(rows: number, cells: number): void {
-    if (cells > this.cells.length) this.cells = grow(this.cells, cells)
-    if (rows + 2 <= this.parents.length) return
-    this.starts = grow(this.starts, rows + 2)
-    this.parents = grow(this.parents, rows + 2)
-    this.transitions = grow(this.transitions, rows + 2)
+  #reserve(rows: number, cells: number): void {
+    if (cells > this.#cells.length) this.#cells = grow(this.#cells, cells)
+    if (rows + 2 <= this.#parents.length) return
+    this.#starts = grow(this.#starts, rows + 2)
+    this.#parents = grow(this.#parents, rows + 2)
+    this.#transitions = grow(this.#transitions, rows + 2)
   }
 
-  private rehash(): void {
-    this.slots = new Int32Array(this.slots.length * 2)
-    const mask = this.slots.length - 1
+  #rehash(): void {
+    this.#slots = new Int32Array(this.#slots.length * 2)
+    const mask = this.#slots.length - 1
     for (let index = 0; index < this.size; index++) {
       const row = this.row(index)
       let slot = hashOf(row, row.length) & mask
-      while (this.slots[slot] !== 0) slot = (slot + 1) & mask
-      this.slots[slot] = index + 1
+      while (this.#slots[slot] !== 0) slot = (slot + 1) & mask
+      this.#slots[slot] = index + 1
     }
   }
 }

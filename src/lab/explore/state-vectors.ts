@@ -57,15 +57,15 @@ export interface StateDelta {
 export class StateVectors {
   /** The buffer for the successor state, which every `write` overwrites. */
   next = new Int32Array(1024)
-  private readonly reactions: ReactionCache
-  private readonly isTimed: boolean
-  private readonly isFifo: readonly boolean[]
-  private readonly keepsMessages: boolean
-  private readonly spanUs: number
+  readonly #reactions: ReactionCache
+  readonly #isTimed: boolean
+  readonly #isFifo: readonly boolean[]
+  readonly #keepsMessages: boolean
+  readonly #spanUs: number
   /** The slot at which the first node's timers start. */
   readonly timersAt: number
-  private readonly nodesAt: number
-  private readonly nodes: number
+  readonly #nodesAt: number
+  readonly #nodes: number
 
   constructor(options: {
     readonly reactions: ReactionCache
@@ -80,33 +80,33 @@ export class StateVectors {
     /** The time from the search's start to the end of the run. A timer that takes longer never fires. */
     readonly spanUs: number
   }) {
-    this.reactions = options.reactions
-    this.isTimed = options.isTimed
-    this.isFifo = options.isFifo
-    this.keepsMessages = options.keepsMessages
-    this.spanUs = options.spanUs
-    this.nodesAt = FIRST_CLIENT_SLOT + options.clients
-    this.nodes = options.reactions.plans.length
-    this.timersAt = this.nodesAt + this.nodes
+    this.#reactions = options.reactions
+    this.#isTimed = options.isTimed
+    this.#isFifo = options.isFifo
+    this.#keepsMessages = options.keepsMessages
+    this.#spanUs = options.spanUs
+    this.#nodesAt = FIRST_CLIENT_SLOT + options.clients
+    this.#nodes = options.reactions.plans.length
+    this.timersAt = this.#nodesAt + this.#nodes
   }
 
   localStateId(state: Int32Array, node: number): number {
-    return state[this.nodesAt + node] as number
+    return state[this.#nodesAt + node] as number
   }
 
   isDown(state: Int32Array, node: number): boolean {
-    return this.reactions.localState(node, this.localStateId(state, node)).state === null
+    return this.#reactions.localState(node, this.localStateId(state, node)).state === null
   }
 
   timersOf(state: Int32Array, node: number): readonly string[] {
-    return this.reactions.localState(node, this.localStateId(state, node)).timers
+    return this.#reactions.localState(node, this.localStateId(state, node)).timers
   }
 
   /** The slot at which the messages in flight start. */
   messagesAt(state: Int32Array): number {
     let slot = this.timersAt
-    for (let node = 0; node < this.nodes; node++)
-      slot += 2 * this.reactions.timerCount(node, state[this.nodesAt + node] as number)
+    for (let node = 0; node < this.#nodes; node++)
+      slot += 2 * this.#reactions.timerCount(node, state[this.#nodesAt + node] as number)
     return slot
   }
 
@@ -114,16 +114,16 @@ export class StateVectors {
    * The sort key of a message. All messages of a FIFO link share a negative key, so they keep their order. Others sort
    * by id.
    */
-  private rank(message: number): number {
-    const { from, to } = this.reactions.messages.at(message)
-    const link = from * this.nodes + to
-    return this.isFifo[link] ? -1 - link : message
+  #rank(message: number): number {
+    const { from, to } = this.#reactions.messages.at(message)
+    const link = from * this.#nodes + to
+    return this.#isFifo[link] ? -1 - link : message
   }
 
   /** Whether the message in this slot is queued behind another one on a FIFO link. */
   isBehind(state: Int32Array, firstMessage: number, slot: number): boolean {
-    const rank = this.rank(state[slot] as number)
-    return rank < 0 && slot > firstMessage && this.rank(state[slot - 1] as number) === rank
+    const rank = this.#rank(state[slot] as number)
+    return rank < 0 && slot > firstMessage && this.#rank(state[slot - 1] as number) === rank
   }
 
   /** Builds a state vector from its leading slots and the messages in flight, which it puts in canonical order. */
@@ -131,7 +131,7 @@ export class StateVectors {
     this.next = new Int32Array(head.length + messages.length + 1024)
     this.next.set(head)
     let end = head.length
-    for (const message of messages) end = this.insert(message, head.length, end)
+    for (const message of messages) end = this.#insert(message, head.length, end)
     return this.next.slice(0, end)
   }
 
@@ -142,20 +142,21 @@ export class StateVectors {
   write(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
     const { node = -1, reaction, elapsedUs = 0, removeAt = -1 } = change
     if (state.length * 2 + 256 > this.next.length) this.next = new Int32Array(state.length * 4 + 256)
-    const { next, nodesAt, timersAt } = this
+    const { next, timersAt } = this
     for (let slot = 0; slot < timersAt; slot++) next[slot] = state[slot] as number
-    if (this.isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
+    if (this.#isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
     if (change.cut !== undefined) next[CUT_SLOT] = change.cut
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.faults ?? 0)
     if (change.requester !== undefined)
       // 2 for one more request, and 1 because the client now waits.
       next[FIRST_CLIENT_SLOT + change.requester] = (state[FIRST_CLIENT_SLOT + change.requester] as number) + 3
-    if (reaction !== undefined) next[nodesAt + node] = reaction.next
+    if (reaction !== undefined) next[this.#nodesAt + node] = reaction.next
     let to = timersAt
     let from = timersAt
-    for (let current = 0; current < this.nodes; current++) {
-      const count = this.reactions.timerCount(current, state[nodesAt + current] as number)
-      if (current === node && reaction !== undefined) to = this.writeTimers(reaction.timers, state, from, elapsedUs, to)
+    for (let current = 0; current < this.#nodes; current++) {
+      const count = this.#reactions.timerCount(current, state[this.#nodesAt + current] as number)
+      if (current === node && reaction !== undefined)
+        to = this.#writeTimers(reaction.timers, state, from, elapsedUs, to)
       else for (let k = 0; k < 2 * count; k++) next[to++] = remainingUs(state[from + k] as number, elapsedUs)
       from += 2 * count
     }
@@ -163,11 +164,11 @@ export class StateVectors {
     for (let slot = from; slot < state.length; slot++) if (slot !== removeAt) next[to++] = state[slot] as number
     if (reaction !== undefined)
       for (const message of reaction.sends)
-        if (isLost === null || !isLost(message)) to = this.insert(message, firstMessage, to)
+        if (isLost === null || !isLost(message)) to = this.#insert(message, firstMessage, to)
     return to
   }
 
-  private writeTimers(
+  #writeTimers(
     timers: readonly (number | TimerRange)[],
     state: Int32Array,
     from: number,
@@ -181,7 +182,7 @@ export class StateVectors {
         next[to++] = remainingUs(state[from + 2 * timer] as number, elapsedUs)
         next[to++] = remainingUs(state[from + 2 * timer + 1] as number, elapsedUs)
       } else {
-        const isNever = timer.minUs > this.spanUs
+        const isNever = timer.minUs > this.#spanUs
         next[to++] = isNever ? NEVER_US : timer.minUs
         next[to++] = isNever ? NEVER_US : timer.maxUs
       }
@@ -189,12 +190,12 @@ export class StateVectors {
     return to
   }
 
-  private insert(message: number, firstMessage: number, end: number): number {
+  #insert(message: number, firstMessage: number, end: number): number {
     const { next } = this
-    const rank = this.rank(message)
+    const rank = this.#rank(message)
     let slot = end
-    while (slot > firstMessage && this.rank(next[slot - 1] as number) > rank) slot--
-    if (this.keepsMessages && slot > firstMessage && next[slot - 1] === message) return end
+    while (slot > firstMessage && this.#rank(next[slot - 1] as number) > rank) slot--
+    if (this.#keepsMessages && slot > firstMessage && next[slot - 1] === message) return end
     for (let k = end; k > slot; k--) next[k] = next[k - 1] as number
     next[slot] = message
     return end + 1

@@ -51,13 +51,13 @@ export class Scanner {
     this.names = names
   }
 
-  private match(pattern: RegExp): string | undefined {
+  #match(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.at
     return pattern.exec(this.text)?.[0]
   }
 
   skipSpace(): void {
-    this.at += this.match(SPACE)?.length ?? 0
+    this.at += this.#match(SPACE)?.length ?? 0
   }
 
   /** Whether only white space is left. Reading it moves the cursor past any white space. */
@@ -90,7 +90,7 @@ export class Scanner {
 
   peekWord(): string | undefined {
     this.skipSpace()
-    return this.match(WORD)
+    return this.#match(WORD)
   }
 
   /** Consumes the next word if it equals `word`, and returns whether it did. */
@@ -117,7 +117,7 @@ export class Scanner {
   word(what: string): string {
     const found = this.peekWord()
     if (found === undefined) this.fail(`${what} is missing.`)
-    this.rejectProto(found, this.at)
+    this.#rejectProto(found, this.at)
     this.at += found.length
     return found
   }
@@ -139,7 +139,7 @@ export class Scanner {
   /** Consumes a decimal number. `what` names it in the error message. */
   number(what: string): number {
     this.skipSpace()
-    const found = this.match(/-?[0-9]+(?:\.[0-9]+)?/y)
+    const found = this.#match(/-?[0-9]+(?:\.[0-9]+)?/y)
     if (found === undefined) this.fail(`${what} must be a number.`)
     this.at += found.length
     return Number(found)
@@ -153,43 +153,43 @@ export class Scanner {
     this.skipSpace()
     const start = this.at
     const next = this.text[start]
-    if (next === '[' || next === '{') return this.structure(what)
-    const literal = this.match(STRING) ?? this.match(NUMBER)
+    if (next === '[' || next === '{') return this.#structure(what)
+    const literal = this.#match(STRING) ?? this.#match(NUMBER)
     if (literal !== undefined) {
       this.at += literal.length
-      return this.json(literal, start)
+      return this.#json(literal, start)
     }
     const word = this.word(what)
     return Object.hasOwn(LITERALS, word) ? (LITERALS[word] ?? null) : word
   }
 
-  private json(text: string, start: number): Json {
+  #json(text: string, start: number): Json {
     let value: Json
     try {
       value = JSON.parse(text) as Json
     } catch {
       return this.fail(`${text} is not a JSON value.`, start)
     }
-    this.rejectProto(value, start)
+    this.#rejectProto(value, start)
     return value
   }
 
-  private rejectProto(value: Json, at: number): void {
+  #rejectProto(value: Json, at: number): void {
     if (pathToProto(value) !== null) this.fail(reservedNameMessage(), at)
   }
 
   /** Consumes a JSON array or object. */
-  private structure(what: string): Json {
+  #structure(what: string): Json {
     const start = this.at
     let depth = 0
     while (this.at < this.text.length) {
-      const string = this.match(STRING)
+      const string = this.#match(STRING)
       const char = this.text[this.at]
       this.at += string?.length ?? 1
       if (string !== undefined) continue
       if (char === '[' || char === '{') depth++
       if (char === ']' || char === '}') depth--
-      if (depth === 0) return this.json(this.text.slice(start, this.at), start)
+      if (depth === 0) return this.#json(this.text.slice(start, this.at), start)
     }
     return this.fail(`${what} has a bracket that is never closed.`, start)
   }

@@ -40,7 +40,7 @@ export class RunView implements ConditionContext {
   protected readonly run: RunState
   /** The events that the creator of this view has retained, oldest first. It may be empty, or only the latest ones. */
   readonly trace: readonly TraceEvent[]
-  private cache: {
+  #cache: {
     messagesInFlight?: readonly InFlightMessage[]
     inFlight?: number
     findings?: readonly Finding[]
@@ -189,16 +189,16 @@ export class RunView implements ConditionContext {
   }
   /** The messages in flight in order of arrival, followed by those that are held back. */
   get messagesInFlight(): readonly InFlightMessage[] {
-    this.cache.messagesInFlight ??= messagesInFlight(this.run.world)
-    return this.cache.messagesInFlight
+    this.#cache.messagesInFlight ??= messagesInFlight(this.run.world)
+    return this.#cache.messagesInFlight
   }
   // How many messages other than heartbeats are in flight between servers. Unlike `messagesInFlight`, it ignores those
   // to or from clients.
   get inFlight(): number {
-    this.cache.inFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
+    this.#cache.inFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
     })
-    return this.cache.inFlight
+    return this.#cache.inFlight
   }
 
   get history(): History {
@@ -215,10 +215,10 @@ export class RunView implements ConditionContext {
   }
   /** All findings so far, earliest first. */
   get findings(): readonly Finding[] {
-    this.cache.findings ??= this.run.setup.detectors
+    this.#cache.findings ??= this.run.setup.detectors
       .flatMap((detector, index) => detector.report(this.run.detectorStates[index], this))
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
-    return this.cache.findings
+    return this.#cache.findings
   }
   /** Counts of the operations' outcomes, such as how many acknowledged writes were kept and how many were lost. */
   get scoreboard(): Scoreboard {
@@ -226,8 +226,8 @@ export class RunView implements ConditionContext {
   }
   /** The story of the run, including the checkers' findings. */
   get story(): readonly StoryLine[] {
-    this.cache.story ??= storyLinesOfRun(this.run, this.findings)
-    return this.cache.story
+    this.#cache.story ??= storyLinesOfRun(this.run, this.findings)
+    return this.#cache.story
   }
   /** The goals reached so far, by id. */
   get goals(): { readonly [goal: string]: GoalReached } {

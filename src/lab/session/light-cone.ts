@@ -28,11 +28,11 @@ const sendIndexOf = ({ cause }: TraceEvent): number | null =>
  */
 class SilenceTracker {
   /** The index of the event that last cut each directed link. */
-  private readonly cuts = new Map<string, number>()
+  readonly #cuts = new Map<string, number>()
   /** For each node that is down or paused, the index of the event that stopped it. */
-  private readonly down = new Map<NodeId, number>()
+  readonly #down = new Map<NodeId, number>()
   /** For each node, the indexes of the events that lost a message to it since its last timer fired. */
-  private readonly missed = new Map<NodeId, number[]>()
+  readonly #missed = new Map<NodeId, number[]>()
 
   /**
    * Records an event, and returns the indexes of the earlier events that may have caused it by silence. For a timer,
@@ -42,19 +42,19 @@ class SilenceTracker {
   causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
     if (cause.type === 'timer') {
-      causes.push(...(this.missed.get(cause.node) ?? []), ...this.down.values())
-      this.missed.delete(cause.node)
+      causes.push(...(this.#missed.get(cause.node) ?? []), ...this.#down.values())
+      this.#missed.delete(cause.node)
     }
     if (cause.type === 'act' && cause.kind === 'cut')
-      for (const link of cause.links) this.cuts.set(link.join('>'), index)
+      for (const link of cause.links) this.#cuts.set(link.join('>'), index)
     for (const effect of effects) {
-      if (effect.type === 'status' && effect.status === 'up') this.down.delete(effect.node)
-      else if (effect.type === 'status') this.down.set(effect.node, index)
+      if (effect.type === 'status' && effect.status === 'up') this.#down.delete(effect.node)
+      else if (effect.type === 'status') this.#down.set(effect.node, index)
       if (effect.type !== 'lost') continue
       const { from, to, sentAt } = effect.message
-      const fault = effect.reason === 'cut' ? this.cuts.get(`${from}>${to}`) : this.down.get(to)
+      const fault = effect.reason === 'cut' ? this.#cuts.get(`${from}>${to}`) : this.#down.get(to)
       causes.push(sentAt, ...(fault === undefined ? [] : [fault]))
-      this.missed.set(to, [...(this.missed.get(to) ?? []), index])
+      this.#missed.set(to, [...(this.#missed.get(to) ?? []), index])
     }
     return causes.filter(causeIndex => causeIndex < index)
   }

@@ -48,13 +48,13 @@ import { formatRunCode } from './run-code.ts'
  * the knobs and the commands determine the run, and the cursor marks how far it has been played.
  */
 export class Session extends RunView {
-  private readonly recording: RunRecording
-  private readonly tree: CommandTree
+  readonly #recording: RunRecording
+  readonly #tree: CommandTree
 
   private constructor(recording: RunRecording, tree: CommandTree) {
     super(recording.run, recording.events)
-    this.recording = recording
-    this.tree = tree
+    this.#recording = recording
+    this.#tree = tree
   }
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
@@ -62,8 +62,8 @@ export class Session extends RunView {
     return new Session(startRunRecording(startRun(lab, choice, { narrating: true })), EMPTY_COMMAND_TREE)
   }
 
-  private goTo(target: SeekTarget, tree: CommandTree = this.tree): Session {
-    return new Session(seekRecording(this.recording, commandsUpTo(tree.last), target), tree)
+  #goTo(target: SeekTarget, tree: CommandTree = this.#tree): Session {
+    return new Session(seekRecording(this.#recording, commandsUpTo(tree.last), target), tree)
   }
 
   /**
@@ -92,7 +92,7 @@ export class Session extends RunView {
 
   /** Moves the cursor to just after the first `to.index` events, or to the time `to.us`. */
   seek(to: { readonly index: number } | { readonly us: number }): Session {
-    return this.goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.index })
+    return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.index })
   }
 
   /**
@@ -106,7 +106,7 @@ export class Session extends RunView {
     const { events = Number.POSITIVE_INFINITY, isAt = () => false } = stop
     const shouldStop = (run: RunState): boolean =>
       run.world.nextIndex > this.index && run.event !== null && isAt(run.event, new RunView(run))
-    return this.goTo({ us, index: this.index + events, shouldStop })
+    return this.#goTo({ us, index: this.index + events, shouldStop })
   }
 
   /**
@@ -116,9 +116,9 @@ export class Session extends RunView {
   command({ do: action, when }: ScheduledCommand): Session {
     const { nowUs, index } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
-    const previous = this.recording.lastIssued
+    const previous = this.#recording.lastIssued
     const tree = issueCommand({ command, atUs: nowUs, atIndex: index, previous })
-    return this.goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, tree)
+    return this.#goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, tree)
   }
 
   /** Presses one of the lab's keys, or the key of a knob that can change during a run. */
@@ -128,17 +128,17 @@ export class Session extends RunView {
 
   /** Removes the last command, and replays the run to the cursor's time without it. */
   undo(): Session {
-    return this.goTo({ us: this.nowUs }, undoCommand(this.tree))
+    return this.#goTo({ us: this.nowUs }, undoCommand(this.#tree))
   }
   /** Restores the command that was last undone, and replays the run to the cursor's time with it. */
   redo(): Session {
-    return this.goTo({ us: this.nowUs }, redoCommand(this.tree))
+    return this.#goTo({ us: this.nowUs }, redoCommand(this.#tree))
   }
   get canUndo(): boolean {
-    return this.tree.last !== null
+    return this.#tree.last !== null
   }
   get canRedo(): boolean {
-    return this.tree.undone.length > 0
+    return this.#tree.undone.length > 0
   }
 
   /**
@@ -159,7 +159,7 @@ export class Session extends RunView {
    * with, then those that the learner issued. The lab's own script is not included.
    */
   get commands(): readonly ScheduledCommand[] {
-    return [...this.run.setup.commands, ...commandsUpTo(this.tree.last).map(({ command }) => command)]
+    return [...this.run.setup.commands, ...commandsUpTo(this.#tree.last).map(({ command }) => command)]
   }
 
   /**

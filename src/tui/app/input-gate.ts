@@ -10,10 +10,10 @@ import type { KeyAction } from '../keymap.ts'
  */
 export class InputGate {
   phase: 'loading' | 'opening' | 'open' | 'changing-page' = 'loading'
-  private resolveFirstFrame = (): void => {}
+  #resolveFirstFrame = (): void => {}
   /** Resolves once the first frame has been drawn. */
   readonly firstFrame = new Promise<void>(resolve => {
-    this.resolveFirstFrame = resolve
+    this.#resolveFirstFrame = resolve
   })
 
   /**
@@ -29,7 +29,7 @@ export class InputGate {
       this.phase = 'open'
     }
     draw()
-    this.resolveFirstFrame()
+    this.#resolveFirstFrame()
   }
 
   /**
