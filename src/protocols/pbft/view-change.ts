@@ -193,6 +193,7 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, out: PbftOu
       (proposal, i) =>
         proposal.signer === signed.signer &&
         out.verify(proposal) &&
+        proposal.payload.is === 'pre-prepare' &&
         proposal.payload.view === payload.view &&
         proposal.payload.n === expected[i]?.n &&
         proposal.payload.value === requestDigest(expected[i].request),

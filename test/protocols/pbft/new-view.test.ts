@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { nodeId } from '../../../src/kernel/ids.ts'
+import type { Json } from '../../../src/kernel/json.ts'
+import type { Signed } from '../../../src/kernel/signature.ts'
+import type { NewView } from '../../../src/protocols/pbft/messages.ts'
+import { bootPbft, type PbftDisk, type PbftOutbox } from '../../../src/protocols/pbft/state.ts'
+import { receiveNewView } from '../../../src/protocols/pbft/view-change.ts'
+import { signPayload, verifySignature } from '../../../src/sim/seal.ts'
+import { Laboratory } from '../../support/laboratory.ts'
+import { setupOf } from './pbft-runs.ts'
+
+const SEED = 1
+
+/** The announcement of view 1 by n2, from a run in which a write has prepared in view 0. */
+const honestNewView = (): NewView => {
+  const run = new Laboratory(setupOf({}, { seed: SEED }))
+  run.ask('alice', 'write', 'x', 1)
+  run.run(100).crash('n1').ask('alice', 'write', 'x', 2)
+  run.runUntil(() => run.notes('enters the view').length > 0)
+  return (run.world.nodes.n2!.state!.disk as unknown as PbftDisk).newView!.payload
+}
+
+test.each([
+  ['pre-prepare', 1],
+  ['prepare', 0],
+  ['commit', 0],
+])('a backup that gets a new view whose proposal is signed as a %s is then in view %i', (is, view) => {
+  const sign = <P extends Json>(payload: P): Signed<P> => signPayload(SEED, nodeId('n2'), payload)
+  const honest = honestNewView()
+  const proposals = honest.proposals.map(({ payload }) => sign({ ...payload, is }))
+  expect(proposals).toHaveLength(1)
+  const backup = bootPbft(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
+  const out = { verify: (signed: Signed<Json>) => verifySignature(SEED, signed), cancelTimer() {}, note() {} }
+  receiveNewView(backup, sign({ ...honest, proposals }) as Signed<NewView>, out as unknown as PbftOutbox)
+  expect(backup.disk.view).toBe(view)
+})
