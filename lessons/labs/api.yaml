@@ -76,6 +76,12 @@ knobs:
     values:
       shop: { label: the shop }
       edge: { label: the edge, set: { alice.servers: [edge], bob.servers: [edge] } }
+  invalidate: # It starts off, because released run codes must keep their histories.
+    key: g
+    label: a write through the edge
+    values:
+      off: { label: leaves its copy, set: { edge.invalidate: false } }
+      on: { label: invalidates it }
   line:
     key: n
     label: connections

@@ -88,6 +88,8 @@ type Page = {
   inFlight: number
   value: Json
   version: number
+  /** The version made by this client's latest write during the fetch, or 0. An older page must not be cached. */
+  minVersion: number
   servedBy: NodeId | null
 }
 type CachedPage = { value: Json; version: number; atUs: number }
@@ -123,15 +125,21 @@ const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: nu
   out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.readsUntilNs / 1000) - now)))
 }
 
+/** After its own write, the client must not reuse an older version of the page (RFC 9111, section 4.4). */
+const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
+  delete cache[key]
+  for (const page of Object.values(open)) if (page.key === key) page.minVersion = Math.max(page.minVersion, version)
+}
+
 const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): void => {
   const page = memory.open[op]
   if (page === undefined) return
   delete memory.open[op]
   const { kind, key, value, version, servedBy } = page
-  if (kind === 'write') delete memory.cache[key]
+  const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
+  if (kind === 'write') invalidate(memory, key, version)
   // Serving a page from the cache does not renew its freshness.
-  else if (page.calls > 0 && (memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta))
-    memory.cache[key] = { value, version, atUs: now }
+  else if (usesCache && page.calls > 0 && version >= page.minVersion) memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
   out.complete(op as RequestId, { outcome: 'ok', output, ...(servedBy === null ? {} : { servedBy }) })
 }
@@ -223,6 +231,7 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
     inFlight: 0,
     value: cached?.value ?? null,
     version: cached?.version ?? 0,
+    minVersion: 0,
     servedBy: null,
   }
   memory.open[op] = page
@@ -320,7 +329,7 @@ const view = ({ memory }: ApiClientState): NodeView => {
 /** A client that fetches pages of items from `apiServer` or `edgeCache`, in many calls or few. */
 export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, Partial<ApiClientConfig>> = {
   name: 'api-client',
-  revision: 1,
+  revision: 2,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {

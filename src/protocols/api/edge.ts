@@ -2,8 +2,9 @@
  * A cache between clients and an API (`api.ts`), like a CDN edge or a reverse proxy. It reuses a reply for `ttlMs` (RFC
  * 9111's freshness lifetime), and replies 304 itself if the client already has the cached version. When a reply has
  * expired, it revalidates the page with the API (RFC 9111, section 4.3). Requests for something that is already being
- * fetched wait for that one reply (request collapsing, as in Go's singleflight). Writes pass through, and invalidate
- * nothing, not even in the edge that forwards them.
+ * fetched wait for that one reply (request collapsing, as in Go's singleflight). A write that passes through and
+ * succeeds invalidates the page in this edge (RFC 9111, section 4.4). The edge does not hear of writes that take another
+ * way to the API.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -11,26 +12,33 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const edgeOptions = defineOptions({
   origin: textOption<NodeId | ''>({ default: '', doc: 'The origin that it calls on a cache miss.' }),
   ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long it serves a response from its cache.' }),
+  invalidate: booleanOption({
+    default: true,
+    doc: 'After a write through it, it revalidates its copies of that page, as HTTP requires.',
+  }),
   headBytes: numberOption({ integer: true, min: 0, default: 500, doc: "The size of a response's headers, in bytes." }),
 })
 
 type EdgeConfig = ConfigOf<typeof edgeOptions>
 
-type CacheEntry = { readonly reply: ApiReply; atUs: number }
+/** An invalid entry must be revalidated whatever its age. It is kept because the origin may still reply 304. */
+type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
 type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
+/** A request to the origin. If a write has overtaken it, its reply may be old, and goes only to those already waiting. */
+type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; isOvertaken: boolean }
 
 type EdgeMemory = {
   config: EdgeConfig
   /** Cached replies, keyed by the request's parameters. */
   cache: { [cacheKey: string]: CacheEntry }
   /** For each request to the origin, the clients that wait for its reply. */
-  fetching: { [id: string]: { readonly cacheKey: string; readonly waiting: Waiter[] } }
+  fetching: { [id: string]: Fetch }
   // How many requests have been sent to the origin.
   originRequests: number
   hits: number
@@ -56,14 +64,16 @@ const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeM
 const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, out: Out): void => {
   const { config, fetching, cache } = memory
   if (config.origin === '') return
-  const pending = Object.values(fetching).find(candidate => candidate.cacheKey === cacheKey && cacheKey !== '')
+  const pending = Object.values(fetching).find(
+    candidate => candidate.cacheKey === cacheKey && cacheKey !== '' && !candidate.isOvertaken,
+  )
   if (pending !== undefined) {
     pending.waiting.push(waiter)
     return
   }
   memory.originRequests += 1
   const id = `edge/${memory.originRequests}`
-  fetching[id] = { cacheKey, waiting: [waiter] }
+  fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
   const old = cacheKey === '' ? undefined : cache[cacheKey]
   // The edge's own connection to the origin counts as already open (not `cold`), and the edge does not accept deltas.
   const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
@@ -80,7 +90,7 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: n
   }
   const cacheKey = cacheKeyOf(request)
   const cached = memory.cache[cacheKey]
-  if (cached !== undefined && now - cached.atUs < memory.config.ttlMs * 1000) {
+  if (cached !== undefined && !cached.isInvalid && now - cached.atUs < memory.config.ttlMs * 1000) {
     memory.hits += 1
     sendReply(cached.reply, { from, request }, memory, out)
     return
@@ -89,15 +99,22 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: n
   fetchFromOrigin(memory, cacheKey, { from, request }, out)
 }
 
+/** Invalidates every range and format of the page `key`, whether it is cached or still being fetched. */
+const invalidate = ({ cache, fetching }: EdgeMemory, key: string): void => {
+  for (const entry of Object.values(cache)) if (entry.reply.key === key) entry.isInvalid = true
+  for (const pending of Object.values(fetching)) if (pending.waiting[0]?.request.key === key) pending.isOvertaken = true
+}
+
 const onReply = (memory: EdgeMemory, reply: ApiReply, now: number, out: Out): void => {
   const fetched = memory.fetching[reply.id]
   if (fetched === undefined) return
-  const { cacheKey, waiting } = fetched
+  const { cacheKey, waiting, isOvertaken } = fetched
   delete memory.fetching[reply.id]
   const old = memory.cache[cacheKey]
-  if (reply.status === 304 && old !== undefined) old.atUs = now
-  else if (reply.status === 200 && cacheKey !== '') memory.cache[cacheKey] = { reply: { ...reply }, atUs: now }
   const fullReply = reply.status === 304 && old !== undefined ? old.reply : reply
+  if (reply.status === 204 && memory.config.invalidate) invalidate(memory, reply.key)
+  if (fullReply.status === 200 && !isOvertaken)
+    memory.cache[cacheKey] = { reply: { ...fullReply }, atUs: now, isInvalid: false }
   for (const waiter of waiting) sendReply(fullReply, waiter, memory, out)
 }
 
@@ -154,7 +171,7 @@ const view = ({ memory }: EdgeState): NodeView => ({
 /** A cache between clients and an API, like a CDN edge. */
 export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, Partial<EdgeConfig>> = {
   name: 'edge',
-  revision: 1,
+  revision: 2,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {

@@ -14,7 +14,7 @@ export const serviceOptions = defineOptions({
   cacheMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How long it caches the answer to a read, like a DNS resolver; 0 for no cache.',
+    doc: 'How long it caches the answer to a read, like a DNS resolver, which no write invalidates; 0 for no cache.',
   }),
   byKey: booleanOption({
     default: false,

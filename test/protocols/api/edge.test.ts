@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
+import type { ApiReply, ApiRequest } from '../../../src/protocols/api/messages.ts'
+import { bench } from '../../support/driver.ts'
 import type { Laboratory } from '../../support/laboratory.ts'
 import { bytesTo, load, replies, shop } from './api-lab.ts'
 
@@ -59,5 +62,70 @@ describe('an edge', () => {
     const op = lab.ask('app', 'write', 'page', 'mine')
     lab.run(40)
     expect([lab.result(op), lab.value('store', 'page')]).toEqual(['ok', 'mine'])
+  })
+})
+
+describe('a write that passes through a cache (RFC 9111, section 4.4)', () => {
+  const resultOf = (lab: Laboratory, ...request: Parameters<Laboratory['ask']>): string => {
+    const op = lab.ask(...request)
+    return lab.run(40).result(op)
+  }
+
+  test('invalidates every cached form of its page in an edge, and no other page', () => {
+    const lab = withEdge({}, { gzip: true })
+    const readAll = (): string[] => [
+      resultOf(lab, 'app', 'read', 'page'),
+      resultOf(lab, 'carol', 'read', 'page'),
+      resultOf(lab, 'carol', 'read', 'other'),
+    ]
+    readAll()
+    resultOf(lab, 'app', 'write', 'page', 'new')
+    expect([...readAll(), ...readAll()]).toEqual(['ok "new"', 'ok "new"', 'ok', 'ok "new"', 'ok "new"', 'ok'])
+    // Three first reads, the write, and the two forms of the page once more.
+    expect(replies(lab)).toHaveLength(6)
+  })
+
+  test('leaves the copy alone without the option invalidate', () => {
+    const lab = withEdge({ invalidate: false })
+    load(lab)
+    resultOf(lab, 'app', 'write', 'page', 'new')
+    expect(resultOf(lab, 'app', 'read', 'page')).toBe('ok')
+  })
+
+  const [app, store] = [nodeId('app'), nodeId('store')]
+  const replyTo = ({ id, op, key, kind }: ApiRequest, version: number): ApiReply => ({
+    ...{ t: 'reply', id, op, key, version, count: 1, bytes: 0, readNs: 0 },
+    ...(kind === 'write' ? { status: 204, value: null } : { status: 200, value: version }),
+  })
+
+  test('keeps an edge from sharing or caching the reply to a read that it has overtaken', () => {
+    const edge = bench(edgeCache, nodeId('edge'), [], { origin: store })
+    const ask = (n: number, kind: ApiRequest['kind']) =>
+      edge.receive(app, {
+        ...{ t: 'ask', id: `${n}`, op: requestId(app, n), kind, key: 'page', input: null, from: 0, count: 1 },
+        ...{ fields: [], format: 'json', gzip: false, have: null, delta: false, cold: false, bytes: 0 },
+      }).sent[0]?.message as ApiRequest
+    const slowRead = ask(1, 'read')
+    edge.receive(store, replyTo(ask(2, 'write'), 1))
+    const laterRead = ask(3, 'read')
+    expect(laterRead).toMatchObject({ t: 'ask' })
+    edge.receive(store, replyTo(laterRead, 1))
+    expect(edge.receive(store, replyTo(slowRead, 0)).sent).toMatchObject([{ message: { op: 'app#1', value: 0 } }])
+    expect(ask(4, 'read')).toMatchObject({ t: 'reply', value: 1 })
+  })
+
+  test('keeps a client from caching the reply to a read that it has overtaken', () => {
+    const client = bench(apiClient, app, [], { servers: [store], cacheMs: 1000 })
+    const ask = (n: number, kind: ApiRequest['kind']) =>
+      client.feed({ type: 'request', request: { id: requestId(app, n), kind, key: 'page', input: null } }).sent[0]
+        ?.message as ApiRequest
+    const finish = (request: ApiRequest, version: number): void => {
+      client.receive(store, replyTo(request, version))
+      client.fire(`read:${request.op}`)
+    }
+    const slowRead = ask(1, 'read')
+    finish(ask(2, 'write'), 1)
+    finish(slowRead, 0)
+    expect(ask(3, 'read')).toMatchObject({ t: 'ask' })
   })
 })
