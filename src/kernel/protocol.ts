@@ -152,6 +152,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
   ignoresClock?(config: Partial<Config>): boolean
+  /** Whether it confirms only what is durable on a slow disk, without needing an option `awaitSync` for that. */
+  readonly alwaysAwaitsSync?: true
   /**
    * The story's sentence for each of this protocol's notes, keyed by the note's text: `{node} leads`. A lab may
    * override these. A note for which neither has a sentence is left out of the story.

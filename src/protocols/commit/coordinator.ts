@@ -128,14 +128,24 @@ const receiveAck = ({ disk }: CoordinatorState, from: NodeId, op: RequestId, out
   out.sync()
 }
 
+/**
+ * Presumed abort: a transaction that is neither being voted on nor recorded as decided has aborted. The abort is
+ * recorded, because a retry of the client's call has the same id and must not commit while this answer is in flight.
+ */
+const answerInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
+  if (memory.ballots[op] !== undefined) return
+  if (disk.decisions[op] === undefined) {
+    disk.decisions[op] = { commits: false, unacknowledged: [] }
+    out.sync()
+  }
+  out.send(from, { t: 'outcome', op, commits: disk.decisions[op].commits })
+}
+
 const receive = (state: CoordinatorState, from: NodeId, m: CommitMessage, out: Out): void => {
-  const { disk, memory } = state
   if (m.t === 'call') startTransaction(state, from, m, out)
   else if (m.t === 'vote') receiveVote(state, from, m.op, m.yes, out)
   else if (m.t === 'done') receiveAck(state, from, m.op, out)
-  else if (m.t === 'ask' && memory.ballots[m.op] === undefined)
-    // Presumed abort: a transaction that is neither being voted on nor recorded as decided has aborted.
-    out.send(from, { t: 'outcome', op: m.op, commits: disk.decisions[m.op]?.commits ?? false })
+  else if (m.t === 'ask') answerInquiry(state, from, m.op, out)
 }
 
 const on = (
@@ -187,7 +197,7 @@ export const commitCoordinator: Protocol<
   Partial<CoordinatorConfig>
 > = {
   name: 'commit-coordinator',
-  revision: 1,
+  revision: 2,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { decisions: {} },
     memory: { self, config: commitCoordinatorOptions.withDefaults(config), ballots: {} },

@@ -36,9 +36,13 @@ type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
 
 /**
  * The participant's data, and the transactions on which it has voted yes without yet learning the decision. Each of
- * those locks its key.
+ * those locks its key. `committed` holds the transactions that it has carried out, so that a duplicate of a prepare
+ * cannot make it do one twice.
  */
-export type ParticipantDisk = UnreplicatedStore & { prepared: { [op: string]: PreparedTransaction } }
+export type ParticipantDisk = UnreplicatedStore & {
+  prepared: { [op: string]: PreparedTransaction }
+  committed: { [op: string]: true }
+}
 type PendingRead = { readonly from: NodeId; readonly call: Call }
 export type ParticipantMemory = { readonly self: NodeId; config: ParticipantConfig; blockedReads: PendingRead[] }
 /** `ask:<op>` asks the coordinator for the decision on a prepared transaction. */
@@ -52,9 +56,9 @@ const isLocked = ({ disk }: ParticipantState, key: string): boolean =>
 const prepare = (state: ParticipantState, coordinator: NodeId, work: TransactionWork, out: Out): void => {
   const { disk, memory } = state
   const { op, key } = work
-  const isPrepared = disk.prepared[op] !== undefined
-  const yes = isPrepared || (!memory.config.refuses && !isLocked(state, key))
-  if (yes && !isPrepared) {
+  const hasPromised = disk.prepared[op] !== undefined || disk.committed[op] !== undefined
+  const yes = hasPromised || (!memory.config.refuses && !isLocked(state, key))
+  if (yes && !hasPromised) {
     disk.prepared[op] = { work, coordinator }
     out.sync()
     out.note('promises', { op })
@@ -70,7 +74,10 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
   if (transaction === undefined) return
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
-  if (commits) executeUnreplicated(disk, transaction.work, out)
+  if (commits) {
+    executeUnreplicated(disk, transaction.work, out)
+    disk.committed[op] = true
+  }
   out.sync()
   out.note('decided', { about: op, value: commits ? 'commit' : 'abort' })
   const unblocked = memory.blockedReads.filter(({ call }) => !isLocked(state, call.key))
@@ -146,9 +153,9 @@ export const commitParticipant: Protocol<
   Partial<ParticipantConfig>
 > = {
   name: 'commit-participant',
-  revision: 2,
+  revision: 3,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { applied: 0, values: {}, prepared: {} },
+    disk: disk ?? { applied: 0, values: {}, prepared: {}, committed: {} },
     memory: { self, config: commitParticipantOptions.withDefaults(config), blockedReads: [] },
   }),
   on,

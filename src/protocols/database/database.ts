@@ -79,6 +79,11 @@ type Disk = {
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the database that committed them. */
   entries: { [database: string]: readonly TransactionEntry[] }
+  /**
+   * The operations that have unlocked their keys. A `lock` that arrives after its `unlock` must be ignored, even after a
+   * restart, because nobody would unlock it again. No reply depends on this, so it can wait for the next sync.
+   */
+  unlocked: { [op: string]: true }
 }
 type Memory = {
   readonly self: NodeId
@@ -214,6 +219,16 @@ const changeLocks = (state: Node, locks: readonly LockRequest[], out: Out): void
   state.memory.locks = locks
 }
 
+const lock = (state: Node, from: NodeId, { op, keys }: MessageOf<'lock'>, out: Out): void => {
+  if (!state.disk.unlocked[op]) changeLocks(state, [...state.memory.locks, { op, client: from, keys }], out)
+}
+
+const unlock = (state: Node, op: RequestId, out: Out): void => {
+  state.disk.unlocked[op] = true
+  const remaining = state.memory.locks.filter(request => request.op !== op)
+  changeLocks(state, remaining, out)
+}
+
 // Replication between databases.
 
 /**
@@ -298,16 +313,12 @@ const onStart = (state: Node, restarted: boolean, now: number, out: Out): void =
 }
 
 const receive = (state: Node, from: NodeId, m: DatabaseMessage, now: number, out: Out): void => {
-  const { locks } = state.memory
   if (m.t === 'read') read(state, from, m, out)
   else if (m.t === 'commit') commit(state, from, m, now, out)
   else if (m.t === 'entries') receiveEntries(state, from, m, now, out)
   else if (m.t === 'known') receiveKnown(state, from, m, out)
-  else if (m.t === 'lock') changeLocks(state, [...locks, { op: m.op, client: from, keys: m.keys }], out)
-  else if (m.t === 'unlock') {
-    const remaining = locks.filter(({ op }) => op !== m.op)
-    changeLocks(state, remaining, out)
-  }
+  else if (m.t === 'lock') lock(state, from, m, out)
+  else if (m.t === 'unlock') unlock(state, m.op, out)
 }
 
 const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Config>>, out: Out): void => {
@@ -357,9 +368,10 @@ const view = (state: Node): NodeView => {
  */
 export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<Config>> = {
   name: 'database',
-  revision: 2,
+  revision: 3,
+  alwaysAwaitsSync: true,
   boot: (self, peers, disk, config) => ({
-    disk: disk ?? { name: self, isInitialised: false, commits: 0, versions: {}, entries: {} },
+    disk: disk ?? { name: self, isInitialised: false, commits: 0, versions: {}, entries: {}, unlocked: {} },
     memory: {
       self,
       peers,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../src/check/sliced-work.ts'
+import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { explore } from '../../../src/lab/explore/explore.ts'
 import { searchRequestsOf } from '../../../src/lab/explore/requests.ts'
@@ -7,6 +8,7 @@ import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { commitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
 import { commitParticipant } from '../../../src/protocols/commit/participant.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
+import { bench } from '../../support/driver.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
 /** Alice asks the agency for a trip, which takes a flight and a hotel. */
@@ -104,5 +106,33 @@ describe('two-phase commit', () => {
     )
     expect(result).toMatchObject({ found: null, complete: true })
     expect(result.states).toBeGreaterThan(500)
+  })
+})
+
+describe('a late message', () => {
+  const [agency, hotel, alice] = [nodeId('agency'), nodeId('hotel'), nodeId('alice')]
+  const work = { op: requestId(alice, 1), kind: 'add', key: 'nights', input: 1 } as const
+
+  test('a prepare that arrives again after the commit neither locks the key nor repeats the work', () => {
+    const participant = bench(commitParticipant, hotel, [], {})
+    participant.receive(agency, { t: 'prepare', work })
+    participant.receive(agency, { t: 'outcome', op: work.op, commits: true })
+    participant.restart()
+    participant.receive(agency, { t: 'prepare', work })
+    expect(commitParticipant.view(participant.state).facts).toContainEqual({ label: 'lock', value: 'unlocked' })
+    participant.receive(agency, { t: 'outcome', op: work.op, commits: true })
+    expect(commitParticipant.view(participant.state).values.nights?.value).toBe(1)
+  })
+
+  test('a call that arrives again cannot commit what a participant was told had aborted', () => {
+    const coordinator = bench(commitCoordinator, agency, [], { participants: [hotel] })
+    const call = { t: 'call', ...work, attempt: 1, session: null } as const
+    coordinator.receive(alice, call)
+    coordinator.restart()
+    expect(coordinator.receive(hotel, { t: 'ask', op: work.op }).sent).toMatchObject([{ message: { commits: false } }])
+    coordinator.restart()
+    expect(coordinator.receive(alice, call).sent).toMatchObject([
+      { to: alice, message: { result: { outcome: 'fail' } } },
+    ])
   })
 })

@@ -2,9 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../src/check/linearizable.ts'
 import { objectModels } from '../../../src/check/model.ts'
 import { transactionAccessesOf } from '../../../src/check/transaction.ts'
+import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import { database } from '../../../src/protocols/database/database.ts'
 import { databaseClient } from '../../../src/protocols/database/database-client.ts'
+import { bench } from '../../support/driver.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 type Isolation = 'read-committed' | 'snapshot' | 'serializable'
@@ -261,5 +263,35 @@ describe('locks', () => {
     run.dropNext(({ info }) => info.label === 'locked').run(500)
     run.ask('bob', 'add', 'account', 5)
     expect(run.run(500).value('n1', 'account')).toBe(105)
+  })
+
+  test.each(
+    [
+      ['lock', 'unlock', 'lock'],
+      ['unlock', 'lock'],
+      ['lock', 'unlock', 'restart', 'lock'],
+    ].map(steps => ({ steps })),
+  )('the keys are free after $steps of one transaction', ({ steps }) => {
+    const [alice, bob] = [nodeId('alice'), nodeId('bob')]
+    const node = bench(database, nodeId('n1'), [], {})
+    for (const step of steps) {
+      if (step === 'restart') node.restart()
+      else if (step === 'lock') node.receive(alice, { t: 'lock', op: requestId(alice, 1), keys: ['a'] })
+      else node.receive(alice, { t: 'unlock', op: requestId(alice, 1) })
+    }
+    const { notes } = node.receive(bob, { t: 'lock', op: requestId(bob, 1), keys: ['a'] })
+    expect(notes).toEqual([{ text: 'grants the lock', data: { op: 'bob#1' } }])
+  })
+
+  test('every client gets its turn on a network that duplicates and reorders', () => {
+    for (const seed of seeds) {
+      const network = { latencyMs: 2, duplicate: 0.5, reorder: 0.3, reorderMs: 100 }
+      const run = lab({}, { locks: true }, { seed, network })
+      for (const who of ['alice', 'bob', 'alice', 'bob']) {
+        run.ask(who, 'add', 'account', 1)
+        run.run(1000)
+      }
+      expect(run.value('n1', 'account'), `seed ${seed}`).toBe(104)
+    }
   })
 })
