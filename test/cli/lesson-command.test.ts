@@ -188,3 +188,35 @@ describe('lesson check', () => {
     })
   })
 })
+
+describe('lesson check on a slow disk', () => {
+  const checkLab = async (store: string) => {
+    await lesson('new', 'my-track/first-steps')
+    mkdirSync(join(folder, 'labs'))
+    const lab = `title: Slow\nabout: A slow disk.\nnodes: { n1..n3: { role: store, syncMs: 5 } }\nroles: { store: ${store} }\n`
+    writeFileSync(join(folder, 'labs', 'slow.yaml'), lab)
+    return lesson('check')
+  }
+
+  test.each([
+    ['{ protocol: raft, config: { awaitSync: false } }', 'raft', 'remove "awaitSync: false"'],
+    ['{ protocol: lock-service }', 'lock-service', 'remove syncMs'],
+  ])('warns about %s, and still passes', async (store, protocol, remedy) => {
+    expect(await checkLab(store)).toMatchObject({
+      exit: 0,
+      err: `netsplit: DIR/labs/slow.yaml: warning: ${protocol} answers before the slow disk of n1 has synced, so a crash can undo what it has confirmed; ${remedy} unless the lab is meant to show that.\n`,
+    })
+  })
+
+  test.each(['raft', 'database', 'edge'])('has nothing to say about %s', async protocol => {
+    expect(await checkLab(`{ protocol: ${protocol} }`)).toMatchObject({ exit: 0, err: '' })
+  })
+
+  test("names the line in a lesson's lab", async () => {
+    await lesson('new', 'my-track/first-steps')
+    change(LAB, 'office: { role: store', 'office: { role: store, syncMs: 1')
+    expect((await lesson('check')).err).toMatch(
+      /^netsplit: DIR\/my-track\/first-steps\/lab.yaml:\d+:\d+: warning: .*\n$/,
+    )
+  })
+})

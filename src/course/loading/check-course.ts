@@ -11,7 +11,7 @@ import { type RouteContext, routeFiles, routeId } from '../route/read-route.ts'
 import { checkLesson, type LessonCheckResult, type ScreenRules } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
-import { createLabRunner } from './lab-runner.ts'
+import { createLabRunner, labOf } from './lab-runner.ts'
 import type { Course } from './load.ts'
 import {
   checkSharedContentReferences,
@@ -22,6 +22,7 @@ import {
   readTrackQuizzes,
   type SharedContent,
 } from './parse-course.ts'
+import { slowDiskWarnings } from './slow-disk-warnings.ts'
 
 /**
  * A part of a course that is checked separately: a lesson, a route, or the standalone labs. For the last two, `check()`
@@ -102,6 +103,11 @@ const labsPart = (folder: string): CoursePart => ({
     return {
       lesson: null,
       errors: labs.flatMap(({ name, lab }) => removedFeatureErrors(join(folder, `${name}.yaml`), lab)),
+      warnings: labs.flatMap(({ name, lab }) =>
+        slowDiskWarnings(labOf(lab)).map(
+          ({ message }) => new ContentError({ file: join(folder, `${name}.yaml`) }, message),
+        ),
+      ),
     }
   },
 })
@@ -111,10 +117,10 @@ const lessonPart = (id: string, folder: string, shared: SharedContent, rules: Sc
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files] }
-    const { lesson, errors } = checkLesson(files, createLabRunner(), rules)
+    const { lesson, errors, warnings = [] } = checkLesson(files, createLabRunner(), rules)
     const references = lesson === null ? [] : errorsOf(() => checkSharedContentReferences(lesson, files, shared))
     const links = lesson === null ? [] : errorsOf(() => checkTrackQuizLinks(lesson, join(folder, '..')))
-    return { lesson, errors: [...references, ...links, ...errors] }
+    return { lesson, errors: [...references, ...links, ...errors], warnings }
   },
 })
 

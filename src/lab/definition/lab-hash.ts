@@ -8,6 +8,8 @@ import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
  * hash, so older run codes warn that their runs may differ.
  */
 const SIMULATION_REVISION = 1
+/** Increment this instead if the change affects only labs that set `syncMs`, so that other run codes do not warn. */
+const SLOW_DISK_REVISION = 1
 
 /** Hashes a value to three base-36 digits (46656 is 36^3). */
 const digest = (value: unknown): string =>
@@ -37,9 +39,10 @@ export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): 
     definition.knobs &&
     Object.fromEntries(Object.entries(definition.knobs).map(([name, knob]) => [name, withoutScreenOptions(knob)]))
   const revisions = protocolNamesOf(definition).map(name => [name, registry.get(name)?.protocol.revision ?? 0])
+  const hasSlowDisk = Object.values(nodes).some(({ syncMs = 0 }) => syncMs !== 0)
   return [
     digest({ nodes, order: Object.keys(nodes), roles, addresses, workloads, values, untilMs, deadlineMs }),
-    digest({ revisions, simulation: SIMULATION_REVISION }),
+    digest({ revisions, simulation: SIMULATION_REVISION, ...(hasSlowDisk && { slowDisk: SLOW_DISK_REVISION }) }),
     digest({ network }),
     digest({ groups, keys, knobs, order: Object.keys(knobs ?? {}), script }),
   ].join('')

@@ -38,7 +38,7 @@ const node = z.strictObject({
     .exactOptional()
     .describe('A clock that is wrong from the start.'),
   syncMs: durationSchema(
-    "How long a disk takes to make data durable. Above 0, a crash loses what was not synced, so also set the protocol's `awaitSync`.",
+    "How long a disk takes to make data durable. Above 0, a crash loses what was not synced, and a protocol's `awaitSync` is on by default. `lesson check` warns if the protocol does not wait for the disk.",
     nodeDefaults.syncMs,
   ),
   inboxLimit: z

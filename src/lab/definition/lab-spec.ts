@@ -43,7 +43,11 @@ const clientDefaults = (node: LabNode, present: readonly LabNode[]): ProtocolCon
 
 const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present: readonly LabNode[]): NodeSpec => {
   const { protocol, config, changed } = effectiveRole(lab, node.role, chosen)
-  const defaults: ProtocolConfig = node.kind === 'client' ? clientDefaults(node, present) : {}
+  const defaults: ProtocolConfig = {
+    ...(node.kind === 'client' && clientDefaults(node, present)),
+    // A protocol cannot tell that its disk is slow, and without this option it would never sync.
+    ...(node.syncMs !== 0 && { awaitSync: true }),
+  }
   const nodeConfig: ProtocolConfig = Object.assign(
     {},
     changed ? {} : node.config,

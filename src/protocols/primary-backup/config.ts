@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textOption } from '../options.ts'
+import { awaitSyncOption } from '../shared/disk-queue.ts'
 
 /** The options of a primary/backup store. */
 export const primaryBackupOptions = defineOptions({
@@ -43,10 +44,7 @@ export const primaryBackupOptions = defineOptions({
     default: false,
     doc: "Forward a client's request to the primary instead of redirecting the client.",
   }),
-  awaitSync: booleanOption({
-    default: false,
-    doc: 'Answer only after the disk has synced. Needed if disk writes take time.',
-  }),
+  awaitSync: awaitSyncOption,
 })
 
 export type PrimaryBackupConfig = ConfigOf<typeof primaryBackupOptions>

@@ -8,6 +8,7 @@ import {
   numberOrNullOption,
   rangeOption,
 } from '../options.ts'
+import { awaitSyncOption } from '../shared/disk-queue.ts'
 
 /**
  * A rule of Raft to break on purpose, for lessons and to test the safety checks. Each one violates safety in its own
@@ -86,10 +87,7 @@ export const raftOptions = defineOptions({
     default: false,
     doc: "Forward a client's request to the leader instead of redirecting the client.",
   }),
-  awaitSync: booleanOption({
-    default: false,
-    doc: 'Answer only after the disk has synced. Needed if disk writes take time.',
-  }),
+  awaitSync: awaitSyncOption,
   breakRule: enumOption(breakRules, { doc: 'A rule of Raft to break on purpose.' }),
 })
 

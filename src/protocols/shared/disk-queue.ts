@@ -1,5 +1,12 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
+import { booleanOption } from '../options.ts'
+
+/** The option `awaitSync`. A lab turns it on for every node with a slow disk, unless the author has set it. */
+export const awaitSyncOption = booleanOption({
+  default: false,
+  doc: 'Answer only after the disk has synced. On a node with `syncMs` the default is true, and with false that node never syncs, so a crash empties its disk.',
+})
 
 /**
  * Holds back messages until the disk is synced. A vote or an acknowledgement must survive a crash, so it may not be

@@ -1,0 +1,33 @@
+import type { Lab } from '../../lab/definition/lab.ts'
+import { LabError } from '../../lab/definition/lab-error.ts'
+import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
+import { parseNodes } from '../../lab/definition/resolve-nodes.ts'
+import type { NodeSpec } from '../../sim/spec.ts'
+
+/**
+ * Warns about each `syncMs` on a node that confirms changes before they are durable, as the lab starts or after any one
+ * switch is turned. This is not an error, because the loss may be what the lab is meant to show.
+ */
+export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
+  const slowEntries = Object.entries(lab.definition.nodes).filter(([, { syncMs = 0 }]) => syncMs !== 0)
+  if (slowEntries.length === 0) return []
+  const settings = [{}, ...lab.knobs.flatMap(knob => knob.values.map(({ name }) => ({ [knob.name]: name })))]
+  const nodes = settings.flatMap(chosen => buildSimSpec(lab, chosen, lab.seed).nodes)
+  return slowEntries.flatMap(([pattern]) => {
+    const path = ['nodes', pattern, 'syncMs']
+    const ids = parseNodes(pattern, lab.names, path)
+    const node = nodes.find(candidate => ids.includes(candidate.id) && answersBeforeSync(candidate))
+    if (node === undefined) return []
+    const remedy = awaitSyncOf(node) === false ? 'remove "awaitSync: false"' : 'remove syncMs'
+    const risk = `${node.protocol.name} answers before the slow disk of ${node.id} has synced, so a crash can undo what it has confirmed`
+    return new LabError(path, `warning: ${risk}; ${remedy} unless the lab is meant to show that.`)
+  })
+}
+
+const awaitSyncOf = ({ config }: NodeSpec): boolean | undefined => (config as { awaitSync?: boolean }).awaitSync
+
+const answersBeforeSync = (node: NodeSpec): boolean => {
+  const { id, peers, protocol, config } = node
+  const usesDisk = protocol.boot(id, peers, undefined, config).disk !== null
+  return usesDisk && !(protocol.alwaysAwaitsSync ?? awaitSyncOf(node))
+}
