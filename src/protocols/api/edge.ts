@@ -3,8 +3,8 @@
  * 9111's freshness lifetime), and replies 304 itself if the client already has the cached version. When a reply has
  * expired, it revalidates the page with the API (RFC 9111, section 4.3). Requests for something that is already being
  * fetched wait for that one reply (request collapsing, as in Go's singleflight). A write that passes through and
- * succeeds invalidates the page in this edge (RFC 9111, section 4.4). The edge does not hear of writes that take another
- * way to the API.
+ * succeeds invalidates the page in this edge (RFC 9111, section 4.4). The edge does not hear of writes that take
+ * another way to the API.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -30,7 +30,7 @@ type EdgeConfig = ConfigOf<typeof edgeOptions>
 /** An invalid entry must be revalidated whatever its age. It is kept because the origin may still reply 304. */
 type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
 type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
-/** A request to the origin. If a write has overtaken it, its reply may be old, and goes only to those already waiting. */
+/** A request to the origin. Once a write has overtaken it, its reply may be old, so it is not shared or cached. */
 type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; isOvertaken: boolean }
 
 type EdgeMemory = {

@@ -80,8 +80,8 @@ type Disk = {
   /** All known transactions, grouped by the database that committed them. */
   entries: { [database: string]: readonly TransactionEntry[] }
   /**
-   * The operations that have unlocked their keys. A `lock` that arrives after its `unlock` must be ignored, even after a
-   * restart, because nobody would unlock it again. No reply depends on this, so it can wait for the next sync.
+   * The operations that have unlocked their keys. A `lock` that arrives after its `unlock` must be ignored, even after
+   * a restart, because nobody would unlock it again. No reply depends on this, so it can wait for the next sync.
    */
   unlocked: { [op: string]: true }
 }

@@ -1,5 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textOption } from '../options.ts'
+import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
 export const logShippingOptions = defineOptions({
@@ -56,3 +58,13 @@ export type LogShippingMemory = {
   liveness: { [node: string]: 'up' | 'silent' }
   counts: { sent: number; kept: number }
 }
+/**
+ * `again:<seq>` retransmits a record, `ask:<sender>` requests missing records, `silent:<archive>` makes the monitor
+ * suspect an archive, and `count` reports how many records have been sent.
+ */
+export type LogShippingTimer = `again:${string}` | `ask:${string}` | `silent:${string}` | 'heartbeat' | 'count'
+export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
+export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
+
+export const roleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
+  to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'

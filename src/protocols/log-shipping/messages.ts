@@ -1,5 +1,8 @@
+import { assertNever } from '../../kernel/assert-never.ts'
+import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import type { LogRecord } from './records.ts'
+import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
+import { formatSeqs, type LogRecord } from './records.ts'
 
 export type LogShippingMessage =
   | Call
@@ -13,3 +16,26 @@ export type LogShippingMessage =
   | { readonly t: 'sent'; readonly count: number }
   /** The archive's heartbeat, with the number of records that it has stored. */
   | { readonly t: 'alive'; readonly kept: number }
+
+export const describeLogShippingMessage = (m: LogShippingMessage): MessageInfo => {
+  switch (m.t) {
+    case 'record': {
+      const { seq, body, op } = m.record
+      const damageMark = body === `line ${seq}` ? '' : ' (damaged)'
+      return messageInfo(`record ${seq}${m.again ? ' again' : ''}${damageMark}`, 'replicate', body.length, op)
+    }
+    case 'ack':
+      return messageInfo(`ack ${m.seq}`, 'acknowledge', 0, m.op)
+    case 'resend':
+      return messageInfo(`resend ${formatSeqs(m.seqs)}`, 'repair')
+    case 'sent':
+      return messageInfo(`sent ${m.count}`, 'control')
+    case 'alive':
+      return messageInfo('alive', 'heartbeat')
+    case 'call':
+    case 'answer':
+      return describeCallOrReply(m)
+    default:
+      return assertNever(m)
+  }
+}

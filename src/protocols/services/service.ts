@@ -28,11 +28,10 @@
 
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import { emptyAttemptHistory, wasAccepted } from '../shared/attempt-history.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+import { type CallReply, callOf } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
   breakerAdmitsCall,
@@ -59,6 +58,7 @@ import {
 } from '../shared/work-queue.ts'
 import { circuitNoteSentences, mayCallExtra, recordExtraOutcome } from './extra-circuits.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
+import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
 import { type ServiceConfig, serviceOptions } from './service-options.ts'
 import {
   type ServiceDisk,
@@ -73,20 +73,6 @@ type ServiceTimer = `work:${string}` | `extras:${string}` | RetryTimer
 type Out = Outbox<ServiceMessage, ServiceTimer>
 
 /**
- * With `fallback`, the last value seen, as the result of a read that has failed or timed out. Null if there is none,
- * and for a write.
- */
-const fallbackResult = (
-  { config, lastSeen }: ServiceMemory,
-  { op, kind, key }: Call,
-  out: Out,
-): CallReply['result'] | null => {
-  if (!config.fallback || !isRead({ kind }) || !Object.hasOwn(lastSeen, key)) return null
-  out.note('answered from memory', { op })
-  return { outcome: 'ok', output: lastSeen[key] ?? null }
-}
-
-/**
  * Replies to the caller, frees the worker and starts the next job. A null `taskResult` means that the outcome is
  * unknown: the caller gets no reply, unless there is a fallback.
  */
@@ -99,10 +85,7 @@ const finishTask = (
   out: Out,
 ): void => {
   const { from, call } = job
-  if (taskResult?.outcome === 'ok' && isRead(call)) {
-    memory.lastSeen[call.key] = taskResult.output
-    if (memory.config.cacheMs > 0) memory.freshUntilUs[call.key] = now + memory.config.cacheMs * 1000
-  }
+  if (taskResult?.outcome === 'ok') rememberRead(memory, call, taskResult.output, now)
   const result = taskResult?.outcome === 'ok' ? taskResult : (fallbackResult(memory, call, out) ?? taskResult)
   if (result?.outcome === 'fail') markRefused(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
@@ -254,9 +237,10 @@ const startWork = (memory: ServiceMemory, now: number, out: Out): void => {
 
 const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
   const { queue, config, self } = memory
-  const { op, key } = job.call
-  if (config.cacheMs > 0 && isRead(job.call) && job.arrivedUs < (lookup(memory.freshUntilUs, key) ?? -Infinity)) {
-    replyToCall(self, out, job.from, job.call, { outcome: 'ok', output: memory.lastSeen[key] ?? null })
+  const { op } = job.call
+  const cached = cachedResult(memory, job.call, job.arrivedUs)
+  if (cached !== null) {
+    replyToCall(self, out, job.from, job.call, cached)
     return
   }
   // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds.

@@ -1,0 +1,70 @@
+/** The sender of `log-shipping.ts`: it numbers its records, sends them, and resends them if need be. */
+
+import type { NodeId } from '../../kernel/ids.ts'
+import type { ClientRequest } from '../../kernel/operation.ts'
+import { afterMs } from '../shared/timer.ts'
+import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
+import { type LogRecord, recordChecksum } from './records.ts'
+
+/** How many recent records a sender keeps so that it can resend them on request, even without acknowledgements. */
+const MAX_RECENT_RECORDS = 64
+export const COUNT_REPORT_INTERVAL_MS = 250
+
+export const shipRecord = (
+  { config }: LogShippingMemory,
+  record: LogRecord,
+  again: boolean,
+  out: LogShippingOutbox,
+): void => {
+  if (config.to === '') return
+  out.send(config.to, { t: 'record', record, again })
+  if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, afterMs(config.retransmitMs))
+}
+
+export const writeRecord = (
+  { disk, memory }: LogShippingState,
+  { id: op, key }: ClientRequest,
+  out: LogShippingOutbox,
+): void => {
+  const { to, confirm, retransmitMs } = memory.config
+  if (to === '') {
+    out.complete(op, { outcome: 'fail', reason: 'it has no archive' })
+    return
+  }
+  const seq = ++disk.sent
+  const body = `line ${seq}`
+  const record: LogRecord = { seq, op, key, body, sum: recordChecksum({ seq, body }) }
+  disk.latest = [...disk.latest, record].slice(-MAX_RECENT_RECORDS)
+  if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record
+  out.sync()
+  shipRecord(memory, record, false, out)
+  // The record has only been handed to the network. The sender does not know whether it has left or will arrive.
+  if (confirm === 'sent') out.complete(op, { outcome: 'ok', output: null })
+}
+
+export const receiveAck = ({ disk }: LogShippingState, from: NodeId, seq: number, out: LogShippingOutbox): void => {
+  const record = disk.unacknowledged[seq]
+  if (record === undefined) return
+  delete disk.unacknowledged[seq]
+  out.sync()
+  out.cancelTimer(`again:${seq}`)
+  out.complete(record.op, { outcome: 'ok', output: null, servedBy: from })
+}
+
+export const resendRecords = (
+  { disk, memory }: LogShippingState,
+  seqs: readonly number[],
+  out: LogShippingOutbox,
+): void => {
+  for (const seq of seqs) {
+    const record = disk.unacknowledged[seq] ?? disk.latest.find(recent => recent.seq === seq)
+    if (record !== undefined) shipRecord(memory, record, true, out)
+  }
+}
+
+export const reportCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
+  const { to, reportTo } = memory.config
+  if (to === '' || reportTo === '') return
+  for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sent })
+  out.setTimer('count', afterMs(COUNT_REPORT_INTERVAL_MS))
+}
