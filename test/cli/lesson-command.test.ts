@@ -193,7 +193,7 @@ describe('lesson check on a slow disk', () => {
   const checkLab = async (store: string) => {
     await lesson('new', 'my-track/first-steps')
     mkdirSync(join(folder, 'labs'))
-    const lab = `title: Slow\nabout: A slow disk.\nnodes: { n1..n3: { role: store, syncMs: 5 } }\nroles: { store: ${store} }\n`
+    const lab = `title: Slow\nabout: A slow disk.\nuntilMs: 1000\nnodes: { n1..n3: { role: store, syncMs: 5 } }\nroles: { store: ${store} }\n`
     writeFileSync(join(folder, 'labs', 'slow.yaml'), lab)
     return lesson('check')
   }
@@ -214,7 +214,7 @@ describe('lesson check on a slow disk', () => {
 
   test("names the line in a lesson's lab", async () => {
     await lesson('new', 'my-track/first-steps')
-    change(LAB, 'office: { role: store', 'office: { role: store, syncMs: 1')
+    change(LAB, 'office: { role: store', 'office: { role: store, syncMs: 1, config: { awaitSync: false }')
     expect((await lesson('check')).err).toMatch(
       /^netsplit: DIR\/my-track\/first-steps\/lab.yaml:\d+:\d+: warning: .*\n$/,
     )
