@@ -1,4 +1,4 @@
-import { showsFinding } from './shows-finding.ts'
+import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
@@ -45,7 +45,7 @@ export const countOrders = (space: StateSpace, maxTransitions: number): OrderCou
     space.expand(state, (transition, after, length) => successors.push([transition, after.slice(0, length)]))
     if (successors.length === 0) {
       orders++
-      if (showsFinding(space, state)) showing++
+      if (stateShowsFinding(space, state)) showing++
     }
     const enabled = new Set(successors.map(([transition]) => transition))
     for (const [transition, after] of successors) {

@@ -23,7 +23,7 @@
  *
  * **Waiting.** Some findings need time to pass: a write counts as lost only after the cluster has settled. When a state
  * suggests such a finding, the search lets the run continue undisturbed for that long and checks again
- * (shows-finding.ts). These transitions do not count towards the depth.
+ * (state-shows-finding.ts). These transitions do not count towards the depth.
  *
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
  * release messages (replay-path.ts), the simulator runs them with its usual latencies, and the checkers must report the

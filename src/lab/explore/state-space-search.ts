@@ -1,4 +1,4 @@
-import { showsFinding } from './shows-finding.ts'
+import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { StateTable } from './state-table.ts'
 import {
@@ -69,7 +69,7 @@ export class StateSpaceSearch {
         const state = table.row(index)
         const depth = this.#depths[index] as number
         this.depth = Math.max(this.depth, depth)
-        if (showsFinding(this.#space, state, this.#isDelayBounded)) {
+        if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {
           yield table.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
           // Its successors show the finding too, and would only repeat this counterexample.
           continue

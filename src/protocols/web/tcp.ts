@@ -206,3 +206,13 @@ export const handleRetransmitTimeout = (end: TcpConnection, out: Out): boolean =
   sendUnacked(end, 'first', out)
   return true
 }
+
+/** Forgets a connection, and stops retransmitting on it. */
+export const removeConnection = (
+  connections: { [flow: string]: unknown },
+  flow: string,
+  out: Outbox<never, `rto:${string}`>,
+): void => {
+  delete connections[flow]
+  out.cancelTimer(`rto:${flow}`)
+}

@@ -27,6 +27,7 @@ import {
   maxPayloadBytes,
   newTcpConnection,
   receiveSegment,
+  removeConnection,
   sendSegment,
   sendSyn,
   sendWebMessage,
@@ -97,11 +98,6 @@ const completeRequest = ({ memory }: WebClientState, op: string, result: Complet
   out.complete(op as RequestId, result)
 }
 
-const removeConnection = ({ memory }: WebClientState, flow: string, out: Out): void => {
-  delete memory.connections[flow]
-  out.cancelTimer(`rto:${flow}`)
-}
-
 /** The encodings that the client accepts, its own first. A client that negotiates accepts all of them. */
 const acceptedEncodings = ({ charset, negotiates }: WebClientConfig): readonly TextEncoding[] =>
   negotiates ? [charset, ...TEXT_ENCODINGS.filter(encoding => encoding !== charset)] : [charset]
@@ -153,7 +149,7 @@ const startRequest = (state: WebClientState, pending: PendingRequest, now: numbe
       return
     }
     sendSegment(connection, { k: 'fin' }, out)
-    removeConnection(state, connection.flow, out)
+    removeConnection(state.memory.connections, connection.flow, out)
   }
   openConnection(state, pending.request.id, out)
 }
@@ -223,7 +219,7 @@ const handleResponse = (
 const handleReset = (state: WebClientState, connection: PooledConnection, now: number, out: Out): void => {
   const { memory } = state
   const pending = connection.op === null ? undefined : memory.pending[connection.op]
-  removeConnection(state, connection.flow, out)
+  removeConnection(state.memory.connections, connection.flow, out)
   if (pending === undefined) return
   const { id } = pending.request
   if (connection.uses > 1 && !pending.retried) {
@@ -267,7 +263,7 @@ const handleTimeout = (state: WebClientState, op: string, out: Out): void => {
   if (state.memory.pending[op] === undefined) return
   if (connection !== undefined) {
     sendSegment(connection, { k: 'rst' }, out)
-    removeConnection(state, connection.flow, out)
+    removeConnection(state.memory.connections, connection.flow, out)
   }
   completeRequest(state, op, { outcome: 'unknown', reason: 'no answer' }, out)
 }

@@ -24,6 +24,7 @@ import {
   maxPayloadBytes,
   newTcpConnection,
   receiveSegment,
+  removeConnection,
   sendSegment,
   sendWebMessage,
   type TcpConnection,
@@ -158,11 +159,6 @@ const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): Tc
   return null
 }
 
-const removeConnection = ({ memory }: WebServerState, flow: string, out: Out): void => {
-  delete memory.connections[flow]
-  out.cancelTimer(`rto:${flow}`)
-}
-
 const receive = (state: WebServerState, packet: Packet, out: Out): void => {
   const { memory } = state
   const { segment, flow, client, via } = packet
@@ -181,7 +177,7 @@ const receive = (state: WebServerState, packet: Packet, out: Out): void => {
       break
     case 'rst':
     case 'fin':
-      removeConnection(state, flow, out)
+      removeConnection(state.memory.connections, flow, out)
       break
     default: {
       const message = receiveSegment(end, segment, out)
@@ -197,7 +193,7 @@ const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): vo
   if (end === undefined) return
   if (!handleRetransmitTimeout(end, out)) {
     out.note('gave a connection up', { flow: end.flow })
-    removeConnection(state, end.flow, out)
+    removeConnection(state.memory.connections, end.flow, out)
   }
   memory.payload = maxPayloadBytes(end)
 }

@@ -13,7 +13,7 @@ const MAX_WAIT_TRANSITIONS = 5000
  * If the caller `isDelayBounded` and may have delayed messages, only the former counts, because they would arrive
  * during that time.
  */
-export const showsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
+export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space
   if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
   const { wait } = monitor
