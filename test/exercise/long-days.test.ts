@@ -154,3 +154,9 @@ it('a story tells long delays and large clock errors in units that a person can 
   const durations = [300, 2500, 306_000, 5 * 3_600_000, 400 * 86_400_000].map(storyDuration)
   expect(durations).toEqual(['300 ms', '2.5 s', '5.1 min', '5 hours', '400 days'])
 })
+
+it('the limit on data is given in characters, which is what it counts', async () => {
+  const code = "m.on('ask', () => { for (;;) m.disk.set('k', 'é'.repeat(50_000)) })"
+  const { codeError } = await outcome(code, `{ requests: [${ASK}] }`)
+  expect(codeError.text).toContain('over 50,000,000 characters')
+})

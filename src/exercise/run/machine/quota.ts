@@ -17,7 +17,10 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   logs: [10_000, 'The code floods the log with over # lines in one run; print less.'],
   timers: [200_000, 'The code sets over # timers in one run; wait longer each time.'],
   syncs: [30_000, 'The code syncs the disk over # times in one run; sync only after a change.'],
-  characters: [50e6, 'The code sends and stores over # bytes in one run; look for data that keeps growing.'],
+  characters: [
+    50e6,
+    'The code sends and stores over # characters of JSON in one run; look for data that keeps growing.',
+  ],
 }
 
 /** Limits the combined resource usage of all machines that run the solution. */
