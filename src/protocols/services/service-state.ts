@@ -29,6 +29,8 @@ export type ServiceTask = {
   inFlight: InFlightAttempt | null
   /** The extras (other services that supply part of a read's answer) that have not replied yet. */
   pendingExtras: readonly NodeId[]
+  /** The extras that the answer will lack, because they were skipped or late. */
+  omittedExtras: readonly NodeId[]
   /** The successful downstream result, held until the extras have replied. Null until it arrives. */
   downstreamResult: CallReply['result'] | null
 }

@@ -167,7 +167,8 @@ const giveUpOnExtras = (
   const missing = extras.join(' ')
   if (memory.config.partialAnswers) {
     out.note('leaves out', { op, missing })
-    memory.omittedExtras = extras
+    task.omittedExtras = [...task.omittedExtras, ...extras]
+    memory.omittedExtras = [...task.omittedExtras]
     task.pendingExtras = task.pendingExtras.filter(extra => !extras.includes(extra))
     finishIfComplete(memory, worker, task, now, out)
   } else {
@@ -226,6 +227,7 @@ const startWork = (memory: ServiceMemory, now: number, out: Out): void => {
       attempts: 0,
       inFlight: null,
       pendingExtras: [],
+      omittedExtras: [],
       downstreamResult: null,
     }
     queue.working[worker] = task

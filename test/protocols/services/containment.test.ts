@@ -72,3 +72,30 @@ test('a service shows how many workers wait for an extra', () => {
   expect(run.view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '2', amount: 2 })
   expect(run.run(1000).view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '0', amount: 0 })
 })
+
+test('an answer lacks both the extra that was skipped and the one that was late', () => {
+  const run = new Laboratory({
+    protocol: singleServer,
+    servers: ['shop', 'store', 'reviews', 'ads'],
+    special: {
+      shop: {
+        protocol: serviceLayer,
+        config: {
+          downstream: ['store'],
+          extras: ['reviews', 'ads'],
+          partialAnswers: true,
+          workers: 3,
+          bulkhead: 1,
+          timeoutMs: 500,
+        },
+      },
+    },
+    clients: ['alice'],
+    clientConfig: { servers: ['shop'], timeoutMs: 2000 },
+    network: { latencyMs: 5 },
+  }).crash('reviews')
+  // The first read fills the bulkhead of the reviews, so the second skips them, and waits for the ads in vain.
+  reads(run, 1)
+  reads(run.crash('ads'), 1)
+  expect(run.run(600).view('shop').facts).toContainEqual({ label: 'left out', value: 'reviews ads' })
+})
