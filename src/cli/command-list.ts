@@ -1,3 +1,4 @@
+import type { Options } from 'yargs'
 import type { CliCommand } from './command.ts'
 import { atlasCommand } from './commands/atlas.ts'
 import { checkCommand } from './commands/check.ts'
@@ -20,6 +21,7 @@ import { runCommand } from './commands/run.ts'
 import { sweepCommand } from './commands/sweep.ts'
 import { teachCommand } from './commands/teach.ts'
 import { todayCommand } from './commands/today.ts'
+import { globalOptions } from './options.ts'
 
 interface CommandGroup {
   readonly title: string
@@ -53,9 +55,17 @@ export const commandGroups: readonly CommandGroup[] = [
 
 export const cliCommands: readonly CliCommand[] = commandGroups.flatMap(group => group.commands)
 
-/**
- * The command named by the first argument that does not start with a dash. That may be an option's value, as in
- * `--lessons DIR learn`, because options are not parsed here.
- */
-export const findCommand = (argv: readonly string[]): CliCommand | undefined =>
-  cliCommands.find(({ name }) => name === argv.find(word => !word.startsWith('-')))
+const takesValue = (word: string | undefined): boolean =>
+  [globalOptions, ...cliCommands.map(({ options }) => options ?? {})]
+    .flatMap(options => Object.entries<Options>(options))
+    .some(([name, { requiresArg }]) => requiresArg && word === `--${name}`)
+
+/** The arguments that are neither an option nor an option's value: the command and its positionals. */
+export const operandsOf = (argv: readonly string[]): readonly string[] =>
+  argv.filter((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1]))
+
+/** The command that the arguments name, if there is one. */
+export const findCommand = (argv: readonly string[]): CliCommand | undefined => {
+  const [first] = operandsOf(argv)
+  return cliCommands.find(({ name }) => name === first)
+}

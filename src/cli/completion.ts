@@ -2,7 +2,7 @@ import type { Options } from 'yargs'
 import { contentFolder } from '../course/loading/content-folder.ts'
 import { openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import { cliCommands, findCommand } from './command-list.ts'
+import { cliCommands, findCommand, operandsOf } from './command-list.ts'
 import type { Io } from './io.ts'
 import { globalOptions } from './options.ts'
 
@@ -19,15 +19,8 @@ export const printCompletions = async (typed: readonly string[], io: Io): Promis
   return 0
 }
 
-const takesValue = (word: string | undefined): boolean =>
-  [globalOptions, ...cliCommands.map(({ options }) => options ?? {})]
-    .flatMap(options => Object.entries<Options>(options))
-    .some(([name, { requiresArg }]) => requiresArg && word === `--${name}`)
-
 const candidatesFor = async (precedingWords: readonly string[], last: string): Promise<readonly string[]> => {
-  const operands = precedingWords.filter(
-    (word, index) => !word.startsWith('-') && !takesValue(precedingWords[index - 1]),
-  )
+  const operands = operandsOf(precedingWords)
   const command = findCommand(operands)
   const options: Record<string, Options> = { ...command?.options, ...globalOptions }
   const previous = options[(precedingWords.at(-1) ?? '').replace(/^--/, '')]

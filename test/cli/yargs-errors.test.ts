@@ -10,6 +10,9 @@ describe.each(['C', 'de_DE.UTF-8', 'ja_JP.UTF-8'])('in the locale %s', locale =>
     ['list %s', 'netsplit list takes no "%s"; use "netsplit list"'],
     ['learn', 'netsplit learn needs more: use "netsplit learn <lesson>", and see "netsplit learn --help"'],
     ['explore raft', 'netsplit explore needs --find; see "netsplit explore --help"'],
+    ['--lessons list explore raft', 'netsplit explore needs --find; see "netsplit explore --help"'],
+    ['--lessons . list --jsn', 'netsplit list has no option "--jsn"; did you mean "--json"?'],
+    ['--ascii list --jsn', 'netsplit list has no option "--jsn"; did you mean "--json"?'],
     ['run raft --seed', '--seed needs a value; see "netsplit run --help"'],
     ['lesson a\\b', 'netsplit lesson takes new, check, not "a\\b"'],
     [
