@@ -79,3 +79,18 @@ test("the requests of a lab's own script count", async () => {
   const { out } = await explore('atlas/etcd', '--do', 'r', '--find', 'stale-read', '--seconds', '0.001')
   expect(out).toMatch(/^Undecided/)
 })
+
+test('explore --count says that a single run has no orders to count', async () => {
+  const { code } = JSON.parse((await explore(...FOUND, '--format', 'json')).out)
+  const timed = ['server', '--do', 'write(alice x)@100']
+  for (const [run, exit] of [
+    [[code], 1],
+    [timed, 0],
+  ] as const) {
+    const told = await explore(...run, '--find', 'duplicate-applied', '--count')
+    expect(told).toMatchObject({
+      exit,
+      out: expect.stringMatching(/^This is a single run, so there are no orders to count\./),
+    })
+  }
+})

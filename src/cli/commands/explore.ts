@@ -68,14 +68,17 @@ const parseCount = (text: string, name: string): number => {
 /** The JSON fields for a count that was abandoned because there were too many event orders. */
 const TOO_MANY_ORDERS = { orders: null, showing: null }
 
-const formatOrderCounts = ({ orders, finding }: ExploreReport): string =>
-  orders === null
-    ? 'There are too many orders to count.\n\n'
-    : `${formatCount(orders.orders, 'order')}, ${orders.showing} of which show ${finding}.\n\n`
+const formatOrderCounts = ({ orders, finding, isOneRun }: ExploreReport): string => {
+  if (isOneRun)
+    return 'This is a single run, so there are no orders to count. For --count, name a lab, and give --do only requests without times.\n\n'
+  if (orders === null) return 'There are too many orders to count.\n\n'
+  const verb = orders.showing === 1 ? 'shows' : 'show'
+  return `${formatCount(orders.orders, 'order')}, ${orders.showing} of which ${verb} ${finding}.\n\n`
+}
 
 /**
  * One line of JSON. `orders` (the number of possible event orders) and `showing` (how many of them show the finding)
- * appear only with `countOrders`, and are null if there are too many to count.
+ * appear only with `countOrders`, and are null for a single run or if there are too many to count.
  */
 const formatExploreJson = (
   { states, depth, complete, found, orders, missing }: ExploreReport,
