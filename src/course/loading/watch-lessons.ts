@@ -1,6 +1,7 @@
-import { type FSWatcher, watch } from 'node:fs'
-import { join } from 'node:path'
+import { type FSWatcher, readdirSync, watch } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { allLessons, type CourseIndex } from '../catalogue/course.ts'
+import { ContentError } from './content-error.ts'
 import type { Course } from './load.ts'
 
 /**
@@ -10,6 +11,8 @@ import type { Course } from './load.ts'
 const DEBOUNCE_MS = 100
 /** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
+/** Matches an exercise's code. Elsewhere such a file is not content, and may be the learner's solution. */
+const EXERCISE_CODE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
 /**
  * Subscribes to changes. After each one, the listener gets the reloaded course, or the error that prevents loading it.
@@ -18,8 +21,8 @@ export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
  * Watches a course folder, and reloads it with `read` after each change. `initial` is the course as already loaded,
- * which says what track and lesson folders there are. It watches folders rather than files, because many editors save
- * by replacing the file. The watchers do not keep the process alive.
+ * which says what folders there are. It watches folders rather than files, because many editors save by
+ * replacing the file. The watchers do not keep the process alive.
  */
 export const watchLessons =
   (folder: string, initial: Course, read: () => Course): CourseWatcher =>
@@ -27,13 +30,15 @@ export const watchLessons =
     let index = initial.index
     let watchers: readonly FSWatcher[] = []
     let debounceTimer: NodeJS.Timeout | undefined
-    const watchAll = (): void => {
+    const watchAll = (extraFolders: readonly string[] = []): void => {
       const before = watchers
-      watchers = foldersOf(folder, index).flatMap(path => watcherOf(path, onEvent))
+      const paths = new Set([...foldersOf(folder, index), ...extraFolders])
+      watchers = [...paths].flatMap(path => watcherOf(path, (_event, name) => onEvent(path, name)))
       for (const watcher of before) watcher.close()
     }
-    const onEvent = (_event: string, name: string | null): void => {
-      if (name !== null && !CONTENT_FILE_NAME.test(name)) return
+    const onEvent = (path: string, name: string | null): void => {
+      const isExercise = dirname(path) === join(folder, 'exercises')
+      if (name !== null && !CONTENT_FILE_NAME.test(name) && !(isExercise && EXERCISE_CODE_NAME.test(name))) return
       clearTimeout(debounceTimer)
       debounceTimer = setTimeout(reload, DEBOUNCE_MS).unref()
     }
@@ -42,20 +47,32 @@ export const watchLessons =
         const course = read()
         listener(course)
         index = course.index
+        watchAll()
       } catch (error) {
         listener(error instanceof Error ? error : new Error(String(error)))
+        // The error may be in a new lesson, which the index lacks until it has loaded.
+        watchAll(error instanceof ContentError ? [dirname(error.file)] : [])
       }
-      watchAll()
     }
     watchAll()
   }
 
 const foldersOf = (folder: string, course: CourseIndex): readonly string[] => [
   folder,
-  join(folder, 'labs'),
+  ...['labs', 'routes', 'exercises'].map(name => join(folder, name)),
+  ...exerciseFoldersOf(folder),
   ...course.tracks.map(({ id }) => join(folder, id)),
   ...allLessons(course).map(({ id }) => join(folder, id)),
 ]
+
+/** They are read from the disk, because a new folder becomes an exercise only when it gets its `exercise.yaml`. */
+const exerciseFoldersOf = (folder: string): readonly string[] => {
+  try {
+    return readdirSync(join(folder, 'exercises')).map(name => join(folder, 'exercises', name))
+  } catch {
+    return []
+  }
+}
 
 /** Returns no watcher for a folder that does not exist. The parent folder's watcher reports when it is created. */
 const watcherOf = (folder: string, onEvent: (event: string, name: string | null) => void): readonly FSWatcher[] => {
