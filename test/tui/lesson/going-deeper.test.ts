@@ -79,3 +79,11 @@ it.each([
 ])('refuses %j changed to %j', (from, to, message) => {
   expect(refusal(() => parseTiny({ lesson: tinyLesson.lesson.replace(from, to) }))).toContain(message)
 })
+
+it('keeps the state of the questions while the learner rereads earlier pages', () => {
+  const trial = open().press('enter 1')
+  const { task } = trial.lesson
+  expect(task).not.toEqual(open().press('enter').lesson.task)
+  expect(trial.press('backspace').lesson.task.kind).not.toBe('questions')
+  expect(trial.press('enter').lesson.task).toEqual(task)
+})
