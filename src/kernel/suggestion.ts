@@ -1,11 +1,15 @@
+/** The number of insertions, deletions, substitutions and swaps of neighbouring letters that turn `a` into `b`. */
 const editDistance = (a: string, b: string): number => {
+  let rowBefore: readonly number[] = []
   let row = Array.from({ length: b.length + 1 }, (_, column) => column)
   for (let i = 1; i <= a.length; i++) {
     const next = [i]
     for (let j = 1; j <= b.length; j++) {
       const substitution = (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      next.push(Math.min(substitution, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1))
+      const swap = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? (rowBefore[j - 2] ?? 0) + 1 : Infinity
+      next.push(Math.min(substitution, swap, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1))
     }
+    rowBefore = row
     row = next
   }
   return row[b.length] ?? 0

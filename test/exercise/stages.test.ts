@@ -77,7 +77,7 @@ describe("a teacher's stages", () => {
   it.each([
     ['continues: none', 'there is no exercise "none" beside this one'],
     ['continues: two', 'the stages form a cycle'],
-    ['continues: one\nruleTips: { tow: [x] }', 'there is no rule "tow"; there are small, two'],
+    ['continues: one\nruleTips: { tow: [x] }', 'there is no rule "tow"; did you mean "two"?'],
     ['continues: one\noutline: { smal: [x] }', 'there is no rule "smal"'],
   ])('refuse %j with its line', (text, sentence) => {
     const folder = course()

@@ -59,6 +59,8 @@ export interface Page {
   readonly optional?: boolean
   /** The line of its `show:`, if it has one. */
   readonly showLine?: number | undefined
+  /** The settings that have no effect, because a later line of the page sets them again. */
+  readonly overriddenSettings?: readonly SettingLine[]
   /** Whether a workshop or an excerpt leaves the page out. */
   readonly skipped?: boolean
   /** The code that the learner must type to open the page, if a workshop file has locked it. It is not a run code. */
@@ -69,7 +71,13 @@ const HEADING = /^##\s/
 const MORE = /^###\s+More\s*$/
 const SETTING = /^([a-z]+): *(.*)$/
 
-type PageSettings = Map<string, { readonly value: string; readonly line: number }>
+interface SettingLine {
+  readonly name: string
+  readonly value: string
+  readonly line: number
+}
+
+type PageSettings = ReadonlyMap<string, SettingLine>
 
 /** The settings that can follow a page's title, one per line. docs/labs.md lists them. */
 export const PAGE_SETTINGS = {
@@ -170,8 +178,8 @@ const parseIdAndNumber = (settings: PageSettings, file: string): Pick<PageDraft,
 }
 
 /** The lines `name: value` right below the title. */
-const settingsOf = (lines: readonly string[], file: string, firstLine: number): PageSettings => {
-  const settings: PageSettings = new Map()
+const settingLinesOf = (lines: readonly string[], file: string, firstLine: number): readonly SettingLine[] => {
+  const settings: SettingLine[] = []
   for (const [index, text] of lines.entries()) {
     const [, name = '', value = ''] = SETTING.exec(text) ?? []
     if (text.trim() === '') break
@@ -181,7 +189,7 @@ const settingsOf = (lines: readonly string[], file: string, firstLine: number): 
         { file, line },
         `a page has no setting "${name || text.trim()}"; ${formatSuggestion(name, SETTING_NAMES)} Leave a blank line between the title and the text.`,
       )
-    settings.set(name, { value: value.trim(), line })
+    settings.push({ name, value: value.trim(), line })
   }
   return settings
 }
@@ -248,8 +256,10 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {
   const title = (lines[0] ?? '').replace(HEADING, '').trim()
   if (title === '') throw new ContentError({ file, line }, 'this page has no title; write one after the ##')
-  const settings = settingsOf(lines.slice(1), file, line + 1)
-  const from = 1 + settings.size
+  const settingLines = settingLinesOf(lines.slice(1), file, line + 1)
+  const settings: PageSettings = new Map(settingLines.map(setting => [setting.name, setting]))
+  const overriddenSettings = settingLines.filter(setting => settings.get(setting.name) !== setting)
+  const from = 1 + settingLines.length
   const end = lines.findIndex(text => MORE.test(text))
   const blocks = parseMarkdown(lines.slice(from, end < 0 ? undefined : end).join('\n'), file, line + from)
   const more = end < 0 ? [] : parseMarkdown(lines.slice(end + 1).join('\n'), file, line + end + 1)
@@ -271,5 +281,6 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     more,
     line,
     ...(settings.has('show') && { showLine: settings.get('show')?.line }),
+    ...(overriddenSettings.length > 0 && { overriddenSettings }),
   }
 }

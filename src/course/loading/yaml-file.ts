@@ -1,5 +1,6 @@
 import { isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
-import type { z } from 'zod'
+import * as z from 'zod'
+import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { reservedNameMessage } from '../../lab/language/reserved-name.ts'
 import { ContentError } from './content-error.ts'
 import { indexOfControlCharacter } from './control-character.ts'
@@ -122,11 +123,23 @@ const offsetOf = (root: Node | null, path: Path): number => {
  * and remedy.
  */
 export const validateYaml = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
-  const result = schema.safeParse(yaml.value)
+  const result = schema.safeParse(yaml.value, { error: suggestKey })
   if (result.success) return result.data
   if (yaml.value === null) throw new ContentError(yaml.locate([]), 'the YAML here is empty; add its keys and values')
   const issue = mostSpecificIssue(result.error.issues)
   throw new ContentError(yaml.locate(issuePath(issue)), describeIssue(issue))
+}
+
+/**
+ * Makes a suggestion the message of an unknown key. It has to be done during parsing, because the finished issue no
+ * longer knows its schema.
+ */
+const suggestKey: z.core.$ZodErrorMap = issue => {
+  if (issue.code !== 'unrecognized_keys') return undefined
+  const schema: unknown = issue.inst
+  const keys = schema instanceof z.ZodObject ? schema.keyof() : schema instanceof z.ZodRecord ? schema.keyType : null
+  if (!(keys instanceof z.ZodEnum)) return 'remove it or correct its spelling'
+  return formatSuggestion(issue.keys[0] ?? '', keys.options.map(String))
 }
 
 const issuePath = (issue: z.core.$ZodIssue): Path =>
@@ -153,7 +166,7 @@ const describeIssue = (issue: z.core.$ZodIssue): string => {
   const name = issue.path.length === 0 ? 'this file' : issue.path.map(String).join('.')
   switch (issue.code) {
     case 'unrecognized_keys':
-      return `${name} has no key "${issue.keys[0] ?? ''}"; remove it or correct its spelling`
+      return `${name} has no key "${issue.keys[0] ?? ''}"; ${issue.message}`
     case 'invalid_type':
       if (issue.expected === 'string' && /received (number|boolean)/.test(issue.message))
         return `${name} must be a string; put quotes around it`

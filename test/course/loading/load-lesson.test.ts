@@ -63,10 +63,10 @@ describe('front matter', () => {
 
   test('with an unknown, a missing, a wrong and a doubled key', () => {
     expect(refused('lesson', 'minutes: 5', 'minutes: 5\nauthor: me')).toBe(
-      'lesson.md:5:1: this file has no key "author"; remove it or correct its spelling',
+      'lesson.md:5:1: this file has no key "author"; there are id, title, minutes, about, recap, teaches, core, supplementary, sources.',
     )
     expect(refused('lesson', 'recap: ', 'recp: ')).toBe(
-      'lesson.md:6:1: this file has no key "recp"; remove it or correct its spelling',
+      'lesson.md:6:1: this file has no key "recp"; did you mean "recap"?',
     )
     expect(refused('lesson', 'minutes: 5\n', '')).toBe('lesson.md:2:1: minutes must be a number; add it')
     expect(refused('lesson', 'minutes: 5', 'minutes: five')).toMatch(
@@ -200,13 +200,13 @@ describe('lab.yaml', () => {
       'an unknown key',
       'untilMs: 2000',
       'untilMs: 2000\npace: 3',
-      /^lab\.yaml:4:1: this file has no key "pace"; remove it or correct its spelling$/,
+      /^lab\.yaml:4:1: this file has no key "pace"; there are title, about, nodes, .*, claims\.$/,
     ],
     [
       'an unknown key deep within',
       'say: An answer, when',
       'say: An answer, whn: 1, when',
-      /^lab\.yaml:\d+:\d+: goals\.0 has no key "whn"/,
+      /^lab\.yaml:\d+:\d+: goals\.0 has no key "whn"; did you mean "when"\?$/,
     ],
     ['a bare comma', 'do: w@100 }', 'do: cut(n1,alice) }', /^lab\.yaml:9:\d+: "alice\)" is a key without .* quotes/],
     ['a missing key', 'untilMs: 2000\n', '', /^lab\.yaml:1:1: untilMs must be a number; add it$/],
@@ -296,4 +296,21 @@ describe('control sequences', () => {
       /^quiz\.yaml:2:5: an alias \(\*name\) is not allowed here; write the value out$/,
     )
   })
+})
+
+test.each([
+  ['one form of a union', 'keys: { w: write(alice x) }', 'keys: { w: { do: write(alice x), lable: w } }', 'label'],
+  [
+    'a map with fixed keys',
+    'untilMs:',
+    'workloads: { a: { clients: [alice], ratePerS: 1, keys: [x], mix: { reed: 1 } } }\nuntilMs:',
+    'read',
+  ],
+])('suggests the nearest key in %s', (_, from, to, key) => {
+  expect(refusal(() => parseTiny({ lab: tinyLesson.lab.replace(from, to) }))).toContain(`did you mean "${key}"?`)
+})
+
+test('takes the last of a page setting that is given twice, and keeps both out of the prose', () => {
+  const [page] = parseTiny({ lesson: tinyLesson.lesson.replace('keys: w', 'keys: i\nkeys: w') }).pages
+  expect(page).toMatchObject({ keys: ['w'], blocks: parseTiny().pages[0]?.blocks })
 })

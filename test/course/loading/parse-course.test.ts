@@ -74,7 +74,7 @@ describe('a course', () => {
 
   test('with a wrong course.yaml is refused with the place', () => {
     write('course.yaml', 'tracks:\n  - { id: trial, title: On trial, name: trial, lessons: [tiny] }\n')
-    expect(refused()).toMatch(/^course\.yaml:2:\d+: tracks\.0 has no key "name"; remove it or correct its spelling$/)
+    expect(refused()).toMatch(/^course\.yaml:2:\d+: tracks\.0 has no key "name"; there are id, title, .*lessons.*\.$/)
   })
 
   test('whose text is not UTF-8, has control characters or is far too large is refused', () => {
