@@ -1,5 +1,6 @@
 // Options have their own small validators, because the tutor loads the protocols at its start and zod is slow to load.
 
+import type { NodeId } from '../kernel/ids.ts'
 import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
 
@@ -13,6 +14,8 @@ export interface ProtocolOption<Value extends Json> {
   readonly doc: string
   readonly expects: string
   accepts(value: Json): boolean
+  /** The node or address that the value names, or for a list one of its items. Empty if it names none. */
+  nodeIn?(text: string): string
 }
 
 type OptionTable = { readonly [name: string]: ProtocolOption<Json> }
@@ -163,7 +166,7 @@ export const textOption = <Text extends string = string>(spec: {
   accepts: value => typeof value === 'string',
 })
 
-/** Declares an option that is a list of strings, such as node names. It is empty unless `default` is given. */
+/** Declares an option that is a list of strings. It is empty unless `default` is given. */
 export const textListOption = <Text extends string = string>(spec: {
   readonly default?: readonly Text[]
   readonly doc: string
@@ -172,4 +175,21 @@ export const textListOption = <Text extends string = string>(spec: {
   doc: spec.doc,
   expects: 'a list of strings',
   accepts: value => Array.isArray(value) && value.every(item => typeof item === 'string'),
+})
+
+/** Declares an option that names a node or an address. If its default is empty, it may name none. */
+export const nodeOption = <Name extends string = NodeId | ''>(spec: {
+  readonly default: NoInfer<Name>
+  readonly doc: string
+}): ProtocolOption<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text })
+
+/** Declares an option that is a list of nodes or addresses. It is empty by default. */
+export const nodeListOption = <Name extends string = NodeId>(spec: {
+  readonly doc: string
+}): ProtocolOption<readonly NoInfer<Name>[]> => ({ ...textListOption<Name>(spec), nodeIn: text => text })
+
+/** Declares an option that is a list of pairs such as `pay=n1`, each of which ends in a node or an address. */
+export const nodePairsOption = (spec: { readonly doc: string }): ProtocolOption<readonly string[]> => ({
+  ...textListOption(spec),
+  nodeIn: text => text.split('=')[1] ?? '',
 })

@@ -204,7 +204,7 @@ describe('lesson check on a slow disk', () => {
   ])('warns about %s, and still passes', async (store, protocol, remedy) => {
     expect(await checkLab(store)).toMatchObject({
       exit: 0,
-      err: `netsplit: DIR/labs/slow.yaml: warning: ${protocol} answers before the slow disk of n1 has synced, so a crash can undo what it has confirmed; ${remedy} unless the lab is meant to show that.\n`,
+      err: `netsplit: DIR/labs/slow.yaml:4:33: warning: ${protocol} answers before the slow disk of n1 has synced, so a crash can undo what it has confirmed; ${remedy} unless the lab is meant to show that.\n`,
     })
   })
 

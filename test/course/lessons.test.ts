@@ -41,14 +41,14 @@ const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[]
 }
 
 it.each(listLessonChecks('lessons'))('$name is complete, and its runs prove it', part => {
-  const { lesson, errors } = part.check()
-  expect(errors.map(({ message }) => message)).toEqual([])
+  const { lesson, errors, warnings } = part.check()
+  expect([...errors, ...warnings].map(({ message }) => message)).toEqual([])
   expect(lesson === null ? [] : missing(lesson)).toEqual([])
 })
 
 it('the lesson that others begin with is proved by its runs, too', () => {
   const checks = listLessonChecks('lessons/template', bundledCourse).map(part => part.check())
-  expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [] }])
+  expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [], warnings: [] }])
 })
 
 describe('the course', () => {

@@ -73,7 +73,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
   let problemCount = 0
   for (const [index, part] of parts.entries()) {
     show(`Checking ${part.name}, ${index + 1} of ${parts.length}. Press ctrl+c to stop.`)
-    const { lesson, errors: problems, warnings = [] } = part.check()
+    const { lesson, errors: problems, warnings } = part.check()
     show('')
     for (const { message } of warnings) context.warn(message)
     for (const { message } of problems) print(message)

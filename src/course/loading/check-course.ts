@@ -8,10 +8,11 @@ import { removedFeatureErrors } from '../migrations/notices.ts'
 import { checkTrackQuizLinks } from '../quiz/track-quiz.ts'
 import { checkRoute } from '../route/check-route.ts'
 import { type RouteContext, routeFiles, routeId } from '../route/read-route.ts'
+import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
 import { checkLesson, type LessonCheckResult, type ScreenRules } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
-import { createLabRunner, labOf } from './lab-runner.ts'
+import { createLabRunner } from './lab-runner.ts'
 import type { Course } from './load.ts'
 import {
   checkSharedContentReferences,
@@ -21,8 +22,9 @@ import {
   readSharedContent,
   readTrackQuizzes,
   type SharedContent,
+  sandboxLabFiles,
 } from './parse-course.ts'
-import { slowDiskWarnings } from './slow-disk-warnings.ts'
+import { readContentFile } from './read-content-file.ts'
 
 /**
  * A part of a course that is checked separately: a lesson, a route, or the standalone labs. For the last two, `check()`
@@ -30,7 +32,12 @@ import { slowDiskWarnings } from './slow-disk-warnings.ts'
  */
 export interface CoursePart {
   readonly name: string
-  check(): LessonCheckResult
+  check(): PartCheckResult
+}
+
+interface PartCheckResult extends LessonCheckResult {
+  /** Likely mistakes that do not make the check fail. */
+  readonly warnings: readonly ContentError[]
 }
 
 /** What the checks need to know about netsplit itself: its screen and its bundled course. */
@@ -80,7 +87,7 @@ export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): 
   })
 
 const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
-  let result: LessonCheckResult | undefined
+  let result: PartCheckResult | undefined
   return {
     name,
     check: () => {
@@ -92,21 +99,19 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
 
 const routePart = (name: string, context: RouteContext, rules: ScreenRules): CoursePart => ({
   name: `routes/${routeId(name)}`,
-  check: () => ({ lesson: null, errors: checkRoute(name, context, rules) }),
+  check: () => ({ lesson: null, errors: checkRoute(name, context, rules), warnings: [] }),
 })
 
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
   check: () => {
     const labs = catchContentError(() => parseSandboxLabs(folder, createLabRunner()))
-    if (labs instanceof ContentError) return { lesson: null, errors: [labs] }
+    if (labs instanceof ContentError) return { lesson: null, errors: [labs], warnings: [] }
     return {
       lesson: null,
       errors: labs.flatMap(({ name, lab }) => removedFeatureErrors(join(folder, `${name}.yaml`), lab)),
-      warnings: labs.flatMap(({ name, lab }) =>
-        slowDiskWarnings(labOf(lab)).map(
-          ({ message }) => new ContentError({ file: join(folder, `${name}.yaml`) }, message),
-        ),
+      warnings: sandboxLabFiles(folder).flatMap((file, index) =>
+        labWarnings(labs[index]!.lab, readContentFile(folder, file)),
       ),
     }
   },
@@ -116,10 +121,11 @@ const lessonPart = (id: string, folder: string, shared: SharedContent, rules: Sc
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
-    if (files instanceof ContentError) return { lesson: null, errors: [files] }
-    const { lesson, errors, warnings = [] } = checkLesson(files, createLabRunner(), rules)
+    if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
+    const { lesson, errors } = checkLesson(files, createLabRunner(), rules)
     const references = lesson === null ? [] : errorsOf(() => checkSharedContentReferences(lesson, files, shared))
     const links = lesson === null ? [] : errorsOf(() => checkTrackQuizLinks(lesson, join(folder, '..')))
+    const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
     return { lesson, errors: [...references, ...links, ...errors], warnings }
   },
 })

@@ -19,7 +19,6 @@ import { ContentError, catchContentError } from './content-error.ts'
 import { type CachingLabRunner, labOf } from './lab-runner.ts'
 import { readLab } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
-import { slowDiskWarnings } from './slow-disk-warnings.ts'
 
 /** The outcome of checking a lesson, or another `CoursePart`. It passed if `errors` is empty. */
 export interface LessonCheckResult {
@@ -29,8 +28,6 @@ export interface LessonCheckResult {
    */
   readonly lesson: Lesson | null
   readonly errors: readonly ContentError[]
-  /** Likely mistakes, which do not fail the check. */
-  readonly warnings?: readonly ContentError[]
 }
 
 /** The constraints that the user interface puts on a lesson. */
@@ -77,16 +74,8 @@ export const checkLesson = (files: LessonFiles, labRunner: CachingLabRunner, rul
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
       ...checkPuzzle(lesson, files, labRunner, rules),
     ],
-    warnings: [...labWarnings(files.lab, lesson.lab), ...labWarnings(files.puzzle, lesson.puzzle)],
   }
 }
-
-const labWarnings = (file: LessonFiles['puzzle'], definition: Lesson['puzzle']): readonly ContentError[] =>
-  file === undefined || definition === undefined
-    ? []
-    : slowDiskWarnings(labOf(definition)).map(
-        ({ path, message }) => new ContentError(readLab(file).yaml.locate(path), message),
-      )
 
 /**
  * Adds to each page the `scene` sentence that it gets in a short workshop. Checking only this longer version is enough,

@@ -9,10 +9,10 @@ import type { CourseIndex, LessonSummary } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
 import { exerciseSummary } from '../exercises/exercise.ts'
 import { exerciseFolders, readExercises } from '../exercises/read-exercise.ts'
+import { unknownTermMessages } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
-import { blockTexts } from '../lesson/prose.ts'
 import { readFirstReleaseLabs } from '../migrations/shipped-labs.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { teachingPagesOf, trackQuestionsOf } from '../quiz/teaching-pages.ts'
@@ -216,13 +216,16 @@ const readAtlas = (folder: string, labRunner: LabRunner, memoize: Memoize): read
   return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labRunner))
 }
 
+/** The names of the lab files in a folder, in the order in which `parseSandboxLabs` returns their labs. */
+export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesIn(folder, ['.yaml', '.yml'])
+
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const parseSandboxLabs = (
   folder: string,
   labRunner: LabRunner,
   memoize: Memoize = noMemoize,
 ): readonly SandboxLab[] => {
-  return fileNamesIn(folder, ['.yaml', '.yml']).map(file => {
+  return sandboxLabFiles(folder).map(file => {
     const { name } = parse(file)
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
@@ -303,17 +306,10 @@ export const checkSharedContentReferences = (
   checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
 
-/** Checks that every glossary link in the pages' prose has an entry. Links under "More" are not checked. */
-const checkTerms = (lesson: Lesson, entries: readonly GlossaryEntry[], file: string): void => {
-  const known = new Set(entries.map(entry => entry.id))
-  for (const page of lesson.pages)
-    for (const block of page.blocks) {
-      const inlines = blockTexts(block).flat()
-      const missing = inlines.find(inline => inline.term !== undefined && !known.has(inline.term))
-      if (missing)
-        throw new ContentError(
-          { file, line: page.line },
-          `the glossary has no entry "${missing.term}"; add it to glossary.yaml or remove the link`,
-        )
-    }
+/** Checks that every glossary link in the pages' prose has an entry. Under "More", a broken link is only a warning. */
+const checkTerms = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
+  for (const { blocks, line } of pages) {
+    const [message] = unknownTermMessages(blocks, glossary)
+    if (message !== undefined) throw new ContentError({ file, line }, message)
+  }
 }

@@ -24,12 +24,20 @@ import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
+import {
+  booleanOption,
+  type ConfigOf,
+  defineOptions,
+  enumOption,
+  nodeListOption,
+  numberOption,
+  textListOption,
+} from '../options.ts'
 import { afterUs, timerSuffix } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const apiClientOptions = defineOptions({
-  servers: textListOption<NodeId>({ doc: 'The servers that it may call; it uses the first.' }),
+  servers: nodeListOption({ doc: 'The servers that it may call; it uses the first.' }),
   atHand: booleanOption({ default: false, doc: 'It keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({

@@ -18,13 +18,13 @@ import { type ClientRequest, isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import { afterMs, afterUs, timerSuffix } from '../shared/timer.ts'
 import { bytesFact, formatBytes } from './messages.ts'
 
 export const bulkOptions = defineOptions({
-  to: textOption<NodeId | ''>({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
+  to: nodeOption({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
   totalBytes: numberOption({ min: 1, default: 10_000_000, doc: 'The size of a transfer, in bytes.' }),
   windowBytes: numberOption({
     min: 1,

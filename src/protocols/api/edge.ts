@@ -12,11 +12,11 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const edgeOptions = defineOptions({
-  origin: textOption<NodeId | ''>({ default: '', doc: 'The origin that it calls on a cache miss.' }),
+  origin: nodeOption({ default: '', doc: 'The origin that it calls on a cache miss.' }),
   ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long it serves a response from its cache.' }),
   invalidate: booleanOption({
     default: true,

@@ -20,7 +20,7 @@ import type { Json } from '../../kernel/json.ts'
 import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import {
@@ -43,8 +43,8 @@ import {
 import { timerSuffix } from '../shared/timer.ts'
 
 export const clientOptions = defineOptions({
-  servers: textListOption<NodeId>({ doc: 'The nodes that it may ask, in this order.' }),
-  at: textOption<NodeId | ''>({
+  servers: nodeListOption({ doc: 'The nodes that it may ask, in this order.' }),
+  at: nodeOption({
     default: '',
     doc: 'The node that it is located next to, which it asks first; empty for none.',
   }),

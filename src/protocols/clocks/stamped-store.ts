@@ -17,7 +17,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
 import { describeCallOrReply, formatScalar, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -32,7 +32,7 @@ import {
 } from './clock-sync.ts'
 
 export const stampedStoreOptions = defineOptions({
-  timeServer: textOption<NodeId | ''>({ default: '', doc: 'The node that it asks for the time; empty for none.' }),
+  timeServer: nodeOption({ default: '', doc: 'The node that it asks for the time; empty for none.' }),
   askEveryMs: numberOption({ min: 0, default: 0, doc: 'How often it asks for the time; 0 for only at the start.' }),
   maxDriftPpm: numberOption({
     min: 0,

@@ -19,14 +19,14 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
 import { type Call, callOf } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { type CommitMessage, describeCommitMessage } from './messages.ts'
 
 export const commitCoordinatorOptions = defineOptions({
-  participants: textListOption<NodeId>({ doc: 'The machines that all have to commit.' }),
+  participants: nodeListOption({ doc: 'The machines that all have to commit.' }),
   voteMs: numberOption({
     min: 0.001,
     default: 500,

@@ -15,14 +15,14 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 
 export const sagaOptions = defineOptions({
-  steps: textListOption<NodeId>({
+  steps: nodeListOption({
     doc: 'The servers on which a write books its key, in this order. They need `deduplicate`.',
   }),
   repeatMs: numberOption({

@@ -21,16 +21,16 @@ import {
   type ConfigOf,
   defineOptions,
   enumOption,
+  nodeListOption,
+  nodeOption,
   numberOption,
-  textListOption,
-  textOption,
 } from '../options.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 export const databaseClientOptions = defineOptions({
-  servers: textListOption<NodeId>({ doc: 'The databases. The first one is the main one.' }),
-  at: textOption<NodeId | ''>({ default: '', doc: 'The database that it is located next to; empty for none.' }),
+  servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
+  at: nodeOption({ default: '', doc: 'The database that it is located next to; empty for none.' }),
   beside: enumOption(['nothing', 'reads', 'everything'], {
     doc: 'Which requests go to the nearby database. All others go to the main one.',
   }),

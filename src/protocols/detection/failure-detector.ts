@@ -14,19 +14,18 @@
  * suspicion was false.
  */
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
-import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
 import type { Fact } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, enumOption, numberOption, textListOption, textOption } from '../options.ts'
+import { type ConfigOf, defineOptions, enumOption, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import { createRttEstimator, type RttEstimator, recordRoundTrip } from '../shared/rtt-estimator.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 import { fitGapDistribution, phi, silenceUsAtPhi } from './phi.ts'
 
 export const failureDetectorOptions = defineOptions({
-  to: textListOption<NodeId>({ doc: 'The monitors to which it sends a heartbeat every second.' }),
-  watches: textOption<string>({
+  to: nodeListOption({ doc: 'The monitors to which it sends a heartbeat every second.' }),
+  watches: nodeOption<string>({
     default: '',
     doc: 'Makes it a monitor of this node, with the facts seems, heard, limit, silence, mistakes and phi.',
   }),

@@ -21,7 +21,7 @@ import type { Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
 import { type AttemptHistory, emptyAttemptHistory, wasAccepted, withAccepted } from '../shared/attempt-history.ts'
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -29,8 +29,8 @@ import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const leaseHolderOptions = defineOptions({
-  locks: textOption<NodeId>({ default: nodeId('locks'), doc: 'The name of the lock service.' }),
-  store: textOption<NodeId>({ default: nodeId('store'), doc: 'The name of the store that the lock protects.' }),
+  locks: nodeOption<NodeId>({ default: nodeId('locks'), doc: 'The name of the lock service.' }),
+  store: nodeOption<NodeId>({ default: nodeId('store'), doc: 'The name of the store that the lock protects.' }),
   workMs: numberOption({ min: 0, default: 200, doc: 'How long the holder works between reading and writing.' }),
   check: enumOption(['at-start', 'before-write'], {
     doc: 'When the holder checks its clock: only when it gets the lease, or once more before it writes.',

@@ -1,12 +1,11 @@
-import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
 export const logShippingOptions = defineOptions({
-  to: textOption<NodeId | ''>({ default: '', doc: 'Makes it a sender: the archive that its records go to.' }),
-  reportTo: textOption<NodeId | ''>({
+  to: nodeOption({ default: '', doc: 'Makes it a sender: the archive that its records go to.' }),
+  reportTo: nodeOption({
     default: '',
     doc: 'The monitor. An archive sends it heartbeats; a sender tells it and the archive how many records it has sent.',
   }),

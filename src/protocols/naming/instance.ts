@@ -16,19 +16,19 @@ import { dataFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, textOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeOption, textOption } from '../options.ts'
 import { keyCopiesOf } from '../shared/copies-of.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { afterMs } from '../shared/timer.ts'
-import { type Address, describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
+import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
 export const serviceInstanceOptions = defineOptions({
   name: textOption({ default: '', doc: "The service that it is an instance of; empty for the node's own name." }),
-  address: textOption<Address | ''>({
+  address: nodeOption({
     default: '',
     doc: "The address that it registers; empty for the node's own name.",
   }),
-  registers: textOption<Address | ''>({ default: '', doc: 'The registry that it registers with; empty for none.' }),
+  registers: nodeOption({ default: '', doc: 'The registry that it registers with; empty for none.' }),
 })
 
 type Config = ConfigOf<typeof serviceInstanceOptions>

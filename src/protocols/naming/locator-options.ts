@@ -1,5 +1,13 @@
-import { booleanOption, defineOptions, enumOption, numberOption, textListOption, textOption } from '../options.ts'
-import type { Address } from './messages.ts'
+import {
+  booleanOption,
+  defineOptions,
+  enumOption,
+  nodeListOption,
+  nodeOption,
+  nodePairsOption,
+  numberOption,
+  textOption,
+} from '../options.ts'
 
 /** How a client finds a service. `locator.ts` explains what each option is for. */
 export const locatorOptions = defineOptions({
@@ -7,10 +15,10 @@ export const locatorOptions = defineOptions({
     doc: 'How it finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',
   }),
   name: textOption({ default: '', doc: 'The service that it calls.' }),
-  addresses: textListOption<Address>({ doc: 'The fixed addresses.' }),
-  directory: textOption<Address | ''>({ default: '', doc: 'The registry in which it looks up addresses.' }),
+  addresses: nodeListOption({ doc: 'The fixed addresses.' }),
+  directory: nodeOption({ default: '', doc: 'The registry in which it looks up addresses.' }),
   verify: booleanOption({ default: false, doc: 'It calls only nodes that prove that they serve the name.' }),
-  trust: textListOption({
+  trust: nodePairsOption({
     doc: 'Whose keys speak for a service, as service=node; if none is named, the node of that name.',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long one attempt may take.' }),

@@ -25,7 +25,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
+import { type ConfigOf, defineOptions, enumOption, nodePairsOption, numberOption } from '../options.ts'
 import { parseNameValuePairs, valuesForName } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
@@ -40,7 +40,7 @@ export const nameRegistryOptions = defineOptions({
   keptBy: enumOption(['hand', 'heartbeats', 'health-checks'], {
     doc: 'Who keeps the list: a person by hand, the heartbeats of instances, or health checks as well.',
   }),
-  records: textListOption({ doc: 'The list that is kept by hand, as name=address.' }),
+  records: nodePairsOption({ doc: 'The list that is kept by hand, as name=address.' }),
   ttlMs: numberOption({ min: 0, default: 300_000, doc: 'How long an answer may be cached.' }),
   expireMs: numberOption({
     min: 1,

@@ -1,12 +1,11 @@
-import type { NodeId } from '../../kernel/ids.ts'
 import {
   booleanOption,
   type ConfigOf,
   defineOptions,
   enumOption,
+  nodeOption,
   numberOption,
   numberOrNullOption,
-  textOption,
 } from '../options.ts'
 
 /**
@@ -14,7 +13,7 @@ import {
  * option says otherwise, they count from the start of the run, in universal time.
  */
 export const domainOptions = defineOptions({
-  next: textOption<NodeId | ''>({ default: '', doc: 'The next domain on the path; empty for the last one.' }),
+  next: nodeOption({ default: '', doc: 'The next domain on the path; empty for the last one.' }),
   zoneH: numberOption({ min: -12, max: 14, default: 0, doc: 'How many hours its office clock is ahead of UTC.' }),
   windowFromH: numberOption({
     min: 0,

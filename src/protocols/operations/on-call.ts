@@ -14,15 +14,15 @@ import { dataFact, numberFact } from '../../kernel/facts.ts'
 import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { callOf } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
 import { type DomainMessage, describeDomainMessage } from './messages.ts'
 import { SCENARIO_HOUR_MS, SCENARIO_HOUR_US } from './office-clock.ts'
 
 export const onCallOptions = defineOptions({
-  probes: textOption<NodeId | ''>({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
-  owner: textOption<NodeId | ''>({ default: '', doc: 'The owner whose part of the path fails; empty for nobody.' }),
+  probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
+  owner: nodeOption({ default: '', doc: 'The owner whose part of the path fails; empty for nobody.' }),
   findH: numberOption({ min: 0, default: 0, doc: 'How many hours it takes to find out who that is.' }),
   penaltyUsd: numberOption({ min: 0, default: 0, doc: 'What the contract pays for an hour of outage, in US dollars.' }),
 })

@@ -16,13 +16,13 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, numberOption, numberOrNullOption, textListOption } from '../options.ts'
+import { type ConfigOf, defineOptions, nodeListOption, numberOption, numberOrNullOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 import { describePbftMessage, type PbftMessage, type PbftReply, type PbftRequest } from './messages.ts'
 import { maxFaulty } from './state.ts'
 
 export const pbftClientOptions = defineOptions({
-  servers: textListOption<NodeId>({ doc: 'The replicas.' }),
+  servers: nodeListOption({ doc: 'The replicas.' }),
   replies: numberOrNullOption({
     integer: true,
     min: 1,

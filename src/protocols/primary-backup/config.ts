@@ -1,5 +1,4 @@
-import type { NodeId } from '../../kernel/ids.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
 import { awaitSyncOption } from '../shared/disk-queue.ts'
 
 /** The options of a primary/backup store. */
@@ -12,7 +11,7 @@ export const primaryBackupOptions = defineOptions({
     default: 0,
     doc: 'Semi-synchronous: the primary stops waiting when no backup has acknowledged a write for this long; 0 for never.',
   }),
-  primary: textOption<NodeId | ''>({
+  primary: nodeOption({
     default: '',
     doc: 'The primary. Changing it during a run is a manual failover; empty for the first node by name.',
   }),

@@ -21,7 +21,7 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, textOption } from '../options.ts'
 import {
   type CertificateMessage,
   describeSecureMessage,
@@ -38,13 +38,13 @@ import {
 } from './messages.ts'
 
 export const interceptorOptions = defineOptions({
-  passTo: textOption<NodeId | ''>({ default: '', doc: 'The service behind it, to which it forwards messages.' }),
+  passTo: nodeOption({ default: '', doc: 'The service behind it, to which it forwards messages.' }),
   impersonates: booleanOption({ default: false, doc: 'It impersonates the service when a client opens a connection.' }),
   encryption: enumOption(encryptionModes, {
     doc: 'What the service accepts: open requests, encrypted boxes, or encrypted connections.',
   }),
   signs: booleanOption({ default: false, doc: 'It signs the requests that it forges, with its own key.' }),
-  victim: textOption<NodeId | ''>({ default: '', doc: 'The user in whose name it forges requests.' }),
+  victim: nodeOption({ default: '', doc: 'The user in whose name it forges requests.' }),
   account: textOption({ default: 'x', doc: 'The key for which it forges requests.' }),
 })
 

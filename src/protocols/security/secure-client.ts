@@ -29,8 +29,9 @@ import {
   type ConfigOf,
   defineOptions,
   enumOption,
+  nodeOption,
+  nodePairsOption,
   numberOption,
-  textListOption,
   textOption,
 } from '../options.ts'
 import { valuesForName } from '../shared/name-value.ts'
@@ -49,18 +50,18 @@ import {
 } from './messages.ts'
 
 export const secureClientOptions = defineOptions({
-  server: textOption<NodeId | ''>({ default: '', doc: 'The address that it asks.' }),
+  server: nodeOption({ default: '', doc: 'The address that it asks.' }),
   name: textOption({
     default: '',
     doc: 'The service that it expects there; empty if it has the same name as the address.',
   }),
-  routes: textListOption({ doc: 'Keys that it asks for at another address, as key=address.' }),
+  routes: nodePairsOption({ doc: 'Keys that it asks for at another address, as key=address.' }),
   encryption: enumOption(encryptionModes, {
     doc: 'How it protects its requests: not at all, in an encrypted box for each, or over an encrypted connection.',
   }),
   verify: booleanOption({ default: true, doc: 'It accepts only the certificate of the service that it expects.' }),
   signs: booleanOption({ default: false, doc: 'It signs its requests.' }),
-  trusts: textOption<NodeId | ''>({ default: '', doc: 'Who is sent the access token that it gets when it logs in.' }),
+  trusts: nodeOption({ default: '', doc: 'Who is sent the access token that it gets when it logs in.' }),
   timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long it waits for an answer.' }),
 })
 

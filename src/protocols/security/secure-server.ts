@@ -30,6 +30,8 @@ import {
   type ConfigOf,
   defineOptions,
   enumOption,
+  nodeListOption,
+  nodeOption,
   numberOption,
   textListOption,
   textOption,
@@ -61,7 +63,7 @@ export const secureServerOptions = defineOptions({
     default: false,
     doc: 'A request must be signed by the user that it claims to come from.',
   }),
-  members: textListOption({ doc: 'The nodes whose signatures it trusts; empty for everybody.' }),
+  members: nodeListOption<string>({ doc: 'The nodes whose signatures it trusts; empty for everybody.' }),
   freshness: enumOption(['none', 'window', 'nonce', 'both'], {
     doc: "How it detects a replay: by the request's timestamp, by its nonce, or by both.",
   }),
@@ -75,7 +77,7 @@ export const secureServerOptions = defineOptions({
     default: '',
     doc: 'It lets users log in: whoever asks gets an access token for the service of this name.',
   }),
-  tokensFrom: textOption<NodeId | ''>({
+  tokensFrom: nodeOption({
     default: '',
     doc: 'Whoever asks for a key must present an access token of the user with that name, signed by this node; empty for none.',
   }),

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
-import { type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
+import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 
 /**
@@ -11,7 +11,7 @@ import { afterMs } from '../shared/timer.ts'
  * partitioned.
  */
 export const rotationOptions = defineOptions({
-  backends: textListOption<NodeId>({ doc: 'The servers behind it.' }),
+  backends: nodeListOption({ doc: 'The servers behind it.' }),
   policy: enumOption(['round-robin', 'least-outstanding'], {
     doc: 'It gives requests to each server in turn, or to the one with the fewest unanswered requests.',
   }),

@@ -1,11 +1,10 @@
-import type { NodeId } from '../../kernel/ids.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeListOption, numberOption, textOption } from '../options.ts'
 import { retryOptions } from '../shared/retry-policy.ts'
 import { queueOptions } from '../shared/work-queue.ts'
 
 /** The options of a service: a layer that passes its callers' requests on to backends (`service.ts`). */
 export const serviceOptions = defineOptions({
-  downstream: textListOption<NodeId>({ doc: 'Its backends, in the order in which it asks them.' }),
+  downstream: nodeListOption({ doc: 'Its backends, in the order in which it asks them.' }),
   version: textOption({ default: '', doc: 'The name of the release that it runs, shown as a fact; empty for none.' }),
   fallback: booleanOption({
     default: false,
@@ -20,7 +19,7 @@ export const serviceOptions = defineOptions({
     default: false,
     doc: 'Each key belongs to one backend, as in a quorum store, and that one is asked first (Dynamo, section 4.5).',
   }),
-  extras: textListOption<NodeId>({
+  extras: nodeListOption({
     doc: 'Other services that contribute part of each answer to a read, such as recommendations.',
   }),
   partialAnswers: booleanOption({

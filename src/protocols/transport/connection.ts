@@ -20,12 +20,12 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
 
 export const connectionOptions = defineOptions({
-  to: textOption<NodeId | ''>({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
+  to: nodeOption({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
   retransmitMs: numberOption({
     min: 0.001,
     default: 200,

@@ -15,12 +15,12 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption, textOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { afterUs } from '../shared/timer.ts'
 import { describePacket, type Packet, type PacketSegment, packetBytes } from './packet.ts'
 
 export const middleboxOptions = defineOptions({
-  servers: textListOption<NodeId>({
+  servers: nodeListOption({
     doc: 'The servers behind it, which get new flows in turn. Empty if it only forwards packets.',
   }),
   idleTimeoutMs: numberOption({
@@ -36,7 +36,7 @@ export const middleboxOptions = defineOptions({
     default: false,
     doc: 'It drops the ICMP messages that say that a packet was too big.',
   }),
-  narrowTo: textOption<NodeId | ''>({
+  narrowTo: nodeOption({
     default: '',
     doc: 'The neighbour behind a link that carries only small packets; empty for none. The lab gives the link itself the same mtu.',
   }),

@@ -19,7 +19,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { ClientRequest, Completion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
+import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { describePacket, type Packet, type WebRequest, type WebResponse } from './packet.ts'
 import {
@@ -37,7 +37,7 @@ import {
 import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
 export const webClientOptions = defineOptions({
-  via: textListOption<NodeId>({
+  via: nodeListOption({
     doc: 'The middleboxes on its path, nearest first; the last one is in front of the servers.',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 3000, doc: 'How long it waits for an answer.' }),

@@ -20,7 +20,7 @@ export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
     if (node === undefined) return []
     const remedy = awaitSyncOf(node) === false ? 'remove "awaitSync: false"' : 'remove syncMs'
     const risk = `${node.protocol.name} answers before the slow disk of ${node.id} has synced, so a crash can undo what it has confirmed`
-    return new LabError(path, `warning: ${risk}; ${remedy} unless the lab is meant to show that.`)
+    return new LabError(path, `${risk}; ${remedy} unless the lab is meant to show that.`)
   })
 }
 

@@ -1,0 +1,69 @@
+// A warning points out a likely mistake in a file that a release has accepted. The file still opens, and the warning
+// does not change the exit code of `lesson check`.
+import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
+import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
+import type { GlossaryEntry } from '../catalogue/glossary.ts'
+import { unknownTermMessages } from '../lesson/glossary-links.ts'
+import type { Lesson } from '../lesson/lesson.ts'
+import type { LessonFiles } from '../lesson/lesson-files.ts'
+import type { Page } from '../lesson/page.ts'
+import { ContentError } from '../loading/content-error.ts'
+import { labOf } from '../loading/lab-runner.ts'
+import { readLab } from '../loading/load-lab.ts'
+import type { TextFile } from '../loading/read-content-file.ts'
+import { factsIn, nameReferencesOf } from './name-references.ts'
+import { slowDiskWarnings } from './slow-disk-warnings.ts'
+import { findUnknownNames } from './unknown-names.ts'
+import { findUnknownNodes } from './unknown-nodes.ts'
+
+const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
+  new ContentError(at, `warning: ${sentence}`)
+
+/**
+ * The warnings about a lab's file, and about the `start:` and `at:` of the lesson's pages that use this lab. It
+ * simulates the lab.
+ */
+export const labWarnings = (
+  definition: LabDefinition,
+  text: TextFile,
+  { pages, file }: { readonly pages: readonly Page[]; readonly file: string } = { pages: [], file: '' },
+): readonly ContentError[] => {
+  const lab = labOf(definition)
+  const { yaml, migration } = readLab(text)
+  // The cards of a migrated lab are generated, so its author cannot correct them.
+  const inLab = nameReferencesOf(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
+  const inPages = pages.flatMap(({ start, at, line }) =>
+    [start, at]
+      .flatMap(setting => factsIn(setting ?? '', lab))
+      .map(name => ({ kind: 'fact' as const, name, at: { file, line } })),
+  )
+  const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]
+  const pageRuns = pages.flatMap(({ start }) => (start ? parseKnobsAndScript(start, lab.names) : []))
+  return [
+    ...[...findUnknownNodes(lab), ...slowDiskWarnings(lab)].map(({ path, message }) =>
+      warning(yaml.locate(path), message),
+    ),
+    ...findUnknownNames(lab, references, pageRuns).map(({ at, message }) => warning(at, message)),
+  ]
+}
+
+const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry[]): readonly ContentError[] => [
+  ...(page.overriddenSettings ?? []).map(({ name, line }) =>
+    warning({ file, line }, `this page sets "${name}:" again below, so this line has no effect; remove one of them`),
+  ),
+  ...unknownTermMessages(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
+]
+
+/** The warnings about a lesson's pages, its lab and its puzzle. */
+export const lessonWarnings = (
+  { pages, lab, puzzle }: Lesson,
+  files: LessonFiles,
+  glossary: readonly GlossaryEntry[],
+): readonly ContentError[] => {
+  const { file } = files.lesson
+  return [
+    ...pages.flatMap(page => pageWarnings(page, file, glossary)),
+    ...labWarnings(lab, files.lab, { pages, file }),
+    ...(puzzle && files.puzzle ? labWarnings(puzzle, files.puzzle) : []),
+  ]
+}

@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest'
+import { tinyLesson } from '../course/tiny-lesson.ts'
+import { withForwardSlashes } from '../support/platform.ts'
+import { folderWith } from './folder-with.ts'
+import { netsplit } from './session.ts'
+
+const LESSON = `${tinyLesson.lesson.replace('[lose](glossary:message-loss)', 'lose')}\n## Questions\nquestions:\n`
+const SANDBOX_LAB = `about: A server.\n${tinyLesson.lab.split('predictions:')[0]}`
+
+/** Checks a course that has the tiny lesson and these changed files. It must pass, and its warnings are returned. */
+const warningsOf = async (files: Record<string, string>): Promise<readonly string[]> => {
+  const folder = folderWith({
+    'course.yaml': 'tracks: [{ id: trial, title: Trial, lessons: [tiny] }]',
+    'trial/tiny/lesson.md': LESSON,
+    'trial/tiny/lab.yaml': tinyLesson.lab,
+    'trial/tiny/quiz.yaml': tinyLesson.quiz,
+    ...files,
+  })
+  const { exit, out, err } = await netsplit(['lesson', 'check', folder])
+  expect({ exit, out }).toEqual({ exit: 0, out: expect.stringContaining('ok  trial/tiny') })
+  const lines = withForwardSlashes(err.replaceAll(`netsplit: ${folder}`, ''))
+    .split('\n')
+    .slice(0, -1)
+  return lines.map(line => line.replace('/trial/tiny/', ''))
+}
+
+const labWith = (added: string) => warningsOf({ 'trial/tiny/lab.yaml': `${tinyLesson.lab}${added}\n` })
+const editedLab = (from: string, to: string) => warningsOf({ 'trial/tiny/lab.yaml': tinyLesson.lab.replace(from, to) })
+const editedLesson = (from: string, to: string) => warningsOf({ 'trial/tiny/lesson.md': LESSON.replace(from, to) })
+
+const FACT = 'no machine shows the fact "caried out" in any run that was tried; did you mean "carried out"?'
+
+test.each([
+  ['a claim', `  - { id: c, run: { do: w@100 }, seeds: 1, expect: 'not n1 shows "caried out"=2' }`],
+  ['a command', `script: 'crash(n1)@when(measure fact "caried out" of n1 >= 5)'`],
+  ['a chart', `charts: [{ title: Work, unit: count, bars: [{ say: n1, measure: 'fact "caried out" of n1' }] }]`],
+  ['a label', `panels: { p: { kind: tree, title: T, nodes: [{ id: a, label: '{fact "caried out" of n1} done' }] } }`],
+])('a misspelt fact in %s is a warning', async (_, added) => {
+  const [warning, ...others] = await labWith(added)
+  expect([warning?.replace(/:\d+: /, ': '), ...others]).toEqual([`lab.yaml:20: warning: ${FACT}`])
+})
+
+test('so is one in the settings of a page', async () => {
+  expect(await editedLesson('at: alice.write ok', 'at: alice.write ok or n1 shows "caried out"=1')).toEqual([
+    `lesson.md:21: warning: ${FACT}`,
+  ])
+})
+
+test.each([
+  ['cards: { store: ["{caried out|wrap}"] }', /key or fact "caried out".*did you mean "carried out"/],
+  ['cardSets: { few: { store: ["{price}"] } }', /key or fact "price".*correct its spelling, or remove it/],
+  [
+    "panels: { p: { kind: tree, title: T, nodes: [{ id: a, label: '{alice.anser}' }] } }",
+    /"anser".*did you mean "answer"/,
+  ],
+  ['story: { ask write: Hello }', /event "ask write".*did you mean "asks write"/],
+  ['story: { alise answered: Hello }', /event "alise answered".*did you mean "alice answered"/],
+  ['story: { n1 aplied: Hello }', /event "n1 aplied".*did you mean "n1 applied"/],
+])('%s is a warning', async (added, warning) => {
+  expect(await labWith(added)).toEqual([expect.stringMatching(warning)])
+})
+
+test('names that exist are no warning, even if only a switch or a request brings them up', async () => {
+  const cards = 'cards: { store: ["{x}", "{role}", "{carried out}", "{held back}"] }'
+  const story = 'story: { alice refused read: a, stale-read: b, n1 applied: c, after crash: d, lost answer: e }'
+  const lab = tinyLesson.lab.replace('store.deduplicate', 'store.inOrder')
+  expect(await warningsOf({ 'trial/tiny/lab.yaml': `${lab}${cards}\n${story}` })).toEqual([])
+})
+
+test.each([
+  ['a role', '{ protocol: client }', '{ protocol: client, config: { servers: [n1..n2] } }', 'lab.yaml:2:'],
+  ['a node', '{ role: client }', '{ role: client, config: { servers: [n1, n2] } }', 'lab.yaml:1:'],
+  ['a switch', 'off: {}', 'off: { set: { alice.at: n2 } }', 'lab.yaml:5:'],
+  [
+    'another protocol',
+    'off: {}',
+    'off: { roles: { client: { protocol: client, config: { at: n2 } } } }',
+    'lab.yaml:5:',
+  ],
+])('an unknown node in the options of %s is a warning', async (_, from, to, place) => {
+  const lab = `${SANDBOX_LAB.replace('about: A server.\n', '').replace(from, to)}about: A server.\n`
+  expect(await warningsOf({ 'labs/lab.yaml': lab })).toEqual([
+    expect.stringMatching(`^/labs/${place}\\d+: warning: there is no node or address "n2"; did you mean "n1"\\?$`),
+  ])
+})
+
+test('an address counts as a node, and so does an empty name', async () => {
+  const config = '{ protocol: client, config: { servers: [n1, db], at: "" } } '
+  expect(
+    await editedLab('roles: { client: { protocol: client }', `addresses: { db: n1 }\nroles: { client: ${config}`),
+  ).toEqual([])
+})
+
+test('a glossary link under "More" without an entry is a warning', async () => {
+  expect(await editedLesson('Get one.', 'Get one.\n\n### More\n\nA [quorum](glossary:qorum).')).toEqual([
+    'lesson.md:27: warning: the glossary has no entry "qorum"; add it to glossary.yaml or remove the link',
+  ])
+})
+
+test('a page setting that is given twice is a warning', async () => {
+  expect(await editedLesson('keys: w', 'keys: i\nkeys: w')).toEqual([
+    'lesson.md:12: warning: this page sets "keys:" again below, so this line has no effect; remove one of them',
+  ])
+})
+
+test('a lab that runs for a day and has a digit as a key is checked too', async () => {
+  const lab = `about: Raft.
+nodes: { alice: { role: client }, n1..n3: { role: store } }
+roles: { client: { protocol: client, config: { servers: [n1, m2] } }, store: { protocol: raft } }
+untilMs: 86400000
+keys: { 1: write(alice x), k: crash(n3) }
+cards: { store: ["{comitIndex}"] }`
+  expect(await warningsOf({ 'labs/long.yaml': lab })).toEqual([
+    expect.stringContaining('no node or address "m2"; did you mean "n2"?'),
+    expect.stringContaining('did you mean "commitIndex"?'),
+  ])
+})
