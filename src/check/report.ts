@@ -54,15 +54,16 @@ const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${t
 
 const undecidedLine = ({ key, operations, explained, untilUs }: UndecidedObject, timeFormat: TimeFormat): string => {
   const name = key === '' ? 'Undecided' : `Key ${toShortText(key)} is undecided`
-  if (untilUs === null) return `  ${name}: no order is known yet that explains any of its ${operations} operations.`
-  return `  ${name}: some order explains ${explained} of its ${operations} operations, the last of them answered ${timeFormat.at(untilUs)}.`
+  if (untilUs === null)
+    return `  ${name}: no order is known yet that explains any of its ${formatCount(operations, 'operation')}.`
+  return `  ${name}: some order explains ${explained} of its ${formatCount(operations, 'operation')}, the last of them answered ${timeFormat.at(untilUs)}.`
 }
 
 const progressLines = ({ holds, undecided }: LinearizabilityProgress, timeFormat: TimeFormat): readonly string[] => {
   const more = undecided.length - MAX_LISTED_ITEMS
   return [
     ...undecided.slice(0, MAX_LISTED_ITEMS).map(object => undecidedLine(object, timeFormat)),
-    ...(more > 0 ? [`  ${more} more keys are undecided.`] : []),
+    ...(more > 0 ? [`  ${formatCount(more, 'more key is', 'more keys are')} undecided.`] : []),
     ...(holds.length > 0 ? [`  The other keys are linearizable: ${formatList(holds)}.`] : []),
   ]
 }

@@ -1,5 +1,6 @@
 import { canonicalJson, type Json, kvText } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import { describeOperation, formatName, formatValue, type TimeFormat, timeInSeconds, toShortText } from '../format.ts'
 import { casInput, casMissed, type ObjectState } from '../model.ts'
@@ -123,6 +124,6 @@ export const explainConflict = (
   const list = others
     .slice(-maxListed)
     .map(op => `${formatName(op.client)} ${describeOperation(op)} (${formatInterval(op, timeFormat)})`)
-  const more = others.length > maxListed ? ` (and ${others.length - maxListed} earlier operations)` : ''
+  const more = others.length > maxListed ? ` (and ${formatCount(others.length - maxListed, 'earlier operation')})` : ''
   return `${opening} That conflicts with: ${list.join('; ')}${more}. No single order of these operations, each placed between its call and its answer, explains every answer.${abortedRead === undefined ? '' : ` ${abortedRead}`}`
 }

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { formatCount } from '../../kernel/plural.ts'
 
 const right = z.boolean().optional().describe('Whether it is right (default false).')
 const why = z.string().min(1).describe('Why it is right or wrong. It begins with the reason.')
@@ -130,7 +131,7 @@ export const quizItemSchema = z
         context.addIssue({
           code: 'custom',
           path: ['options', outside, 'line'],
-          message: `the code has only ${lines} lines`,
+          message: `the code has only ${formatCount(lines, 'line')}`,
         })
     }
   })

@@ -1,3 +1,4 @@
+import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
 import type { ScreenRules } from '../loading/check-lesson.ts'
@@ -46,7 +47,10 @@ const routeErrors = (name: string, context: RouteContext, { crowded }: ScreenRul
   })
   const minutes = estimateRouteMinutes(route, context)
   if (minutes <= route.minutes) return overflows
-  return [...overflows, errorAt(['minutes'], `the route takes about ${minutes} minutes; say so, or choose fewer pages`)]
+  return [
+    ...overflows,
+    errorAt(['minutes'], `the route takes about ${formatCount(minutes, 'minute')}; say so, or choose fewer pages`),
+  ]
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Exercise, SampleSolution } from '../../course/exercises/exercise.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { type CodeError, formatCodeError } from '../code/code-error.ts'
 import type { Realm } from '../code/realm.ts'
 import { findPlanProblem, withKeyFault } from '../run/run-plan.ts'
@@ -38,8 +39,9 @@ const findMismatch = async (
     return `run ${index + 1} of seed ${seed} ${outcome}`
   }
   if (breaks === null) return null
-  if (failures > 0) return `it does so in only ${failures} of ${runs} runs of seed ${seed}, not in ${minFailures}`
-  return `in ${runs} runs of seed ${seed} it ${otherBrokenRules.size === 0 ? 'passes' : `only breaks ${[...otherBrokenRules].join(', ')}`}`
+  if (failures > 0)
+    return `it does so in only ${failures} of ${formatCount(runs, 'run')} of seed ${seed}, not in ${minFailures}`
+  return `in ${formatCount(runs, 'run')} of seed ${seed} it ${otherBrokenRules.size === 0 ? 'passes' : `only breaks ${[...otherBrokenRules].join(', ')}`}`
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import type { Claim, Lab, LabRun } from '../definition/lab.ts'
 import { countRequestOrders } from '../explore/explore.ts'
 import { searchRequestsOf, searchStartUs } from '../explore/requests.ts'
@@ -101,7 +102,7 @@ const valueHolds = (claim: Claim, value: number | null): boolean =>
 const describeResults = (claim: Claim, results: SeedResults, value: number | null): string => {
   const parts: string[] = []
   if (claim.expect !== null) {
-    parts.push(`it held in ${results.hits} of ${claim.seeds} runs`)
+    parts.push(`it held in ${results.hits} of ${formatCount(claim.seeds, 'run')}`)
     if (claim.share !== 'never' && results.miss !== null)
       parts.push(`not for seed ${results.miss.seed}: ${results.miss.why}`)
     if (claim.share === 'never' && results.hitSeed !== null) parts.push(`first for seed ${results.hitSeed}`)
@@ -121,7 +122,7 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: LabRun, finding: Findin
   const found =
     orderCounts === null
       ? 'orders can only be counted for a few requests without times'
-      : `it held in ${hits} of ${seeds} orders`
+      : `it held in ${hits} of ${formatCount(seeds, 'order')}`
   return { label: run.label, holds, seeds, hits, share, interval: [share, share], value: null, found }
 }
 

@@ -30,6 +30,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, freezeJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
@@ -291,7 +292,12 @@ const describe = (m: CrdtMessage): MessageInfo => {
     case 'answer':
       return describeCallOrReply(m)
     case 'merge':
-      return messageInfo(`merge ${m.key}, ${m.item.versions.length} changes`, 'replicate', itemBytes(m.item), m.op)
+      return messageInfo(
+        `merge ${m.key}, ${formatCount(m.item.versions.length, 'change')}`,
+        'replicate',
+        itemBytes(m.item),
+        m.op,
+      )
     case 'digests':
     case 'exchange':
       return describeAntiEntropy(m)

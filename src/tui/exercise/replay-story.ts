@@ -2,6 +2,7 @@ import type { Replay } from '../../exercise/judge/verdict.ts'
 import { type FoldedLine, foldedStoryOf } from '../../exercise/replay/folded-story.ts'
 import { type ClusterState, formatReplayStep, type RecordedEnvelope } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { createStoryArrow, type StoryArrow } from '../../lab/story/arrows.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
@@ -112,7 +113,12 @@ const withCauseInView = memoizeLast((lines: readonly StoryLine[], width: number,
     const faults = lines.slice(0, first).filter(({ kind }) => kind === 'lost')
     while (faults.length > 0 && !fits(faults, Math.floor(rows / 3))) faults.shift()
     const hiddenCount = lines.slice(0, first).filter(({ kind }) => kind !== 'aside').length - faults.length
-    const aside: StoryLine = { ...lines[first]!, kind: 'aside', text: `${hiddenCount} more steps: press ↑`, arrows: [] }
+    const aside: StoryLine = {
+      ...lines[first]!,
+      kind: 'aside',
+      text: `${formatCount(hiddenCount, 'more step')}: press ↑`,
+      arrows: [],
+    }
     const candidate = [...faults, aside, ...lines.slice(first)]
     if (!fits(candidate, rows)) break
     best = faults.length > 0 && hiddenCount > 1 ? candidate : lines

@@ -1,6 +1,7 @@
 import { toPrintable } from '../../check/format.ts'
 import { CLASS_NAME_KEY, containerKindOf, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
 import { type DiskEntry, EMPTY_MACHINE_STATE, type MachineState } from '../../exercise/run/recording.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import type { Label } from '../../lab/panels/label.ts'
 
 /** One machine's value of a variable or of a disk key. */
@@ -74,7 +75,7 @@ const diskCells = ({ disk, moreKeys }: MachineState, before: MachineState, isNar
       remark: remarkOf(entry, isNarrow),
     },
   ])
-  const more = { value: undefined, placeholder: `${moreKeys} more keys`, isChanged: false }
+  const more = { value: undefined, placeholder: formatCount(moreKeys, 'more key'), isChanged: false }
   return new Map(moreKeys > 0 ? [...cells, ['disk', more]] : cells)
 }
 

@@ -2,6 +2,7 @@ import { basename } from 'node:path'
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCodeError } from '../../exercise/code/code-error.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { WrappedText } from '../prose/prose.tsx'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
@@ -46,7 +47,8 @@ const Tip = ({ style, children }: { readonly style: Style; readonly children: st
 const Status = ({ state: { assignment, attempt } }: Props): ReactNode => {
   const { glyph, screenReader } = useTheme()
   const { status, runs } = attempt.verdict
-  if (status === 'passed') return <StyledText style={['ok', 'strong']}>{`Passed in ${runs} runs`}</StyledText>
+  if (status === 'passed')
+    return <StyledText style={['ok', 'strong']}>{`Passed in ${formatCount(runs, 'run')}`}</StyledText>
   if (status !== 'judging') return <Paragraph>{`Edit ${basename(assignment.file)} and save.`}</Paragraph>
   const filled = Math.round((BAR_COLUMNS * runs) / assignment.runs)
   const bar = glyph.block.repeat(filled) + glyph.shade.repeat(BAR_COLUMNS - filled)
@@ -64,7 +66,9 @@ const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: str
       </Box>
       <Box flexDirection="column" flexGrow={1} flexBasis={0}>
         <Paragraph>{assignment.exercise.rules[id] ?? id}</Paragraph>
-        {broken[id] ? <StyledText style="old">{`broken in ${broken[id]} of ${runs} runs`}</StyledText> : null}
+        {broken[id] ? (
+          <StyledText style="old">{`broken in ${broken[id]} of ${formatCount(runs, 'run')}`}</StyledText>
+        ) : null}
       </Box>
     </Box>
   )
@@ -110,7 +114,9 @@ export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boo
         </Box>
       )}
       {status === 'passed' && rules.length === 0 ? (
-        <StyledText style="old">{`All ${allRules.length} rules hold`}</StyledText>
+        <StyledText style="old">
+          {allRules.length === 1 ? 'The rule holds' : `All ${allRules.length} rules hold`}
+        </StyledText>
       ) : null}
       {state.tip > 0 ? <Tip style={style}>{remark}</Tip> : <Paragraph style={style}>{remark}</Paragraph>}
     </Box>

@@ -1,6 +1,7 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
@@ -14,7 +15,7 @@ export const exerciseEntries = ({ course, progress, theme }: ScreenContext): Men
     return {
       value: id,
       label: `${theme.glyph[STATUS_GLYPHS[exerciseStatus(progress.exercises.get(id))]]} ${title}`,
-      about: `${about} About ${minutes} minutes${lesson ? `, best after the lesson "${lesson.title}"` : ''}.`,
+      about: `${about} About ${formatCount(minutes, 'minute')}${lesson ? `, best after the lesson "${lesson.title}"` : ''}.`,
     }
   })
 
@@ -45,7 +46,7 @@ export const projectHomeEntries = ({ course: { exercises }, progress }: ScreenCo
     const statusOf = ({ id }: ExerciseSummary): string => exerciseStatus(progress.exercises.get(id))
     const next = stages.find(stage => statusOf(stage) !== 'passed') ?? stages.at(-1)!
     const about = [
-      `${stages.length} exercises on one file that grows, in your own editor.`,
+      `${formatCount(stages.length, 'exercise')} on one file that grows, in your own editor.`,
       '',
       ...stages.map(stage => `${stage.title} (${statusOf(stage) === 'passed' ? 'passed' : `${stage.minutes} min`})`),
     ]

@@ -2,6 +2,7 @@ import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
 import { localDateOf } from '../../course/incidents/incident.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import { routeToContinue } from '../../course/route/route-progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
 import { lookBackEntries } from '../review/look-back.ts'
@@ -16,7 +17,8 @@ import { lessonToContinue } from './next-lesson.ts'
 import { lessonMarkOf, roundUpToFiveMinutes } from './progress-marks.ts'
 import { puzzleHomeEntries } from './puzzles.ts'
 
-const describeLesson = ({ about, minutes }: LessonSummary): string => `${about} About ${minutes} minutes.`
+const describeLesson = ({ about, minutes }: LessonSummary): string =>
+  `${about} About ${formatCount(minutes, 'minute')}.`
 
 const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext): MenuEntries[number] => ({
   value: lesson.id,
@@ -93,7 +95,7 @@ const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Tra
     mark: hasRoom ? `${duration} ${marks}` : isStarted ? marks : duration,
     about: [
       ...(about ? [sanitizeLine(about), ''] : []),
-      `About ${minutes} minutes in all:`,
+      `About ${formatCount(minutes, 'minute')} in all:`,
       ...lessons.map(lesson => `${lessonMarkOf(lesson, progress, theme)} ${lesson.title} (${lesson.minutes} min)`),
     ].join('\n'),
   }

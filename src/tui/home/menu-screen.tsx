@@ -4,6 +4,7 @@ import { mainPath } from '../../course/lesson/main-path.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { countedPages, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
 import { readingMinutes } from '../../course/workshop/page-times.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { drawPageStage } from '../lesson/lesson-stage.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
@@ -32,7 +33,7 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
   const route = findRoute(course, lastLesson.lesson.route)
   if (route !== undefined) return formatRoutePosition(route, { lesson: id, page: currentPageOf(lastLesson).id })
   const position = displayedPageNumber(lastLesson.lesson, currentPageOf(lastLesson))
-  if (position === 1) return `about ${readingMinutes(lastLesson.lesson)} minutes`
+  if (position === 1) return `about ${formatCount(readingMinutes(lastLesson.lesson), 'minute')}`
   return currentPageOf(lastLesson).optional
     ? 'going deeper'
     : `page ${position} of ${mainPath(countedPages(lastLesson.lesson)).length}`

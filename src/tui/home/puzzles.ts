@@ -1,5 +1,6 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 
@@ -21,7 +22,7 @@ export const puzzleEntries = (context: ScreenContext): MenuEntries =>
     about:
       puzzleMoves === null
         ? 'You have not solved this puzzle yet.'
-        : `Solved ${solvedAlone ? 'on your own' : 'after watching the solution'}.\nYour best is ${puzzleMoves} moves.`,
+        : `Solved ${solvedAlone ? 'on your own' : 'after watching the solution'}.\nYour best is ${formatCount(puzzleMoves, 'move')}.`,
   }))
 
 /** The home screen entry that leads to the menu of puzzles, or no entry while that menu would be empty. */

@@ -9,6 +9,7 @@ import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { countedPages, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
 import { readingMinutes } from '../../course/workshop/page-times.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { goingDeeperPages, labelOfWhatFollowsLesson } from '../home/going-deeper.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
@@ -56,7 +57,7 @@ const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): Re
   const { position, count } = pagePosition(countedPages(lesson), index)
   const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
   const prefix = {
-    alone: index === 0 ? `${readingMinutes(lesson)} minutes  ` : '',
+    alone: index === 0 ? `${formatCount(readingMinutes(lesson), 'minute')}  ` : '',
     participant: '# done/help  ',
     leader: '',
   }[role]

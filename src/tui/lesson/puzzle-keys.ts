@@ -1,3 +1,4 @@
+import { formatCount } from '../../kernel/plural.ts'
 import type { KnobSettings } from '../../lab/definition/lab.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
@@ -61,7 +62,7 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
   const day = task.puzzle.days[task.day]
   const notice = day
     ? `Solved: your settings pass every test. This is day ${task.day + 1}: ${day.say.replace(/\.?$/, '.')}`
-    : `Solved in ${moves} moves. ${comparison}`
+    : `Solved in ${formatCount(moves, 'move')}. ${comparison}`
   if (task.best !== null && task.best <= moves) return { state, notice }
   return {
     state: { ...state, task: { ...task, best: moves, tip: 0 } },

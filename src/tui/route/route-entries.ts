@@ -1,5 +1,6 @@
 import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from '../../course/route/route.ts'
 import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { progressMarksOf } from '../home/progress-marks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -75,7 +76,7 @@ export const routeEndEntries = ({ course, progress }: ScreenContext, id: string)
     {
       value: 'quiz',
       label: isFinished ? 'Take the quiz again' : 'Finish the quiz',
-      about: `${route.questions.length} questions about the pages of this route.`,
+      about: `${formatCount(route.questions.length, 'question')} about the pages of this route.`,
     },
     { value: 'again', label: 'Start the route again', about: 'Read it from the first page. Your answers are kept.' },
     { value: 'home', label: 'All lessons', about: 'Go to the home screen.' },

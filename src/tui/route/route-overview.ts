@@ -1,4 +1,5 @@
 import { type Route, routePages } from '../../course/route/route.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
 import { joinWithBlankRows } from '../quiz/line-blocks.ts'
@@ -27,7 +28,7 @@ const MAX_COLUMNS = 78
 export const hasRemedies = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 
 export const describeRouteLength = (route: Route): string =>
-  `A route of ${routePages(route).length} chosen pages and a short quiz, in about ${route.minutes} minutes.`
+  `A route of ${formatCount(routePages(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 
 const inTwoColumns = (rows: readonly Line[], width: number): readonly Line[] => {
   const half = Math.ceil(rows.length / 2)

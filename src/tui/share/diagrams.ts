@@ -1,5 +1,6 @@
 import { formatName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
@@ -46,7 +47,9 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
   ]
   const omittedCount = lines.splice(MAX_MERMAID_LINES).length
   if (omittedCount > 0)
-    lines.push(`Note over p1,p${nodes.length}: ${omittedCount} more messages and events are left out`)
+    lines.push(
+      `Note over p1,p${nodes.length}: ${formatCount(omittedCount, 'more message or event is', 'more messages and events are')} left out`,
+    )
   return `sequenceDiagram\n${lines.map(text => `  ${text}\n`).join('')}`
 }
 

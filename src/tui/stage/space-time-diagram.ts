@@ -1,3 +1,4 @@
+import { formatCount } from '../../kernel/plural.ts'
 import type { LaneEvent } from '../../lab/story/lane-events.ts'
 import { Canvas } from '../canvas.ts'
 import { type Line, line } from '../line.ts'
@@ -160,7 +161,8 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     body.text(left, y, labelOf(event), event.name === '' ? 'plain' : 'strong')
     body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])
   }
-  if (hidden > 0) body.text(0, 0, `${hidden} earlier events: ${glyph.left} steps back`.padEnd(width), 'old')
+  if (hidden > 0)
+    body.text(0, 0, `${formatCount(hidden, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'old')
   const rule = footerRows === 0 ? [] : [headingRule('what each one stores', '', width, theme)]
   return [...header.lines(), ...body.lines(), ...rule, ...footer.lines()]
 }

@@ -6,6 +6,7 @@ import { isSolvableByHand } from '../../../src/tui/lesson/play-solution.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
+import { editedCourse } from './edited-course.ts'
 import { solvePuzzle } from './solve-puzzle.ts'
 
 const SHOP = 'start/one-click'
@@ -87,4 +88,16 @@ it('a lesson finishes without its puzzle, which then waits on the home screen', 
   solvePuzzle(trial.choose('puzzles').choose(SHOP))
   expect(text(trial.press('enter'))).toContain('Your best is 3 moves')
   expect(text(trial.press('escape'))).toMatch(/Puzzles: 1 of 1 solved.*★/s)
+})
+
+it('counts a single move in the singular', () => {
+  const puzzle = `puzzle:
+  say: Lose the reply
+  steps: [{ say: a reply is lost, when: did drop }]
+  tips: [a, b, c]
+  solution: d@0
+  wrong: [{ do: s@0, because: The reply is only late. }]
+`
+  const course = readCourse(editedCourse({ 'puzzle.yaml': yaml => yaml.slice(0, yaml.indexOf('puzzle:')) + puzzle }))
+  expect(solvePuzzle(new Trial(course).openLesson('trial/again', 3)).model.notice).toMatch(/^Solved in 1 move\. /)
 })

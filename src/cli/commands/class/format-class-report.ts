@@ -33,7 +33,7 @@ const progressSection = ({ lessons }: ClassReport): Section => ({
     ]),
   ],
   list: lessons.map(({ title, finished, pages, notStarted }) => [
-    `${title} (${pages.length} pages)`,
+    `${title} (${formatCount(pages.length, 'page')})`,
     formatHeadcounts({
       Finished: finished,
       ...Object.fromEntries(pages.toReversed().map(page => [`Got to page ${page.position}`, page.cameThisFar])),

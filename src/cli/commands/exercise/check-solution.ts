@@ -23,7 +23,7 @@ interface CheckOptions {
 const judgeFile = async ({ file, ...job }: Assignment, context: CommandContext): Promise<ExerciseVerdict> => {
   const show = createStatusLine(context.stderr)
   try {
-    const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${job.runs} runs`)
+    const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${formatCount(job.runs, 'run')}`)
     return await runJudgeJob({ kind: 'judge', ...job, source: readSolution(file) }, { onChange })
   } catch (error) {
     if (error instanceof UnusableCode) return { ...NO_VERDICT, status: 'unusable', codeError: error.codeError }

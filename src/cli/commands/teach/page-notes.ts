@@ -6,6 +6,7 @@ import { labOf } from '../../../course/loading/lab-runner.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import { shuffle } from '../../../course/quiz/shuffle.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type GradableItem, toGradableItems } from '../../../tui/quiz/gradable-items.ts'
@@ -26,7 +27,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
   ['Goal', goal.steps.length > 0 ? `${goal.say}: ${goal.steps.map(({ say }) => say).join('; ')}.` : goal.say],
   ...tipNotes(goal.tips),
   ...describeMistakes(lab, page, goal).map((text): LeaderNote => ['Mistake', text]),
-  ['Show', solutionKeys ?? `Press t ${goal.tips.length + 1} times, and the solution plays by itself.`],
+  ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
 
 const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly LeaderNote[] => {

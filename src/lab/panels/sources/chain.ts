@@ -128,7 +128,7 @@ const saleOf = ({ id, delivered, confirmations, depths }: Peer, blocks: readonly
   const sales = payments.filter(({ op }) => delivered.includes(op))
   if (sales.some(({ op }) => depths[op] === undefined)) return { text: 'delivered, but the coin is gone', tint: 'bad' }
   const pending = payments.find(({ op }) => !delivered.includes(op) && depths[op] !== undefined)
-  if (pending) return { text: `has ${depths[pending.op]} of ${confirmations} confirmations` }
+  if (pending) return { text: `has ${depths[pending.op]} of ${formatCount(confirmations, 'confirmation')}` }
   if (sales.length > 0) return { text: 'saw it confirmed, and delivered' }
   return { text: `wants ${formatCount(confirmations, 'confirmation')}` }
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -28,7 +29,7 @@ const observe = (before: Countdowns | undefined, { cause, effects, atUs }: Trace
 
 const noteOf = (log: NodeLog, logs: readonly NodeLog[], countdown: Countdown | undefined, nowUs: number): string => {
   const { node, role, term, votedFor } = log
-  const votes = `${logs.filter(voter => voter.term === term && voter.votedFor === node).length} of ${logs.length} votes`
+  const votes = `${logs.filter(voter => voter.term === term && voter.votedFor === node).length} of ${formatCount(logs.length, 'vote')}`
   if (role === 'down') return ''
   if (role === 'leader') return `${votes}, sends heartbeats`
   if (role === 'candidate') return `timed out, has ${votes}`

@@ -3,6 +3,7 @@ import type { QuorumDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { isOpen, isRead } from '../../../kernel/operation.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { formatQuantity } from '../format-quantity.ts'
@@ -196,7 +197,7 @@ export const quorumSource: PanelSourceFactory<PanelDefinitionOf<'quorum'>, reado
       const lines = [context.write, ...context.reads].map(round => resultOf(context, round))
       return {
         title,
-        aside: `${store.replicasOf(context.key).length} replicas${versions ? ', newest wins' : ''}`,
+        aside: `${formatCount(store.replicasOf(context.key).length, 'replica')}${versions ? ', newest wins' : ''}`,
         shapes: [gridOf(context, store), { kind: 'text', lines }],
       }
     },
