@@ -17,6 +17,7 @@ import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isTooSmall, layoutOf, stageStartColumn } from '../screen/layout.ts'
+import { paneStartRow } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { Key } from '../terminal/key.ts'
@@ -249,8 +250,9 @@ const onPaste = (model: AppModel, text: string): UpdateResult => {
 const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppModel => {
   const screen = currentScreen(model)
   const layout = layoutOf(model.size)
-  if (model.runCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide) return model
-  const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - layout.top)
+  if (model.runCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
+    return model
+  const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - paneStartRow(model))
   return replaceScreen(model, { kind: 'sandbox', state })
 }
 

@@ -211,10 +211,10 @@ const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
 
 /**
  * Handles a click: it pauses the run and selects the machine or message that it hits, or clears the selection if it
- * hits neither. Clicks on the timeline are ignored.
+ * hits neither. Clicks on the timeline and on the results of a sweep are ignored.
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
-  if (state.view === 'timeline') return state
+  if (state.view === 'timeline' || state.mode.kind === 'sweep') return state
   const hit = hitTestStage(state.running, layout, x, y, sandboxStageOptions(state.running, state, layout))
   const selection =
     selectableItems(state.running).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null

@@ -24,7 +24,7 @@ import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
 import { type FindingSearchMode, findingChoices } from './finding-search.ts'
 import { sandboxStageOptions, sandboxTabStop } from './sandbox-stage.ts'
-import { CHOICES_PER_PAGE, type SandboxState, selectionChoices, selectionsByLetter } from './sandbox-state.ts'
+import { CHOICES_PER_PAGE, type SandboxState, selectionChoices } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
 
 const nameOf = (session: Session, selection: MapSelection): string => {
@@ -199,10 +199,8 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
     const fullStory = storyViewOf(visible)
     const story = showsCauses ? filterByCausality(fullStory, session) : fullStory
     if (isFullWidth) return drawTimeline(story, lanesOfRun(visible), size.columns - 2, layout.rows, theme)
-    const marks = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(visible) : new Map() }
     return drawStage(visible, layout, theme, {
       story,
-      marks,
       ...sandboxStageOptions(visible, { view, selection, mode, showsCauses }, layout),
     })
   }, [visible, session, layout, size, theme, selection, mode, showsCauses, view, isFullWidth])

@@ -7,7 +7,7 @@ import type { VisibleLab } from '../stage/running-lab.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
 import { nextTabStop, type TabStop, viewsAtTabStop } from '../stage/tab-cycle.ts'
 import { isStillPanel } from '../stage/wanted-panels.ts'
-import type { SandboxState } from './sandbox-state.ts'
+import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
 
 /** The rows that a wide layout reserves for the story, because the sandbox has no prose to explain what is going on. */
 const MIN_STORY_ROWS = 9
@@ -23,9 +23,9 @@ const viewsOf = (lab: Lab, { tall }: Layout): readonly ViewName[] => {
 }
 
 /**
- * What the sandbox's stage shows. Returns no options, which gives the default views without the lab's panel, in two
- * cases: the panel would leave no room for the map while the learner is selecting on it, or the story is filtered to
- * causes and effects on a screen that is not wide.
+ * What the sandbox's stage shows, both for drawing it and for clicks. It falls back to the default views, without the
+ * lab's panel, in two cases: the panel would leave no room for the map while the learner is selecting on it, or the
+ * story is filtered to causes and effects on a screen that is not wide.
  */
 export const sandboxStageOptions = (
   running: VisibleLab,
@@ -38,7 +38,9 @@ export const sandboxStageOptions = (
     ...(layout.wide && { minStoryRows: MIN_STORY_ROWS }),
   }
   const isChoosing = selection !== null || mode.kind === 'letters'
-  return (showsCauses && !layout.wide) || (isChoosing && mapHeightOf(running, layout, options) === 0) ? {} : options
+  const fallsBack = (showsCauses && !layout.wide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
+  const marks = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(running) : new Map() }
+  return fallsBack ? { marks } : { ...options, marks }
 }
 
 /**

@@ -46,10 +46,12 @@ interface ScreenProps {
   readonly fixedKeys: readonly KeyHint[]
 }
 
+type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | 'fitsInto'>
+
 const NO_STAGE: readonly Line[] = []
 
 /** Lays out the footer, and computes how many rows it leaves for the page. */
-const layOutFooter = ({ context, keys, aside = null, notice = context.notice, fitsInto }: ScreenProps) => {
+const layOutFooter = ({ context, keys, aside = null, notice = context.notice, fitsInto }: FooterProps) => {
   const { size, theme } = context
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
@@ -68,6 +70,9 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, fi
   const blankRows = staysPut ? wantedBlank : Math.max(0, Math.min(wantedBlank, spare))
   return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: layout.rows + spare - blankRows }
 }
+
+/** The row on which the panes start, on a screen with one row of page keys. A long notice moves them up. */
+export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {

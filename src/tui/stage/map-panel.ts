@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { stringWidth } from '../width.ts'
-import { drawMap } from './map.ts'
+import { drawMap, hitTestMap } from './map.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { countCardLevels, minMapRows } from './place-cards.ts'
@@ -34,6 +34,17 @@ const legendOf = ({ links }: MapView, width: number): readonly Line[] => {
   )
 }
 
+/** Divides the panel between the map and its legend. A letter that the legend lists is left off the map. */
+const splitOffLegend = (
+  view: MapView,
+  width: number,
+  height: number,
+): { readonly map: MapView; readonly mapRows: number; readonly legend: readonly Line[] } => {
+  const legend = legendOf(view, width).slice(0, height)
+  const links = view.links.filter(({ letter }) => letter === null || legend.length === 0)
+  return { map: { ...view, links }, mapRows: height - legend.length, legend }
+}
+
 /**
  * The map as a panel. It needs enough rows to show `minCardLines` lines of each card, and grows from there up to
  * `maxRows`, plus the legend of link letters. `reservedRows` overrides the minimum height that it asks for.
@@ -51,9 +62,12 @@ export const mapPanel = (view: MapView, maxRows: number, reservedRows?: number, 
     return { min: Math.min(max + legend, reservedRows ?? legibleRows + legend), max: max + legend }
   },
   draw: (width, height, theme) => {
-    const legend = legendOf(view, width).slice(0, height)
-    const links = view.links.filter(({ letter }) => letter === null || legend.length === 0)
-    return [...drawMapMemoized({ ...view, links }, width, height - legend.length, theme), ...legend]
+    const { map, mapRows, legend } = splitOffLegend(view, width, height)
+    return [...drawMapMemoized(map, width, mapRows, theme), ...legend]
+  },
+  hitTest: (width, height, x, y) => {
+    const { map, mapRows } = splitOffLegend(view, width, height)
+    return hitTestMap(map, width, mapRows, x, y)
   },
   // A screen reader gets the same information from the story.
   describe: () => [],

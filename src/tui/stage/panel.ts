@@ -25,6 +25,8 @@ export interface Panel {
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */
   draw(width: number, height: number, theme: Theme): readonly Line[]
+  /** The id of whatever `draw` puts at this cell, or null. Omitted if the panel has nothing to click on. */
+  hitTest?(width: number, height: number, x: number, y: number): string | null
   /** The panel's content as sentences, for a screen reader. */
   describe(theme: Theme): readonly Line[]
 }

@@ -5,7 +5,6 @@ import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { hitTestMap } from './map.ts'
 import { mapOfRun } from './map-of-run.ts'
 import { createStagePanels, type NamedPanel, type StageContext } from './panel-table.ts'
 import { cardTextWidth, placeCards } from './place-cards.ts'
@@ -81,16 +80,17 @@ export const cardsWithoutRoom = (
   })
 }
 
-/** The id of the machine, the person or the message at this cell of the stage, or null. Only the map can be hit. */
+/**
+ * The id of the machine, the person or the message at this cell of the stage, or null. `options` must be those that the
+ * stage was drawn with, because views and marks move things on the map.
+ */
 export const hitTestStage = (
-  running: RunningLab,
+  running: VisibleLab,
   layout: Layout,
   x: number,
   y: number,
-  options: StageOptions = {},
+  options: StageOptions,
 ): string | null => {
-  const height = mapHeightOf(running, layout, options)
-  if (y >= height || height === 0) return null
-  const view = mapOfRun(running)
-  return hitTestMap(view, layout.stageColumns, height, x, y)
+  const slot = stageSlots(running, layout, options).find(({ top, height }) => y >= top && y < top + height)
+  return slot?.panel.hitTest?.(layout.stageColumns, slot.height, x, y - slot.top) ?? null
 }

@@ -9,7 +9,7 @@ import { barsOfRun, describeBars } from '../../../src/tui/stage/bars.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createRunningLab, type RunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'
-import { drawStage } from '../../../src/tui/stage/stage.ts'
+import { drawStage, hitTestStage } from '../../../src/tui/stage/stage.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 
@@ -94,6 +94,17 @@ describe('cards', () => {
     expect(picture(running, 'cards=terms')).toMatch(/term 0.*what happened/s)
     expect(picture(running)).toContain('usual')
     expect(() => runOf({ cardSets: { terms: { stork: [] } } })).toThrow('there is no role "stork"')
+  })
+
+  test('are hit where the chosen set draws them', () => {
+    const running = runOf({ cards: { store: ['usual'] }, cardSets: { tall: { store: ['one', 'two', 'three'] } } })
+    const layout = layoutOf({ columns: 120, rows: 40 })
+    const options = { views: ['map', 'cards=tall'] } as const
+    const rows = drawStage(running, layout, theme, options).map(plainText)
+    const hits = rows.flatMap((row, y) =>
+      [...row.matchAll(/one|three/g)].map(({ index }) => hitTestStage(running, layout, index, y, options)),
+    )
+    expect(hits.toSorted()).toEqual(['n1', 'n1', 'n2', 'n2', 'n3', 'n3'])
   })
 
   test.each([

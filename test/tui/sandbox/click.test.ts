@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest'
+import { findLab } from '../../../src/course/labs/labs.ts'
+import { layoutOf, type Size } from '../../../src/tui/screen/layout.ts'
+import { createTheme, type Theme } from '../../../src/tui/theme.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const lab = findLab(bundledCourse, 'cap/cp-or-ap')
+
+const openLab = (size: Size, theme?: Theme): Trial => {
+  const trial = new Trial(bundledCourse, size, theme).send({ type: 'lab-opened', lab, run: { seed: lab.seed } })
+  // Only a tall screen has room for the map beside the lab's panel.
+  return layoutOf(size).tall ? trial : trial.press('tab')
+}
+
+/** The cell of the last character of the first text on the screen that matches. */
+const cellOf = (trial: Trial, pattern: RegExp): { readonly column: number; readonly row: number } => {
+  const matches = trial.rows.map(text => pattern.exec(text))
+  const row = matches.findIndex(match => match !== null)
+  const match = matches[row]
+  if (!match) throw new Error(`${pattern} is not on the screen:\n${trial.rows.join('\n')}`)
+  return { column: match.index + match[0].length - 1, row }
+}
+
+const clickOn = (trial: Trial, pattern: RegExp): Trial => trial.send({ type: 'click', ...cellOf(trial, pattern) })
+
+describe.each([
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 40 },
+])('at $columns x $rows', size => {
+  test.each([
+    ['n2', /╭ b n2/],
+    ['alice', /f Alice(?= ?─)/],
+  ])('a click hits %s while letters and their legend are shown', (node, pattern) => {
+    const trial = clickOn(openLab(size).press('f'), pattern)
+    expect(trial.sandbox.selection).toEqual({ type: 'node', node })
+  })
+
+  test('a click hits the whole name of a client that the pointer has moved', () => {
+    const trial = clickOn(openLab(size), /Alice(?= ?─)/)
+    expect(trial.sandbox.selection).toEqual({ type: 'node', node: 'alice' })
+    expect(clickOn(trial, /❯ Alice(?= ?─)/).sandbox.selection).toEqual({ type: 'node', node: 'alice' })
+  })
+
+  test('a click hits a card that a long notice has pushed up', () => {
+    const trial = openLab(size).send({ type: 'notice', sentence: 'word '.repeat(size.columns / 4) })
+    expect(clickOn(trial, /╭ n3/).sandbox.selection).toEqual({ type: 'node', node: 'n3' })
+  })
+
+  test('a click does not hit the map behind the results of many runs', () => {
+    const trial = openLab(size)
+    const cell = cellOf(trial, /╭ n3/)
+    expect(trial.press('%').send({ type: 'click', ...cell }).sandbox.selection).toBeNull()
+  })
+
+  test('a click does not hit the map that a screen reader does not get', () => {
+    const cell = cellOf(openLab(size), /╭ n3/)
+    const trial = openLab(size, createTheme({ colour: false, unicode: true, screenReader: true }))
+    expect(trial.send({ type: 'click', ...cell }).sandbox.selection).toBeNull()
+  })
+})
