@@ -226,9 +226,9 @@ const compare = async (checkout: string, names: readonly string[], keys: number)
 
 /** With `--against FOLDER`, pages with panels are measured in turn with the same pages of that built checkout. */
 export const main = async (args: readonly string[]): Promise<void> => {
-  const options = { penalties: { type: 'string' }, keys: { type: 'string', default: '200' } } as const
+  const options = { against: { type: 'string' }, keys: { type: 'string', default: '200' } } as const
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true })
-  await (values.penalties === undefined
+  await (values.against === undefined
     ? measureLab(positionals)
-    : compare(values.penalties, positionals, Number(values.keys)))
+    : compare(values.against, positionals, Number(values.keys)))
 }
