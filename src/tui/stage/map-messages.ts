@@ -67,13 +67,11 @@ const placeLabel = (
   const isApart = (box: Box): boolean => !labels.some(label => boxesOverlap(expandBox(label, 1, 0), box))
   const isClear = (box: Box): boolean => isApart(box) && hidesNoLine(sheet, box)
   const inline = [head.x - width, head.x + 1].map(x => cellBox({ x, y: head.y }, width))
+  const around = labelPlacesAround(head, width)
   return (
-    space.takeFirst(labelPlacesAround(head, width), box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
-    space.takeFirst(labelPlacesAround(head, width), isClear) ??
-    space.takeFirst(
-      [...inline, ...labelPlacesAround(head, width)],
-      box => isApart(box) && hidesNoLine(sheet, box, route),
-    ) ??
+    space.takeFirst(around, box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
+    space.takeFirst(around, isClear) ??
+    space.takeFirst([...inline, ...around], box => isApart(box) && hidesNoLine(sheet, box, route)) ??
     space.takeFirst([...labelPlacesAround(head, width, 2), ...labelPlacesAround(head, width, 3)], isClear)
   )
 }

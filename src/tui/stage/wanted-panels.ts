@@ -14,15 +14,15 @@ export type PanelName = 'map' | 'panel' | 'lanes' | 'tradeoff' | 'bars' | 'story
  */
 export const isMainPanel = (name: PanelName): boolean => name !== 'map' && name !== 'story'
 
-const panelOf = (view: ViewName): readonly PanelName[] => {
-  if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return ['story']
-  if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return [view]
-  return view.startsWith('panel=') ? ['panel'] : []
+const panelOf = (view: ViewName): PanelName | undefined => {
+  if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
+  if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return view
+  return view.startsWith('panel=') ? 'panel' : undefined
 }
 
 /** The panels that the entries of a page's `show:` ask for. */
 export const requestedPanels = (views: readonly ViewName[]): readonly PanelName[] => [
-  ...new Set(views.flatMap(panelOf)),
+  ...new Set(views.map(panelOf).filter(name => name !== undefined)),
 ]
 
 /**

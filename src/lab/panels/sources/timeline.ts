@@ -137,7 +137,7 @@ const spanRow = (
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US
     if (label === undefined || isHidden) return []
     const toUs = endUs ?? Math.min(run.nowUs, maxUs)
-    return [{ ...label, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin: row.isThin }]
+    return [{ text: label.text, tint: label.tint, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin: row.isThin }]
   }),
   marks: row.marks
     .flatMap(({ sign, recorder }) =>

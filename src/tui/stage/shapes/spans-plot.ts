@@ -105,6 +105,7 @@ export const drawSpanLane = (
   const below = top + Math.min(height - 1, lane.boxes[0]?.lines.length ?? 1)
   const annotate = (label: Label | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
+    if (text === '') return false
     const before = left - stringWidth(text) - 1
     // A label that has to start left of its bar gets an arrow, because it would otherwise seem to belong to a
     // neighbour.
@@ -115,7 +116,7 @@ export const drawSpanLane = (
       [before, y, text],
       [before, below, text],
     ]
-    return text !== '' && spots.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
+    return spots.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
   }
   for (const box of lane.boxes) {
     drawBox(plot, box, top, theme)
