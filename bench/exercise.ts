@@ -155,7 +155,7 @@ const rates = async (exercises: readonly Exercise[]): Promise<void> => {
       const before = process.cpuUsage()
       const broken = new Map<string, number>()
       for (let index = 0; index < exercise.runs; index++)
-        for (const id of (await runner.run(runner.generatePlan(seed, index))).breaches.keys())
+        for (const id of (await runner.run(runner.generateScenario(seed, index))).breaches.keys())
           broken.set(id, (broken.get(id) ?? 0) + 1)
       const name = relative(join('lessons', 'exercises', exercise.id), source.file).padEnd(36)
       const counts = [...broken].map(([id, count]) => `${id} ${count}`).join(', ')

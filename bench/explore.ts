@@ -5,7 +5,7 @@ import { createSearchOrigin } from '../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../src/lab/explore/state-space-search.ts'
 import type { StateTable } from '../src/lab/explore/state-table.ts'
-import type { StateSpaceBounds } from '../src/lab/explore/transitions.ts'
+import type { StateSpaceOptions } from '../src/lab/explore/transitions.ts'
 import { protocolsByName } from '../src/protocols/registry.ts'
 
 interface Case {
@@ -53,7 +53,7 @@ const measure = ({ name, atLeast, lab, rounds }: Case): boolean => {
   })
   const round = (at: number) => ['alice', 'bob'].flatMap(who => [ask(who, 'read', null), ask(who, 'write', at)])
   const requests = Array.from({ length: rounds }, (_, at) => round(at)).flat()
-  const bounds: StateSpaceBounds = { finding: 'disagreement', requests, faults: [], maxFaults: 0 }
+  const bounds: StateSpaceOptions = { finding: 'disagreement', requests, faults: [], maxFaults: 0 }
   const from = createSearchOrigin(resolveLab({ id: name, title: name, ...lab }, protocolsByName), {}, 0)
   const runs = new StateSpace(from, bounds)
   // A small lab is searched again and again. The first time is not counted, and with it what the compiler does.

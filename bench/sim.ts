@@ -74,11 +74,11 @@ const runBatch = (world: World, load: Load, events: number): void => {
 /** A queue as long as that of the lab, from which the first entry goes back to the end: what no simulator can save. */
 const queueFloor = (length: number, rounds: number): void => {
   const heap: QueueEntry[] = []
-  const due = { type: 'wake', node: nodeId('n1') } as const
-  for (let seq = 0; seq < length; seq++) heapPush(heap, { us: seq * 37, seq, due })
+  const event = { type: 'wake', node: nodeId('n1') } as const
+  for (let seq = 0; seq < length; seq++) heapPush(heap, { us: seq * 37, seq, event })
   for (let seq = length; seq < length + rounds; seq++) {
     const first = heapPop(heap)
-    heapPush(heap, { us: (first?.us ?? 0) + ((seq * 7919) % 10_007), seq, due })
+    heapPush(heap, { us: (first?.us ?? 0) + ((seq * 7919) % 10_007), seq, event })
   }
 }
 

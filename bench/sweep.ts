@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { quorumStoreOfProfile } from '../src/lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../src/lab/staleness/published-latencies.ts'
 import { runStalenessTrials } from '../src/lab/staleness/wars.ts'
 import { sweepTrials } from '../src/tutor/parallel-sweep.ts'
 
@@ -9,7 +9,7 @@ const TRIALS_A_SECOND = 1_000_000
 const SHARE_OF_A_CORE = 0.5
 const ROUNDS = 7
 
-const store = quorumStoreOfProfile('lnkd-disk', 3, 1, 1)
+const store = warsModelOfProfile('lnkd-disk', 3, 1, 1)
 
 /** Trials in a second of one core's time, which other programs do not use up. */
 const onOneCore = (): number => {

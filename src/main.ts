@@ -1,5 +1,5 @@
 import { isMainThread, workerData } from 'node:worker_threads'
-import type { CliProgram } from './cli/context.ts'
+import type { CliDependencies } from './cli/context.ts'
 import { createProcessIo } from './cli/process-io.ts'
 import { version } from './cli/version.ts'
 import { contentFolder } from './course/loading/content-folder.ts'
@@ -16,7 +16,8 @@ const main = async (): Promise<void> => {
     return runSweepWorker()
   }
   if (process.argv[2] === '--write-clipboard') return (await import('./tutor/clipboard.ts')).runClipboardWriter()
-  const openTutor: CliProgram['openTutor'] = async (...args) => (await import('./tutor/tutor.ts')).openTutor(...args)
+  const openTutor: CliDependencies['openTutor'] = async (...args) =>
+    (await import('./tutor/tutor.ts')).openTutor(...args)
   const capabilities = capabilitiesOfProcess()
   // Loading yargs and the commands would delay the home screen, which needs neither.
   if (process.argv.length === 2 && capabilities.interactive)

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseCourse } from '../../src/course/loading/parse-course.ts'
-import { readYaml } from '../../src/course/loading/yaml-file.ts'
+import { parseYamlFile } from '../../src/course/loading/yaml-file.ts'
 import { conceptIndex } from './concept-index.ts'
 import { labsDocument } from './labs-document.ts'
 import { syllabus } from './syllabus.ts'
@@ -15,7 +15,7 @@ export const documents: { readonly [file: string]: () => string } = {
   'docs/protocols.md': () => labsDocument(readFileSync('docs/protocols.md', 'utf8')),
   'docs/syllabus.md': () => {
     const course = parseCourse('lessons', unproved)
-    const concepts = readYaml('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
+    const concepts = parseYamlFile('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
     return syllabus(course, conceptIndex(concepts, course))
   },
 }

@@ -152,7 +152,7 @@ workloads:
   probing: { clients: [probe], ratePerS: 125, every: even, mix: { read: 1 }, keys: [page], startMs: 100, count: 500 }
 verdicts: []
 migration:
-  refusals:
-    needs: { stage=desk: the protocol availability }
-    knobs: [{ name: stage, key: f, initial: store, values: [store, crowd, desk] }]
+  unsupportedInputs:
+    removedFeatureByInput: { stage=desk: the protocol availability }
+    originalKnobs: [{ name: stage, key: f, initial: store, values: [store, crowd, desk] }]
   notes: []

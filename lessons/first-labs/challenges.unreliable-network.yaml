@@ -79,7 +79,7 @@ keys:
   W: { do: add(c1..c12 sold 1), label: the crowd sells at once }
 script: add(bob sold 10)
 migration:
-  refusals:
-    needs: { acks=off: the option acknowledge of server }
-    knobs: [{ name: acks, key: g, initial: on, values: [on, off] }]
+  unsupportedInputs:
+    removedFeatureByInput: { acks=off: the option acknowledge of server }
+    originalKnobs: [{ name: acks, key: g, initial: on, values: [on, off] }]
   notes: []

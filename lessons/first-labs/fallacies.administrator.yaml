@@ -74,13 +74,13 @@ workloads:
   day: { clients: [users], ratePerS: 1, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
   first: { clients: [oslo], ratePerS: 0.25, every: even, mix: { add: 1 }, keys: [paid], startMs: 800 }
 migration:
-  refusals:
-    needs:
+  unsupportedInputs:
+    removedFeatureByInput:
       vendor=frozen: the option frozenUntilH of domain
       team=back: the option rolledBack of domain
       setting=written: the option pinned of domain
       rollout=steps: the option firstH of domain
-    knobs:
+    originalKnobs:
       - { name: vendor, key: c, initial: ready, values: [ready, strict, frozen] }
       - { name: team, key: g, initial: forward, values: [forward, back] }
       - { name: setting, key: i, initial: default, values: [default, written] }

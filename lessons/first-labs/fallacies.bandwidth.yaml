@@ -116,9 +116,9 @@ groups:
   street: [phone, greedy, note, list, photo]
 model: register
 migration:
-  refusals:
-    needs: { paging=page: the option screenful of api-client, limit=on: the option limitBytesPerS of api }
-    knobs:
+  unsupportedInputs:
+    removedFeatureByInput: { paging=page: the option screenful of api-client, limit=on: the option limitBytesPerS of api }
+    originalKnobs:
       - { name: paging, key: o, initial: whole, values: [whole, page] }
       - { name: limit, key: e, initial: off, values: [off, on] }
   notes: []

@@ -109,13 +109,13 @@ keys:
 workloads:
   { orders: { clients: [app], ratePerS: 4, every: even, mix: { put: 1 }, keys: [order], startMs: 200, endMs: 10200 } }
 migration:
-  refusals:
-    needs:
+  unsupportedInputs:
+    removedFeatureByInput:
       clamp=on: the option clampsMss of middlebox
       probing=on: the option probing of web-server
       beats=on: the option probeMs of web-client
       reader=detected: the option detects of web-client
-    knobs:
+    originalKnobs:
       - { name: clamp, key: c, initial: off, values: [off, on] }
       - { name: probing, key: o, initial: off, values: [off, on] }
       - { name: beats, key: a, initial: off, values: [off, on] }

@@ -89,7 +89,7 @@ keys:
   s: { do: read(photo picture), label: load the picture }
 model: register
 migration:
-  refusals:
-    needs: { repeats=once: the option coalesce of api-client }
-    knobs: [{ name: repeats, key: j, initial: again, values: [again, once] }]
+  unsupportedInputs:
+    removedFeatureByInput: { repeats=once: the option coalesce of api-client }
+    originalKnobs: [{ name: repeats, key: j, initial: again, values: [again, once] }]
   notes: []

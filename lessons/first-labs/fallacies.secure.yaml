@@ -131,9 +131,9 @@ keys:
   e: { do: read(cart stock) read(cart payroll) read(cart vault), label: cart tries all }
   E: { do: read(guest stock) read(guest payroll) read(guest vault), label: guest tries all }
 migration:
-  refusals:
-    needs: { input=checked: the option validate of secure-server, alarm=on: the option alarmAfter of secure-server }
-    knobs:
+  unsupportedInputs:
+    removedFeatureByInput: { input=checked: the option validate of secure-server, alarm=on: the option alarmAfter of secure-server }
+    originalKnobs:
       - { name: input, key: g, initial: any, values: [any, checked] }
       - { name: alarm, key: a, initial: off, values: [off, on] }
   notes: []

@@ -109,13 +109,13 @@ keys:
 workloads:
   { orders: { clients: [a1..a3], ratePerS: 0.2, mix: { add: 1 }, keys: [orders], startMs: 5000, endMs: 355000 } }
 migration:
-  refusals:
-    needs:
+  unsupportedInputs:
+    removedFeatureByInput:
       finds=dns: the protocol resolver
       cache=forever: the option cache of locator
       pool=kept: the option pool of locator
       pool=renewed: the option pool of locator
-    knobs:
+    originalKnobs:
       - { name: finds, key: m, initial: fixed, values: [fixed, dns, watch, balancer] }
       - { name: cache, key: c, initial: ttl, values: [ttl, forever] }
       - { name: pool, key: j, initial: none, values: [none, kept, renewed] }

@@ -1,10 +1,10 @@
 import { isSameJson, type Json } from '../kernel/json.ts'
 import { type History, isRead, type Operation } from '../kernel/operation.ts'
-import { formatName, formatValue, toShortText } from './format.ts'
-import { casInput, casMissed, mutexStepOf } from './model.ts'
+import { formatValue, toDisplayName, toShortText } from './format.ts'
+import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
-/** The reads and writes of any kind of operation: the values that it saw, and those that it tried to write. */
+/** Any operation in the form of a transaction: the values that it read (`f: 'r'`) and tried to write (`f: 'w'`). */
 const readsAndWritesOf = (op: Operation): readonly TransactionAccess[] => {
   const { key, kind } = op
   if (kind === 'txn') return transactionAccessesOf(op)
@@ -12,7 +12,7 @@ const readsAndWritesOf = (op: Operation): readonly TransactionAccess[] => {
   if (kind !== 'cas') return [{ f: 'w', key, value: op.input }]
   const { from, to } = casInput(op)
   const write: TransactionAccess = { f: 'w', key, value: to }
-  return casMissed(op) ? [write] : [{ f: 'r', key, value: from }, write]
+  return isCasMismatch(op) ? [write] : [{ f: 'r', key, value: from }, write]
 }
 
 const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean => {
@@ -21,7 +21,7 @@ const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean 
   return isSameJson(seen, written)
 }
 
-const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || casMissed(op)
+const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMismatch(op)
 
 /**
  * Detects an aborted read. If `reader` saw a value that only failed operations had tried to write, this returns a
@@ -44,5 +44,5 @@ export const explainAbortedRead = (reader: Operation, history: History): string 
   if (source === undefined) return undefined
   const { client, kind, id } = source.op
   const verb = kind === 'add' || kind === 'append' ? kind : 'write'
-  return `${formatName(client)} had asked to ${verb} ${formatValue(source.value)}, but that operation (${toShortText(id)}) failed, so it must have no effect.`
+  return `${toDisplayName(client)} had asked to ${verb} ${formatValue(source.value)}, but that operation (${toShortText(id)}) failed, so it must have no effect.`
 }

@@ -12,7 +12,7 @@ import {
   type PatternSearch,
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
-import { formatName, formatValue, toShortText } from './format.ts'
+import { formatValue, toDisplayName, toShortText } from './format.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
 import type { Consistency, Verdict, ViolationEvidence } from './verdict.ts'
@@ -41,9 +41,9 @@ interface UnknownCausality {
 }
 
 /**
- * Derives the causal order of a history, or says why it cannot: that needs registers or a key-value store without
- * appends, not too many accesses, and at most one source for each value that was read. `initial` overrides the model's
- * initial value.
+ * Derives the causal order of a history, or says why that is impossible. The object must be a register or a key-value
+ * store without appends. There must be at most `MAX_ACCESSES` reads and writes, and at most one write that each read
+ * could have seen. `initial` overrides the model's initial value.
  */
 export const deriveCausality = (
   history: History,
@@ -74,7 +74,7 @@ export const deriveCausality = (
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
-  `${formatName(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${toShortText(key)}=`}${formatValue(JSON.parse(value))}`
+  `${toDisplayName(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${toShortText(key)}=`}${formatValue(JSON.parse(value))}`
 
 const explainPattern = ({ name, accesses }: BadPattern): string => {
   const [first, second, third] = accesses

@@ -5,14 +5,14 @@ import { formatValue } from './format.ts'
 import { BadHistory } from './history/bad-history.ts'
 import type { ParsedHistory, ReadHistoryOptions } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
-import { countLeftOut } from './left-out.ts'
+import { countIgnored } from './ignored-counts.ts'
 import { checkLinearizableInSlices } from './linearizable.ts'
 import { type ModelName, mutexStepOf, type ObjectModel, objectModels } from './model.ts'
-import { inferModel } from './partition.ts'
-import { type CheckReport, type ConsistencyQuestion, HISTORY_TIME_FORMATS } from './report.ts'
+import { type CheckReport, HISTORY_TIME_FORMATS, type RequestedConsistency } from './report.ts'
 import { checkSequentialInSlices } from './sequential.ts'
 import { checkSessionInSlices, sessionGuarantees } from './sessions.ts'
 import { runToCompletion, type SlicedWork } from './sliced-work.ts'
+import { inferModel } from './subhistory.ts'
 import type { Consistency, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
@@ -22,14 +22,14 @@ export interface CheckRequest extends ReadHistoryOptions {
   /** The file's name, for error messages. */
   readonly file: string
   readonly model?: ModelName
-  readonly consistency?: ConsistencyQuestion
+  readonly consistency?: RequestedConsistency
   /**
-   * How many steps to search before the verdict is `unknown`. With Infinity, the caller decides when to stop, between
-   * slices (see `SlicedWork`). The causal and session checks ignore it.
+   * How many steps to search before the verdict is `unknown`. With Infinity, the caller decides when to stop, at any
+   * point where `checkHistoryInSlices` yields. The causal and session checks ignore the budget.
    */
   readonly budget?: number
-  /** Search steps per slice. The caller can check its deadline between slices. */
-  readonly slice?: number
+  /** How many search steps to take between two yields, at which the caller can check its deadline. */
+  readonly yieldEvery?: number
 }
 
 const lineOf = (op: Operation, { times }: ParsedHistory): number | undefined =>
@@ -96,29 +96,30 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 }
 
 /**
- * A set or a group of transactions with fewer operations than this is always searched, and never decided directly (see
- * `LinearizableOptions.directFrom`), because the search is quick then and finds the earliest violation.
+ * The history of a set object, or a history with transactions, is checked by a special-purpose algorithm if it has at
+ * least this many operations. A shorter history gets the general search, which is quick at that size and finds the
+ * earliest violation.
  */
-const DIRECT_CHECK_MIN_OPERATIONS = 100
+const MIN_OPS_FOR_DIRECT_CHECK = 100
 
 interface Subcheck {
   readonly consistency: Consistency
   readonly work: SlicedWork<Verdict>
 }
 
-/** The checks that answer the request, in the order in which they run. */
+/** The checks that the requested consistency model calls for, in the order in which they run. */
 const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRequest): readonly Subcheck[] => {
   const { history, times } = parsed
   const start = parsed.initial ?? request.initial
   const initial = start === undefined ? {} : { initial: start }
   const budget = request.budget === undefined ? {} : { budget: request.budget }
-  const slice = request.slice === undefined ? {} : { slice: request.slice }
+  const yieldEvery = request.yieldEvery === undefined ? {} : { yieldEvery: request.yieldEvery }
   const options = {
     ...initial,
     ...budget,
-    ...slice,
+    ...yieldEvery,
     timeFormat: HISTORY_TIME_FORMATS[times],
-    directFrom: DIRECT_CHECK_MIN_OPERATIONS,
+    minOpsForDirectCheck: MIN_OPS_FOR_DIRECT_CHECK,
   }
   switch (request.consistency ?? 'linearizable') {
     case 'linearizable':
@@ -149,7 +150,7 @@ const createReport = (
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
   const has = (answer: Verdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
-  const leftOut = countLeftOut(parsed.history, question === 'linearizable' || question === 'sequential', parsed.skipped)
+  const leftOut = countIgnored(parsed.history, question === 'linearizable' || question === 'sequential', parsed.skipped)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: request.file,
@@ -189,5 +190,4 @@ export function* checkHistoryInSlices(request: CheckRequest): SlicedWork<CheckRe
   return createReport(parsed, model, request, verdicts)
 }
 
-/** Runs `checkHistoryInSlices` to completion. */
 export const checkHistory = (request: CheckRequest): CheckReport => runToCompletion(checkHistoryInSlices(request))

@@ -24,13 +24,14 @@ export type FindingName =
   | 'false-suspicion'
   | 'disagreement'
 
-/** One occurrence of a finding in a run, with its evidence. */
+/** An anomaly or other notable thing that a detector found in a run, with its evidence. */
 export interface Finding {
   readonly name: FindingName
-  /** When it occurred, and the index of the event that caused it. */
+  /** When it occurred. */
   readonly atUs: number
+  /** The index of the event that caused it. */
   readonly atIndex: number
-  /** The affected client, if any. */
+  /** The client that experienced it, if any, such as the reader of a stale value. */
   readonly by?: NodeId
   /** The nodes involved, such as the two rival leaders. */
   readonly nodes: readonly NodeId[]

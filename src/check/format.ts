@@ -1,12 +1,15 @@
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
-import { casInput, casMissed, mutexStepOf } from './model.ts'
+import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
-/** How an explanation formats a point in time. */
+/**
+ * How an explanation formats a point in time. A history file without timestamps uses line or record numbers as its
+ * times.
+ */
 export interface TimeFormat {
-  /** `at 1.42 s`, `at line 17`. */
-  at(us: number): string
+  /** Formats a time as a phrase: `at 1.42 s`, or `at line 17`. */
+  at(time: number): string
 }
 
 /** Formats a time in microseconds as seconds, with two decimals, or three if two are not exact: `at 1.42 s`. */
@@ -21,7 +24,7 @@ export const timeInSeconds: TimeFormat = {
 /** Formats a time as a line number, for histories whose only clock is the order of a file's lines. */
 export const timeInLines: TimeFormat = { at: line => `at line ${line}` }
 
-/** Formats a time as the position of a record, for files with several records per line. */
+/** Formats a time as a record number, for history files that have no timestamps and put several records on one line. */
 export const timeInRecords: TimeFormat = { at: record => `at record ${record}` }
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
@@ -51,7 +54,7 @@ export const formatValue = (value: Json | undefined): string => {
 }
 
 /** Formats the name of a client or node for the start of a sentence: `Alice`, `Process 3`, `n4`. */
-export const formatName = (client: string): string => {
+export const toDisplayName = (client: string): string => {
   if (/^\d+$/.test(client)) return `Process ${client}`
   const safe = toShortText(client)
   // A name like alice is capitalised, but a label like n4 must match the screen.
@@ -60,30 +63,30 @@ export const formatName = (client: string): string => {
 
 /** What an operation did, as the rest of a sentence that starts with the client: `read 1`, `wrote 2`. */
 export const describeOperation = (op: Operation): string => {
-  const isUnanswered = op.outcome === 'unknown'
+  const isIndeterminate = op.outcome === 'unknown'
   switch (op.kind) {
     case 'read':
     case 'get':
-      return isUnanswered
+      return isIndeterminate
         ? 'asked to read'
         : `read ${op.kind === 'get' ? formatValue(op.output ?? '') : formatValue(op.output)}`
     case 'write':
     case 'put':
-      return `${isUnanswered ? 'asked to write' : 'wrote'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to write' : 'wrote'} ${formatValue(op.input)}`
     case 'append':
-      return `${isUnanswered ? 'asked to append' : 'appended'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to append' : 'appended'} ${formatValue(op.input)}`
     case 'add':
-      return `${isUnanswered ? 'asked to add' : 'added'} ${formatValue(op.input)}`
+      return `${isIndeterminate ? 'asked to add' : 'added'} ${formatValue(op.input)}`
     case 'cas': {
       const step = mutexStepOf(op)
-      if (step === 'acquire') return isUnanswered ? 'asked for the lock' : 'acquired the lock'
-      if (step === 'release') return isUnanswered ? 'asked to release the lock' : 'released the lock'
+      if (step === 'acquire') return isIndeterminate ? 'asked for the lock' : 'acquired the lock'
+      if (step === 'release') return isIndeterminate ? 'asked to release the lock' : 'released the lock'
       const { from, to } = casInput(op)
-      if (casMissed(op)) return `found something other than ${formatValue(from)} (a cas that failed)`
-      return `${isUnanswered ? 'asked to swap' : 'swapped'} ${formatValue(from)} for ${formatValue(to)}`
+      if (isCasMismatch(op)) return `found something other than ${formatValue(from)} (a cas that failed)`
+      return `${isIndeterminate ? 'asked to swap' : 'swapped'} ${formatValue(from)} for ${formatValue(to)}`
     }
     case 'txn':
-      return `${isUnanswered ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
+      return `${isIndeterminate ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
         .map(({ f, key, value }) => `${f === 'w' ? 'write' : 'read'} ${toShortText(key)}=${formatValue(value)}`)
         .join(', ')})`
   }

@@ -2,12 +2,12 @@ import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { type TimeFormat, toShortText } from './format.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
-import { PartitionChecker } from './linearization/partition-checker.ts'
 import { findConflictByReplay } from './linearization/replay.ts'
 import { findSetConflict } from './linearization/set-order.ts'
+import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import { type HistoryPartition, partitionHistory } from './partition.ts'
 import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
+import { type Subhistory, splitByObject } from './subhistory.ts'
 import type { UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
 
 export interface LinearizableOptions {
@@ -15,10 +15,10 @@ export interface LinearizableOptions {
   readonly initial?: Json
   /** How many steps to search before giving up, over all keys together. */
   readonly budget?: number
-  /** Search steps per slice. The caller can check its deadline between slices. */
-  readonly slice?: number
-  /** The memory limit of all searches together, in bytes. */
-  readonly bytes?: number
+  /** How many search steps to take between two yields, at which the caller can check its deadline. */
+  readonly yieldEvery?: number
+  /** The memory limit of all searches together. */
+  readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
   /**
    * Set to false to skip the search for a counterexample, which is quicker. The evidence of a violation that the search
@@ -26,10 +26,11 @@ export interface LinearizableOptions {
    */
   readonly evidence?: boolean
   /**
-   * An object that is a set, or has transactions, is decided without a search where possible (see
-   * `findConflictDirectly`) if it has at least this many operations. By default, every object is searched.
+   * The general search takes quadratic time on sets and on transactions. With at least this many operations, such an
+   * object is first checked directly, without a search (see `findConflictDirectly`). Smaller objects are left to the
+   * search, which finds the earliest violation. By default, every object is searched.
    */
-  readonly directFrom?: number
+  readonly minOpsForDirectCheck?: number
 }
 
 /** The default search budget in steps, which is many times what the hardest public histories need. */
@@ -39,8 +40,8 @@ export const defaultBudgetFor = (history: History): number => 600_000 + 4 * hist
  * one.
  */
 const FIRST_ROUND_STEPS = 2_000
-/** The search steps between two chances for the caller to stop: a few milliseconds of work. */
-const DEFAULT_SLICE_STEPS = 250
+/** A few milliseconds of work, in search steps. */
+const DEFAULT_STEPS_PER_YIELD = 250
 const BYTES_PER_MEGABYTE = 1024 * 1024
 /** The default memory limit of the linearizability search, and the fixed one of the search for a sequential order. */
 export const MAX_SEARCH_BYTES = 256 * BYTES_PER_MEGABYTE
@@ -49,24 +50,27 @@ export const outOfMemoryReason = (bytes: number): string =>
   `the search reached its memory limit of ${Math.ceil(bytes / BYTES_PER_MEGABYTE)} MB; try a shorter history`
 const TOO_CONCURRENT_REASON = 'there are too many concurrent operations to follow them all'
 
-const progressOf = ({ key, operations }: HistoryPartition, checker: PartitionChecker | undefined): UndecidedObject => {
-  const untilUs = checker?.lastExplained?.returnedUs ?? null
-  const isExplained = (op: Operation): boolean => op.returnedUs !== null && untilUs !== null && op.returnedUs <= untilUs
-  return { key, operations: operations.length, explained: operations.filter(isExplained).length, untilUs }
+const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker | undefined): UndecidedObject => {
+  const untilUs = checker?.endOfLinearizablePrefix?.returnedUs ?? null
+  const isInLinearizablePrefix = (op: Operation): boolean =>
+    op.returnedUs !== null && untilUs !== null && op.returnedUs <= untilUs
+  return { key, operations: operations.length, explained: operations.filter(isInLinearizablePrefix).length, untilUs }
 }
 
 /**
- * Decides sets and transactions without the search, which copies the state at every step and so takes quadratic time
- * when the state grows with the history. Returns the conflicting operations (none if the object is linearizable), or
- * undefined if only the search can tell.
+ * Checks the linearizability of a set object, or of registers with transactions, without a search. The search copies
+ * the state at every step, and so takes quadratic time when the state grows with the history.
+ *
+ * Returns the conflicting operations, an empty list if the object is linearizable, or undefined if only the search can
+ * tell.
  */
 const findConflictDirectly = (
-  partition: HistoryPartition,
-  { directFrom, initial }: LinearizableOptions,
+  subhistory: Subhistory,
+  { minOpsForDirectCheck, initial }: LinearizableOptions,
 ): History | undefined => {
-  const { operations, model } = partition
-  if (directFrom === undefined || operations.length < directFrom) return undefined
-  if (model.name === 'set') return findSetConflict(partition)
+  const { operations, model } = subhistory
+  if (minOpsForDirectCheck === undefined || operations.length < minOpsForDirectCheck) return undefined
+  if (model.name === 'set') return findSetConflict(subhistory)
   return operations.some(op => op.kind === 'txn')
     ? findConflictByReplay(operations, objectModels.register.init(initial))
     : undefined
@@ -77,12 +81,12 @@ const findConflictDirectly = (
  * stopped early.
  */
 function* violationVerdict(
-  partition: HistoryPartition,
-  checker: PartitionChecker,
+  subhistory: Subhistory,
+  checker: SubhistoryChecker,
   steps: number,
   { evidence, timeFormat }: LinearizableOptions,
 ): SlicedWork<Verdict> {
-  const { key } = partition
+  const { key } = subhistory
   const verdict = (found: ViolationEvidence): Verdict => ({
     answer: 'violated',
     consistency: 'linearizable',
@@ -95,12 +99,13 @@ function* violationVerdict(
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
     withoutCounterexample(`${certain}. It is not known which of them conflict: ${why}.`)
-  return verdict(yield* runSubtask(findCounterexample(partition, checker, timeFormat), partialVerdict))
+  return verdict(yield* runSubtask(findCounterexample(subhistory, checker, timeFormat), partialVerdict))
 }
 
 /**
- * Checks whether some order of all operations, each placed between its call and its answer, explains every answer. The
- * objects are searched in turns, so that one intractable key cannot hide a violation on another.
+ * Checks linearizability: whether each operation can take effect at some moment between its invocation and its
+ * response, so that every response is legal. The objects are searched in turns, so that one intractable key cannot hide
+ * a violation on another.
  */
 export function* checkLinearizableInSlices(
   history: History,
@@ -109,14 +114,14 @@ export function* checkLinearizableInSlices(
 ): SlicedWork<Verdict> {
   const consistency = 'linearizable'
   const budget = options.budget ?? defaultBudgetFor(history)
-  const maxBytes = options.bytes ?? MAX_SEARCH_BYTES
-  const partitions = [...partitionHistory(history, model, options.initial)].sort(
+  const maxBytes = options.maxBytes ?? MAX_SEARCH_BYTES
+  const subhistories = [...splitByObject(history, model, options.initial)].sort(
     (a, b) => a.operations.length - b.operations.length,
   )
-  const undecided = new Map<HistoryPartition, PartitionChecker | undefined>(
-    partitions.map(partition => [partition, undefined]),
+  const undecided = new Map<Subhistory, SubhistoryChecker | undefined>(
+    subhistories.map(subhistory => [subhistory, undefined]),
   )
-  const undecidable = new Set<HistoryPartition>()
+  const undecidable = new Set<Subhistory>()
   let steps = 0
   let bytes = 0
   const unknown = (why: string): Verdict => ({
@@ -125,43 +130,43 @@ export function* checkLinearizableInSlices(
     steps,
     why,
     known: {
-      holds: partitions.filter(partition => !undecided.has(partition)).map(({ key }) => key),
-      undecided: [...undecided].map(([partition, checker]) => progressOf(partition, checker)),
+      holds: subhistories.filter(subhistory => !undecided.has(subhistory)).map(({ key }) => key),
+      undecided: [...undecided].map(([subhistory, checker]) => progressOf(subhistory, checker)),
     },
   })
-  for (const partition of partitions) {
-    const conflict = findConflictDirectly(partition, options)
+  for (const subhistory of subhistories) {
+    const conflict = findConflictDirectly(subhistory, options)
     if (conflict === undefined) continue
-    steps += partition.operations.length
+    steps += subhistory.operations.length
     const [culprit] = conflict
     if (culprit !== undefined) {
       const last = conflict.reduce((a, b) => ((b.returnedUs ?? 0) > (a.returnedUs ?? 0) ? b : a))
-      const evidence = createViolationEvidence(partition, culprit, conflict, last, options.timeFormat)
+      const evidence = createViolationEvidence(subhistory, culprit, conflict, last, options.timeFormat)
       return { answer: 'violated', consistency, steps, evidence }
     }
-    undecided.delete(partition)
+    undecided.delete(subhistory)
     yield unknown
   }
   for (let round = FIRST_ROUND_STEPS; undecided.size > undecidable.size; round *= 2) {
-    for (const [partition, started] of undecided) {
-      if (undecidable.has(partition)) continue
-      const checker = started ?? new PartitionChecker(partition)
-      undecided.set(partition, checker)
+    for (const [subhistory, started] of undecided) {
+      if (undecidable.has(subhistory)) continue
+      const checker = started ?? new SubhistoryChecker(subhistory)
+      undecided.set(subhistory, checker)
       const end = checker.steps + round
-      let result: ReturnType<PartitionChecker['run']> = 'more'
-      while (result === 'more' && checker.steps < end) {
+      let result: ReturnType<SubhistoryChecker['run']> = 'unfinished'
+      while (result === 'unfinished' && checker.steps < end) {
         if (steps >= budget) return unknown(`${steps} steps were not enough to decide it`)
         if (bytes > maxBytes) return unknown(outOfMemoryReason(maxBytes))
         const before = { steps: checker.steps, bytes: checker.bytes }
-        result = checker.run(Math.min(options.slice ?? DEFAULT_SLICE_STEPS, budget - steps))
+        result = checker.run(Math.min(options.yieldEvery ?? DEFAULT_STEPS_PER_YIELD, budget - steps))
         steps += checker.steps - before.steps
         bytes += checker.bytes - before.bytes
-        if (result === 'more') yield unknown
+        if (result === 'unfinished') yield unknown
       }
-      if (result === 'none') return yield* violationVerdict(partition, checker, steps, options)
-      if (result === 'lost') undecidable.add(partition)
+      if (result === 'none') return yield* violationVerdict(subhistory, checker, steps, options)
+      if (result === 'intractable') undecidable.add(subhistory)
       if (result === 'found') {
-        undecided.delete(partition)
+        undecided.delete(subhistory)
         bytes -= checker.bytes
       }
       yield unknown
@@ -170,6 +175,5 @@ export function* checkLinearizableInSlices(
   return undecidable.size > 0 ? unknown(TOO_CONCURRENT_REASON) : { answer: 'holds', consistency, steps }
 }
 
-/** Runs `checkLinearizableInSlices` to completion. */
 export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizableOptions): Verdict =>
   runToCompletion(checkLinearizableInSlices(history, model, options))

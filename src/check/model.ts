@@ -14,50 +14,54 @@ export type ModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
  */
 export type ObjectState = string
 
-/** What one operation does to its object. */
-export interface ModelStep {
-  /** The state after the operation, or undefined if the answer that the client got is impossible in `state`. */
+/** What one operation does to the state of its object. */
+export interface StateTransition {
+  /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
-  /** Whether the step never changes the state, like a read or a failed cas. */
   readonly isReadOnly: boolean
-  /** For a blind write, which is possible in every state: the state that it leaves. */
-  readonly blindValue?: ObjectState
+  /** For a blind write (a write or a put, which replaces any state): the new state. */
+  readonly overwritesWith?: ObjectState
   /**
-   * Set for a write, a put or an append: the step is possible in every state, and its client learns nothing from it.
-   * The search can assume that such a step took effect unobserved, just before a blind write.
+   * Set for a blind write or an append, which is possible in every state and tells its client nothing. The search can
+   * assume that such an operation took effect unobserved, just before a blind write.
    */
-  readonly silent?: true
-  /** For a cas that missed: the state that it expected and did not find. */
-  readonly missedValue?: ObjectState
+  readonly isWriteOnly?: true
+  /** For a cas whose comparison failed: the state that it expected and did not find. */
+  readonly mismatchedState?: ObjectState
   /** For a cas that changes the value: it is possible only in the state `from`, and leaves the state `to`. */
   readonly swap?: { readonly from: ObjectState; readonly to: ObjectState }
-  /** Steps with the same label are interchangeable, because they do the same to every state. */
-  readonly label: string
-  /** For a read of the whole object, or a cas that swapped a value for itself: the state that it found. */
-  readonly saw?: ObjectState
-  /** For an add to a set: the element. */
-  readonly element?: string
+  /** Transitions with the same id are interchangeable, because they do the same to every state. */
+  readonly effectId: string
+  /**
+   * For a read: the state that it returned. A cas that swaps a value for itself changes nothing, and so counts as a
+   * read.
+   */
+  readonly observedState?: ObjectState
+  readonly addedElement?: string
 }
 
-/** The sequential specification of an object, in the style of `Init`, `Step` and `Equal` in the porcupine checker. */
+/**
+ * The sequential specification of an object. `init` and `transitionOf` correspond to `Init` and `Step` in the porcupine
+ * checker.
+ */
 export interface ObjectModel {
   readonly name: ModelName
   readonly kinds: readonly OperationKind[]
   /** The state of an object before the first operation. `initial` overrides the default initial value. */
   init(initial?: Json): ObjectState
   /**
-   * What `op` does, or undefined if it constrains nothing, like an unanswered read or a failed operation. A failed cas
-   * does constrain the state if it found another value (see `casMissed`).
+   * What `op` does, or undefined if it constrains nothing, like a read without a response or a failed operation. A cas
+   * whose comparison failed does constrain the state (see `isCasMismatch`).
    */
-  step(op: Operation): ModelStep | undefined
+  transitionOf(op: Operation): StateTransition | undefined
   /**
-   * Whether `state` can never grow, by appends or adds, into one in which a read returns `saw`, unless a blind write
-   * intervenes. Only the `kv` and `set` models have it.
+   * Whether no appends or adds can turn `state` into `target`. For example, "ab" can grow into "abc" but not into "ac".
+   * Only objects that grow (`kv` and `set`) have this test.
    */
-  readonly excludes?: (state: ObjectState, saw: ObjectState) => boolean
+  readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
 
-/** Whether an answered `cas` swapped. Only the outputs `false` and `{swapped: false}` mean that it did not. */
+/** Whether a completed `cas` swapped. Only the outputs `false` and `{swapped: false}` mean that it did not. */
 export const didSwap = (output: Json): boolean => {
   if (output === false) return false
   if (output !== null && typeof output === 'object' && !Array.isArray(output)) {
@@ -67,11 +71,10 @@ export const didSwap = (output: Json): boolean => {
 }
 
 /**
- * Whether a cas shows that the register did not hold the expected value: it was answered with "not swapped", or failed
- * without a reason. A cas that failed with a reason (no leader, timeout) was rejected, which says nothing about the
- * register.
+ * Whether a cas shows that the register did not hold the expected value: it returned "not swapped", or failed without a
+ * reason. A cas that failed with a reason (no leader, timeout) was rejected, which says nothing about the register.
  */
-export const casMissed = (op: Operation): boolean =>
+export const isCasMismatch = (op: Operation): boolean =>
   op.kind === 'cas' &&
   ((op.outcome === 'ok' && !didSwap(op.output)) || (op.outcome === 'fail' && op.reason === undefined))
 
@@ -85,10 +88,10 @@ export const casInput = (op: Operation): { readonly from: Json; readonly to: Jso
 }
 
 /**
- * The operation as if it had never been answered: it may take effect at any later time or never, and reveals nothing
- * about the state.
+ * The operation as if it had never got a response. It may then take effect at any time after its invocation, or never,
+ * and reveals nothing about the state.
  */
-export const withoutAnswer = ({ reason: _, ...op }: Operation): Operation => ({
+export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => ({
   ...op,
   outcome: 'unknown',
   output: null,
@@ -103,32 +106,36 @@ export const mutexStepOf = (op: Operation): keyof typeof mutexInputs | undefined
   return from === 'held' && to === 'free' ? 'release' : undefined
 }
 
-const readOnlyStep = (holds: (state: ObjectState) => boolean, label: string, saw?: ObjectState): ModelStep => ({
+const readOnlyTransition = (
+  holds: (state: ObjectState) => boolean,
+  effectId: string,
+  observedState?: ObjectState,
+): StateTransition => ({
   apply: state => (holds(state) ? state : undefined),
   isReadOnly: true,
-  label,
-  ...(saw === undefined ? {} : { saw }),
+  effectId,
+  ...(observedState === undefined ? {} : { observedState }),
 })
 
-const blindWrite = (value: ObjectState): ModelStep => ({
+const blindWrite = (value: ObjectState): StateTransition => ({
   apply: () => value,
   isReadOnly: false,
-  blindValue: value,
-  silent: true,
-  label: `w${value}`,
+  overwritesWith: value,
+  isWriteOnly: true,
+  effectId: `w${value}`,
 })
 
-const registerStep = (op: Operation): ModelStep | undefined => {
-  if (casMissed(op)) {
+const registerTransition = (op: Operation): StateTransition | undefined => {
+  if (isCasMismatch(op)) {
     const from = canonicalJson(casInput(op).from)
-    return { ...readOnlyStep(state => state !== from, `n${from}`), missedValue: from }
+    return { ...readOnlyTransition(state => state !== from, `n${from}`), mismatchedState: from }
   }
   if (op.outcome === 'fail') return undefined
   switch (op.kind) {
     case 'read': {
       if (op.outcome !== 'ok') return undefined
-      const saw = canonicalJson(op.output)
-      return readOnlyStep(state => state === saw, `r${saw}`, saw)
+      const observedState = canonicalJson(op.output)
+      return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
     }
     case 'write':
       return blindWrite(canonicalJson(op.input))
@@ -136,29 +143,29 @@ const registerStep = (op: Operation): ModelStep | undefined => {
       const from = canonicalJson(casInput(op).from)
       const to = canonicalJson(casInput(op).to)
       const apply = (state: ObjectState) => (state === from ? to : undefined)
-      const label = `c${from}>${to}`
+      const effectId = `c${from}>${to}`
       return from === to
-        ? { apply, isReadOnly: true, saw: from, label }
-        : { apply, isReadOnly: false, swap: { from, to }, label }
+        ? { apply, isReadOnly: true, observedState: from, effectId }
+        : { apply, isReadOnly: false, swap: { from, to }, effectId }
     }
     default:
       return undefined
   }
 }
 
-const kvStep = (op: Operation): ModelStep | undefined => {
+const kvTransition = (op: Operation): StateTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   switch (op.kind) {
     case 'get': {
       if (op.outcome !== 'ok') return undefined
-      const saw = kvText(op.output)
-      return readOnlyStep(state => state === saw, `r${saw}`, saw)
+      const observedState = kvText(op.output)
+      return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
     }
     case 'put':
       return blindWrite(kvText(op.input))
     case 'append': {
       const tail = kvText(op.input)
-      return { apply: state => state + tail, isReadOnly: tail === '', silent: true, label: `a${tail}` }
+      return { apply: state => state + tail, isReadOnly: tail === '', isWriteOnly: true, effectId: `a${tail}` }
     }
     default:
       return undefined
@@ -168,16 +175,16 @@ const kvStep = (op: Operation): ModelStep | undefined => {
 /** Fractions are rounded, because a sum of floats depends on its order, and 0.1 + 0.2 has to equal 0.3. */
 const counterState = (total: number): ObjectState => String(Number.isInteger(total) ? total : Number(total.toFixed(9)))
 
-const counterStep = (op: Operation): ModelStep | undefined => {
+const counterTransition = (op: Operation): StateTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'read') {
     if (op.outcome !== 'ok') return undefined
-    const saw = counterState(Number(op.output ?? 0))
-    return readOnlyStep(state => state === saw, `r${saw}`, saw)
+    const observedState = counterState(Number(op.output ?? 0))
+    return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
   }
   if (op.kind !== 'add') return undefined
   const amount = Number(op.input ?? 1)
-  return { apply: state => counterState(Number(state) + amount), isReadOnly: amount === 0, label: `+${amount}` }
+  return { apply: state => counterState(Number(state) + amount), isReadOnly: amount === 0, effectId: `+${amount}` }
 }
 
 /** A set's state: its elements as canonical JSON, sorted, one per line (JSON text contains no line breaks). */
@@ -186,20 +193,20 @@ const setState = (elements: Json): ObjectState =>
 
 const hasElement = (state: ObjectState, element: string): boolean => `\n${state}\n`.includes(`\n${element}\n`)
 
-const setStep = (op: Operation): ModelStep | undefined => {
+const setTransition = (op: Operation): StateTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'read') {
     if (op.outcome !== 'ok') return undefined
-    const saw = setState(op.output)
-    return readOnlyStep(state => state === saw, `r${saw}`, saw)
+    const observedState = setState(op.output)
+    return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
   }
   if (op.kind !== 'add') return undefined
-  const element = canonicalJson(op.input)
+  const addedElement = canonicalJson(op.input)
   const apply = (state: ObjectState) => {
-    if (state === '') return element
-    return hasElement(state, element) ? state : [...state.split('\n'), element].sort().join('\n')
+    if (state === '') return addedElement
+    return hasElement(state, addedElement) ? state : [...state.split('\n'), addedElement].sort().join('\n')
   }
-  return { apply, isReadOnly: false, label: `+${element}`, element }
+  return { apply, isReadOnly: false, effectId: `+${addedElement}`, addedElement }
 }
 
 /** Whether `inner` has an element that `outer` lacks. */
@@ -210,41 +217,42 @@ const hasExtraElement = (inner: ObjectState, outer: ObjectState): boolean => {
 }
 
 /**
- * The sequential specification of each kind of object, by name. `register` accepts `txn` but has no step for it:
- * checkers use `multiRegisterModel` for transactions.
+ * The sequential specification of each kind of object, by name. `register` lists `txn` among its kinds, so that a
+ * history with transactions counts as a history of registers. The checkers then switch to `multiRegisterModel`, which
+ * knows what a transaction does.
  */
 export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
   register: {
     name: 'register',
     kinds: ['read', 'write', 'cas', 'txn'],
     init: (initial = null) => canonicalJson(initial),
-    step: registerStep,
+    transitionOf: registerTransition,
   },
   // As in Knossos (Mutex in knossos/model.clj), any client may release the mutex, because the holder is not tracked.
   mutex: {
     name: 'mutex',
     kinds: ['cas'],
     init: (initial = 'free') => canonicalJson(initial),
-    step: registerStep,
+    transitionOf: registerTransition,
   },
   kv: {
     name: 'kv',
     kinds: ['get', 'put', 'append'],
     init: (initial = '') => kvText(initial),
-    step: kvStep,
-    excludes: (state, saw) => !saw.startsWith(state),
+    transitionOf: kvTransition,
+    cannotGrowInto: (state, observedState) => !observedState.startsWith(state),
   },
   counter: {
     name: 'counter',
     kinds: ['add', 'read'],
     init: (initial = 0) => String(Number(initial ?? 0)),
-    step: counterStep,
+    transitionOf: counterTransition,
   },
   set: {
     name: 'set',
     kinds: ['add', 'read'],
     init: (initial = []) => setState(initial),
-    step: setStep,
-    excludes: hasExtraElement,
+    transitionOf: setTransition,
+    cannotGrowInto: hasExtraElement,
   },
 }

@@ -1,33 +1,34 @@
 import type { History, Operation } from '../kernel/operation.ts'
 
 /**
- * One client's answered operations in program order, as batches of overlapping operations. Each batch finished before
- * the next started, and most hold one operation.
+ * One client's completed operations in program order. A client may invoke an operation before an earlier one has
+ * returned, so the program is a list of groups of overlapping operations. Each group finished before the next started,
+ * and most hold a single operation.
  */
 export type ClientProgram = readonly (readonly Operation[])[]
 
-/**
- * An operation without an answer. `after` is the number of its client's batches that had finished when it was called.
- */
-export interface UnansweredOperation {
+/** An operation without a response, and its place in its client's program order. */
+export interface IndeterminateOperation {
   readonly op: Operation
   /** The index of its client in `ProgramOrder.programs`. */
   readonly client: number
-  readonly after: number
+  /** How many of the client's groups of overlapping operations (see `ClientProgram`) had finished at the invocation. */
+  readonly precedingGroups: number
 }
 
 /**
- * A history by client: the answered operations in `programs`, and the others in `unanswered`. Operations that constrain
- * nothing, such as rejected writes and unanswered reads, are included, and each checker drops them itself.
+ * A history arranged by client. `programs` has the operations with a response, and `indeterminate` those without.
+ * Operations that constrain nothing, such as rejected writes and reads without a response, are included, and each
+ * checker drops them itself.
  */
 export interface ProgramOrder {
   readonly programs: readonly ClientProgram[]
-  readonly unanswered: readonly UnansweredOperation[]
+  readonly indeterminate: readonly IndeterminateOperation[]
 }
 
 /**
- * Derives each client's program order. An unanswered operation follows what its client did before, but nothing follows
- * it, because it may take effect at any later time, even after operations that its client called later.
+ * Derives each client's program order. An operation without a response follows what its client did before. Nothing
+ * follows it, because it may take effect at any later time, even after operations that its client invoked later.
  */
 export const programOrderOf = (history: History): ProgramOrder => {
   const clients = new Map<string, Operation[]>()
@@ -37,21 +38,21 @@ export const programOrderOf = (history: History): ProgramOrder => {
     else clients.set(op.client, [op])
   }
   const programs: Operation[][][] = []
-  const unanswered: UnansweredOperation[] = []
+  const indeterminate: IndeterminateOperation[] = []
   for (const [client, operations] of [...clients.values()].entries()) {
-    const batches: Operation[][] = []
+    const overlapGroups: Operation[][] = []
     let finishedUs = Number.NEGATIVE_INFINITY
     for (const op of [...operations].sort((a, b) => a.invokedUs - b.invokedUs)) {
       const isIdle = op.invokedUs >= finishedUs
       if (op.outcome === 'unknown') {
-        unanswered.push({ op, client, after: isIdle ? batches.length : batches.length - 1 })
+        indeterminate.push({ op, client, precedingGroups: isIdle ? overlapGroups.length : overlapGroups.length - 1 })
         continue
       }
-      if (isIdle) batches.push([op])
-      else batches.at(-1)?.push(op)
+      if (isIdle) overlapGroups.push([op])
+      else overlapGroups.at(-1)?.push(op)
       finishedUs = Math.max(finishedUs, op.returnedUs ?? Number.POSITIVE_INFINITY)
     }
-    programs.push(batches)
+    programs.push(overlapGroups)
   }
-  return { programs, unanswered }
+  return { programs, indeterminate }
 }

@@ -3,13 +3,13 @@ import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
 import { type TimeFormat, timeInLines, timeInRecords, timeInSeconds, toPrintable, toShortText } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
-import { formatLeftOut, type LeftOutCounts } from './left-out.ts'
+import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
 import type { ModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { LinearizabilityProgress, UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
 
-/** The consistency that `netsplit check` can be asked to check. `sessions` means all four session guarantees. */
-export type ConsistencyQuestion = 'linearizable' | 'sequential' | 'causal' | 'sessions'
+/** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
+export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
 
 /**
  * The report of `netsplit check` on a history file. `exit` is the exit code: 0 if all verdicts hold, 1 if any is
@@ -20,22 +20,27 @@ export interface CheckReport {
   readonly file: string
   readonly format: ParsedHistory['format']
   readonly times: ParsedHistory['times']
+  /** The kind of object, such as a register. */
   readonly model: ModelName
-  readonly question: ConsistencyQuestion
+  /** The consistency model that was checked. */
+  readonly question: RequestedConsistency
   readonly operations: number
   readonly keys: number
-  /** One verdict, or one for each guarantee if the question is `sessions`. */
+  /** One verdict, or one for each session guarantee if `question` is `sessions`. */
   readonly verdicts: readonly Verdict[]
   /**
    * When causal consistency is checked: the answers for its stronger variants, causal convergence and causal memory.
    */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /** How many operations completed with ok, including the reads of nil that were left out. */
+  /**
+   * How many operations the file records as ok. This includes reads that the check ignores because they returned nil
+   * for "result unknown" (`leftOut.nilReads`).
+   */
   readonly succeeded: number
-  readonly leftOut: LeftOutCounts
+  readonly leftOut: IgnoredCounts
 }
 
-/** The format for each kind of time that a history file can have. */
+/** How to format the times of a history file. A file without timestamps uses its line or record numbers as times. */
 export const HISTORY_TIME_FORMATS: { readonly [times in ParsedHistory['times']]: TimeFormat } = {
   microseconds: timeInSeconds,
   lines: timeInLines,
@@ -68,7 +73,6 @@ const progressLines = ({ holds, undecided }: LinearizabilityProgress, timeFormat
   ]
 }
 
-/** The values that an operation read. */
 const valuesReadBy = (op: Operation): readonly Json[] => {
   if (isRead(op)) return [op.output]
   return op.kind === 'txn' ? transactionAccessesOf(op).flatMap(({ f, value }) => (f === 'r' ? [value] : [])) : []
@@ -77,8 +81,8 @@ const isWrite = (op: Operation): boolean =>
   op.kind === 'txn' ? transactionAccessesOf(op).some(({ f }) => f === 'w') : !isRead(op)
 
 /**
- * Suggests `--initial` if the conflict is a single read, of a value that nobody wrote. That is often the initial value,
- * which a history does not record. Only a read that was called before any write had finished can have seen it. The
+ * Suggests `--initial` if the counterexample is a single read of a value that nobody wrote. Such a value is often the
+ * initial value, which a history does not record. The read must have been invoked before any write finished, and the
  * value must be one word, so that it can be typed as an argument.
  */
 const initialValueHint = ({ ops, clash: conflict }: ViolationEvidence): readonly string[] => {
@@ -96,7 +100,7 @@ const initialValueHint = ({ ops, clash: conflict }: ViolationEvidence): readonly
   return [`  If ${value} is the initial value, check again with --initial ${quoted ? `'"${value}"'` : value}`]
 }
 
-const answerLines = (verdict: Verdict, { times }: CheckReport): readonly string[] => {
+const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string[] => {
   const { answer, consistency } = verdict
   switch (answer) {
     case 'holds':
@@ -114,7 +118,6 @@ const answerLines = (verdict: Verdict, { times }: CheckReport): readonly string[
   }
 }
 
-/** The report as lines of text, without line endings. */
 export const formatReportText = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
   const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`
@@ -125,9 +128,9 @@ export const formatReportText = (report: CheckReport): readonly string[] => {
     report.succeeded === 0 ? ['No operation succeeded, so this verdict says little about the system.'] : []
   return [
     heading,
-    ...verdicts.flatMap(verdict => answerLines(verdict, report)),
+    ...verdicts.flatMap(verdict => verdictLines(verdict, report)),
     ...variantLines,
-    ...formatLeftOut(report.leftOut),
+    ...formatIgnoredCounts(report.leftOut),
     ...vacuous,
   ]
 }

@@ -5,7 +5,7 @@ import type { NodeStatus } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
 
 /** A rule for the data on every server: the values of `keys` must add up to at least `atLeast`. */
-export interface Invariant {
+export interface MinimumSumInvariant {
   readonly keys: readonly string[]
   readonly atLeast: number
 }
@@ -24,13 +24,13 @@ export interface RunContext {
    * messages or Byzantine, or whose clock was changed.
    */
   readonly faulty: boolean
-  /** How many messages between servers are in flight or held, not counting heartbeats. */
+  /** How many messages between servers are in flight or stopped by a `hold` action, not counting heartbeats. */
   readonly inFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
   /** The lab's settling time: after this long without faults, whatever is going to be repaired has been repaired. */
   readonly settlingUs: number
-  /** The initial value of every key. */
+  /** The value that all keys start with. */
   readonly initial: Json
-  readonly invariants: readonly Invariant[]
+  readonly invariants: readonly MinimumSumInvariant[]
 }

@@ -4,7 +4,7 @@ import type { History } from '../kernel/operation.ts'
 import { deriveCausality, patternEvidence } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
-import { formatName, formatValue, toShortText } from './format.ts'
+import { formatValue, toDisplayName, toShortText } from './format.ts'
 import type { ObjectModel } from './model.ts'
 import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
 import type { Consistency, Verdict } from './verdict.ts'
@@ -21,48 +21,49 @@ export const sessionGuarantees: readonly SessionGuarantee[] = [
 
 interface Violation {
   readonly read: Access
-  /** The write that the read should have reflected. */
-  readonly missed: Access
-  /** The access that obliges the read to reflect that write. */
-  readonly because: Access
+  /** The write that `read` should have seen, but did not. */
+  readonly missedWrite: Access
+  /** The read or write because of which the guarantee requires `read` to see `missedWrite`. */
+  readonly requiredBy: Access
 }
 
 const formatAccess = ({ key, value: text }: Access): string =>
   `${key === '' ? '' : `${toShortText(key)}=`}${formatValue(JSON.parse(text))}`
 
-const explainViolation = (guarantee: SessionGuarantee, { read, missed, because }: Violation): string => {
-  const reader = formatName(read.op.client)
-  const writer = formatName(missed.op.client)
+const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requiredBy }: Violation): string => {
+  const reader = toDisplayName(read.op.client)
+  const writer = toDisplayName(missedWrite.op.client)
   switch (guarantee) {
     case 'read-your-writes':
-      return `${reader} wrote ${formatAccess(missed)} and afterwards read the older ${formatAccess(read)}.`
+      return `${reader} wrote ${formatAccess(missedWrite)} and afterwards read the older ${formatAccess(read)}.`
     case 'monotonic-reads':
-      return `${reader} read ${formatAccess(because)} and afterwards read the older ${formatAccess(read)}.`
+      return `${reader} read ${formatAccess(requiredBy)} and afterwards read the older ${formatAccess(read)}.`
     case 'monotonic-writes':
-      return `${writer} wrote ${formatAccess(missed)} and then ${formatAccess(because)}. ${reader} saw the second and then read ${formatAccess(read)}, older than the first.`
+      return `${writer} wrote ${formatAccess(missedWrite)} and then ${formatAccess(requiredBy)}. ${reader} saw the second and then read ${formatAccess(read)}, older than the first.`
     case 'writes-follow-reads':
-      return `${formatName(because.op.client)} had seen ${formatAccess(missed)} when it wrote ${formatAccess(because)}. ${reader} saw that write and then read ${formatAccess(read)}, older than what it built on.`
+      return `${toDisplayName(requiredBy.op.client)} had seen ${formatAccess(missedWrite)} when it wrote ${formatAccess(requiredBy)}. ${reader} saw that write and then read ${formatAccess(read)}, older than what it built on.`
   }
 }
 
-/** The indexes of each client's accesses. Program order relates only accesses of the same client. */
+/** Each client's reads and writes, as indexes into `Causality.accesses`. */
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
 /**
- * The writes that the read at index `at` must reflect under a guarantee, as pairs of indexes: the write, and the access
- * that requires it. `po(a, b)` says whether `a` precedes `b` in program order.
+ * The writes that a guarantee requires the read at index `at` to see. Each is paired with the read or write that
+ * creates the requirement: for monotonic reads, say, the earlier read that saw the write. All are indexes into
+ * `accesses`.
  */
 function* requiredWrites(
   guarantee: SessionGuarantee,
   at: number,
   { accesses, sources }: Causality,
   programs: AccessesByClient,
-  po: (a: number, b: number) => boolean,
+  precedesInProgram: (a: number, b: number) => boolean,
 ): Generator<readonly [number, number]> {
   const programOf = (access: number) => programs.get((accesses[access] as Access).client) ?? []
   const known = new Set<number>()
   for (const earlier of programOf(at)) {
-    if (!po(earlier, at)) continue
+    if (!precedesInProgram(earlier, at)) continue
     const source = sources[earlier]
     if (guarantee === 'read-your-writes' && accesses[earlier]?.type === 'write') yield [earlier, earlier]
     if (typeof source !== 'number' || known.has(source)) continue
@@ -70,7 +71,7 @@ function* requiredWrites(
     if (guarantee === 'monotonic-reads') yield [source, earlier]
     if (guarantee !== 'monotonic-writes' && guarantee !== 'writes-follow-reads') continue
     for (const first of programOf(source)) {
-      if (!po(first, source)) continue
+      if (!precedesInProgram(first, source)) continue
       if (guarantee === 'monotonic-writes' && accesses[first]?.type === 'write') yield [first, source]
       const seen = sources[first]
       if (guarantee === 'writes-follow-reads' && typeof seen === 'number') yield [seen, source]
@@ -82,27 +83,27 @@ function* findViolation(
   guarantee: SessionGuarantee,
   causality: Causality,
 ): Generator<void, Violation | undefined, void> {
-  const { accesses, sources, co } = causality
+  const { accesses, sources, causalOrder } = causality
   const programs = groupBy(accesses.keys(), at => accesses[at]!.client)
-  const po = (a: number, b: number) =>
-    accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && co.before(a, b)
+  const precedesInProgram = (a: number, b: number) =>
+    accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && causalOrder.before(a, b)
   for (const [at, read] of accesses.entries()) {
     const source = sources[at]
     if (source === undefined || source === 'nowhere') continue
     yield
-    for (const [missed, because] of requiredWrites(guarantee, at, causality, programs, po)) {
-      // A value counts as older only if it is the initial one, or causally precedes the missed write. Any other value
-      // might be newer.
-      const older = source === 'initial' || co.before(source, missed)
-      if (accesses[missed]?.key === read.key && missed !== source && older) {
-        return { read, missed: accesses[missed] as Access, because: accesses[because] as Access }
+    for (const [missedWrite, requiredBy] of requiredWrites(guarantee, at, causality, programs, precedesInProgram)) {
+      // The read violates the guarantee only if its value is certainly older than the required write: it is the initial
+      // value, or its write causally precedes the required one. Any other value might be newer.
+      const isOlder = source === 'initial' || causalOrder.before(source, missedWrite)
+      if (accesses[missedWrite]?.key === read.key && missedWrite !== source && isOlder) {
+        return { read, missedWrite: accesses[missedWrite] as Access, requiredBy: accesses[requiredBy] as Access }
       }
     }
   }
   return undefined
 }
 
-/** Histories with more reads and writes are not checked, because the check compares them in pairs. */
+/** The most reads and writes that a history may have. The session check compares every pair of them. */
 const MAX_ACCESSES = 3_000
 
 /**
@@ -127,7 +128,7 @@ export function* checkSessionInSlices(
       why: `there are ${steps} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
     }
   }
-  if (causality.co.cyclic !== undefined) {
+  if (causality.causalOrder.cyclic !== undefined) {
     return {
       answer: 'unknown',
       consistency,
@@ -138,9 +139,9 @@ export function* checkSessionInSlices(
   const partialVerdict = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
   const violation = yield* runSubtask(findViolation(guarantee, causality), partialVerdict)
   if (violation === undefined) return { answer: 'holds', consistency, steps }
-  const { read, missed, because } = violation
+  const { read, missedWrite, requiredBy } = violation
   const evidence = patternEvidence(
-    { name: 'WriteCORead', accesses: [read, missed, because] },
+    { name: 'WriteCORead', accesses: [read, missedWrite, requiredBy] },
     explainViolation(guarantee, violation),
   )
   return { answer: 'violated', consistency, steps, evidence }

@@ -1,6 +1,6 @@
 /**
- * A long computation that yields between slices, so that the caller can check its deadline. Each yielded function takes
- * the reason for stopping there, as text, and returns the result so far.
+ * A long computation that yields now and then, so that the caller can check its deadline. It yields a function. A
+ * caller that wants to stop calls the function with its reason, such as "time is up", and gets the result so far.
  */
 export type SlicedWork<Result> = Generator<PartialResult<Result>, Result, void>
 type PartialResult<Result> = (why: string) => Result

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
-import { type ModelStep, type ObjectModel, type ObjectState, objectModels } from './model.ts'
+import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
 
 /** One read or write of a transaction. */
 export interface TransactionAccess {
@@ -9,15 +9,15 @@ export interface TransactionAccess {
   readonly key: string
   readonly value: Json
   /**
-   * Set only for an unanswered `add`: the amount that it adds to an unknown value. `value` is then null and means
-   * nothing.
+   * Set only for an `add` without a response: the amount that it adds to an unknown value. `value` is then null and
+   * means nothing.
    */
   readonly adds?: number
 }
 
 /**
- * The reads and writes of a `txn`, from its input and the values in its answer. An answered `add` is a read followed by
- * a write, and an unanswered one is a single write with `adds`.
+ * The reads and writes of a `txn`, from its input and its response. An `add` with a response is a read followed by a
+ * write. An `add` without a response is a single write with `adds`.
  */
 export const transactionAccessesOf = (op: Operation): readonly TransactionAccess[] => {
   const steps = Array.isArray(op.input) ? (op.input as readonly Json[]) : []
@@ -39,7 +39,6 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
   })
 }
 
-/** The keys that an operation touches. */
 export const keysTouchedBy = (op: Operation): readonly string[] =>
   op.kind === 'txn' ? transactionAccessesOf(op).map(access => access.key) : [op.key]
 
@@ -48,7 +47,7 @@ const encode = (registers: Registers): ObjectState =>
   JSON.stringify([...registers].sort(([a], [b]) => (a < b ? -1 : 1)))
 const decode = (state: ObjectState): Registers => new Map(JSON.parse(state) as [string, string][])
 
-const transactionStep = (op: Operation, start: ObjectState): ModelStep | undefined => {
+const txnTransition = (op: Operation, start: ObjectState): StateTransition | undefined => {
   const accesses = transactionAccessesOf(op)
   if (op.outcome === 'fail' || (op.outcome !== 'ok' && accesses.every(access => access.f === 'r'))) return undefined
   const apply = (state: ObjectState): ObjectState | undefined => {
@@ -63,7 +62,7 @@ const transactionStep = (op: Operation, start: ObjectState): ModelStep | undefin
   return {
     apply,
     isReadOnly: accesses.every(access => access.f === 'r'),
-    label: `t${canonicalJson([op.input, op.output])}`,
+    effectId: `t${canonicalJson([op.input, op.output])}`,
   }
 }
 
@@ -73,21 +72,21 @@ const transactionStep = (op: Operation, start: ObjectState): ModelStep | undefin
  */
 export const multiRegisterModel = (initial?: Json): ObjectModel => {
   const start = objectModels.register.init(initial)
-  const singleKeyStep = (op: Operation): ModelStep | undefined => {
-    const step = objectModels.register.step(op)
-    if (step === undefined) return undefined
+  const singleKeyTransition = (op: Operation): StateTransition | undefined => {
+    const transition = objectModels.register.transitionOf(op)
+    if (transition === undefined) return undefined
     const apply = (state: ObjectState): ObjectState | undefined => {
       const registers = decode(state)
-      const after = step.apply(registers.get(op.key) ?? start)
+      const after = transition.apply(registers.get(op.key) ?? start)
       if (after === undefined) return undefined
-      return step.isReadOnly ? state : encode(registers.set(op.key, after))
+      return transition.isReadOnly ? state : encode(registers.set(op.key, after))
     }
-    return { apply, isReadOnly: step.isReadOnly, label: `${op.key}:${step.label}` }
+    return { apply, isReadOnly: transition.isReadOnly, effectId: `${op.key}:${transition.effectId}` }
   }
   return {
     name: 'register',
     kinds: objectModels.register.kinds,
     init: () => '[]',
-    step: op => (op.kind === 'txn' ? transactionStep(op, start) : singleKeyStep(op)),
+    transitionOf: op => (op.kind === 'txn' ? txnTransition(op, start) : singleKeyTransition(op)),
   }
 }

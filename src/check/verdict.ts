@@ -14,38 +14,41 @@ export const CONSISTENCIES = {
 
 export type Consistency = keyof typeof CONSISTENCIES
 
-/** The counterexample for a violation: the conflicting operations, and an explanation that a learner can follow. */
+/** The counterexample for a violation, with an explanation that a learner can follow. */
 export interface ViolationEvidence {
-  /** The operations to show: those in `clash`, and possibly others around them. */
+  /** The operations to show: the conflicting operations, and possibly others around them for context. */
   readonly ops: readonly Operation[]
   /** The key on which the operations conflict, or several separated by commas. */
   readonly key: string
   /**
-   * The conflicting operations, which cannot all be explained; empty if the search for them was skipped or stopped. The
-   * first is the one to blame, such as the stale read. For sequential consistency, it may simply be the one answered
-   * last.
+   * The ids of the conflicting operations, whose responses cannot all be legal in one order. It is empty if the search
+   * for them was skipped or stopped. The first is the operation to blame, such as the stale read. For sequential
+   * consistency, the first may simply be the last to complete.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string
 }
 
 /**
- * An object (a key, or keys that transactions tie together) whose linearizability was not decided when the search
- * stopped.
+ * How far the linearizability search got on a key that it had not decided when it stopped. Keys that transactions tie
+ * together count as one object.
  */
 export interface UndecidedObject {
   readonly key: string
-  /** How many operations the object has. */
+  /** How many operations there are on the key. */
   readonly operations: number
-  /** How many operations were answered by `untilUs`. Some order explains all answers up to that time. */
+  /**
+   * How many operations are in the prefix that is known to be linearizable, which means that they completed by
+   * `untilUs`.
+   */
   readonly explained: number
-  /** Null if the search has not explained any answer yet. */
+  /** The history is known to be linearizable up to this time. Null if no prefix is known to be linearizable yet. */
   readonly untilUs: number | null
 }
 
 /** What the linearizability check has established when it stops early. */
 export interface LinearizabilityProgress {
-  /** The keys of the objects that are linearizable. */
+  /** The keys on which linearizability holds. */
   readonly holds: readonly string[]
   readonly undecided: readonly UndecidedObject[]
 }

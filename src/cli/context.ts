@@ -12,29 +12,31 @@ import type { globalOptions } from './options.ts'
 import { createStatusLine } from './status-line.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 
-/** What `main.ts` supplies to the CLI, and tests replace. */
-export interface CliProgram {
+/** The dependencies that `main.ts` injects into the CLI, and that tests replace. */
+export interface CliDependencies {
   readonly version: string
   /** Takes over the terminal until the user quits. */
   readonly openTutor: typeof openTutor
 }
 
-/** What a command handler gets: I/O, and everything that depends on the global options. */
+/** What a command handler gets: I/O, the course, and a way to open the tutor. */
 export interface CommandContext extends Io {
   /**
    * 0 unless the handler sets it: 1 for a negative answer, 3 for undecided. For 2 (wrong usage or input), throw a
    * UsageError.
    */
   exitCode: number
-  /** The value of `--lessons`, or null for the bundled course. */
-  readonly lessons: string | null
-  /** The course that `lessons` selects. It is loaded on the first call. */
+  /** The folder given with `--lessons`, or null for the bundled course. */
+  readonly courseFolder: string | null
+  /** The course in `courseFolder`, or else the bundled one. It is loaded on the first call. */
   course(): Promise<Course>
   /** Prints one line on standard error. */
   warn(notice: string): void
   /**
-   * Opens the tutor on the screen `start`, and resolves when it closes. `selection.course` is shown instead of the
-   * whole course, and `selection.follow` reports changes to its files instead of the watcher for `--lessons`.
+   * Opens the tutor on the screen `start`, and resolves when it closes.
+   *
+   * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes.
+   * `selection.course` replaces that course, and `selection.follow` replaces the watcher that triggers the reloads.
    */
   showTutor(start: AppStart, selection?: { readonly course: Course; readonly follow?: CourseWatcher }): Promise<void>
 }
@@ -42,29 +44,29 @@ export interface CommandContext extends Io {
 /** Builds a handler's context from the parsed global options. Throws UsageError if `--lessons` is not a folder. */
 export const createCommandContext = (
   options: Partial<InferredOptionTypes<typeof globalOptions>> & Arguments,
-  program: CliProgram,
+  dependencies: CliDependencies,
   io: Io,
 ): CommandContext => {
-  const { lessons = null, ascii = false } = options
-  if (lessons !== null) requireFolder(lessons)
+  const { lessons: courseFolder = null, ascii = false } = options
+  if (courseFolder !== null) requireFolder(courseFolder)
   let coursePromise: Promise<Course> | undefined
-  const course = () => (coursePromise ??= openCourse(lessons, createStatusLine(io.stderr)))
+  const course = () => (coursePromise ??= openCourse(courseFolder, createStatusLine(io.stderr)))
   return {
     ...io,
     unicode: io.unicode && !ascii,
     exitCode: 0,
-    lessons,
+    courseFolder,
     course,
     warn: notice => io.stderr.write(`netsplit: ${sanitizeLine(notice)}\n`),
     showTutor: async (start, selection) => {
       const detected = capabilitiesOfProcess(ascii)
       const capabilities = { ...detected, colour: detected.colour && !options['no-color'] }
       const activeCourse = selection?.course ?? (await course())
-      await program.openTutor(
+      await dependencies.openTutor(
         activeCourse,
         capabilities,
         start,
-        selection?.follow ?? (await createCourseWatcher(lessons, activeCourse)),
+        selection?.follow ?? (await createCourseWatcher(courseFolder, activeCourse)),
       )
     },
   }

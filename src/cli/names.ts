@@ -65,7 +65,8 @@ export const loadLabNames = async (course: Course): Promise<readonly string[]> =
 
 /**
  * Throws UsageError unless the argument looks like a run code or a lab file, or is the name of a known lab. Codes and
- * files are not read here. `RETIRED_LESSON`, a lesson id of the first release, is accepted too.
+ * files are not read here. The unlisted lab of a removed lesson (`RETIRED_LESSON`) is accepted too, because users'
+ * scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (isRunCode(argument) || isLabFile(argument)) return
@@ -73,10 +74,10 @@ export const requireLab = async (argument: string, course: Course): Promise<void
 }
 
 /**
- * Returns `name`, except that the one retired lesson id of the first release (`RETIRED_LESSON`) becomes its successor,
- * provided that the course has the successor and does not use the old id itself.
+ * Replaces the id of the removed lesson `RETIRED_LESSON` with that of its successor, provided that the course has the
+ * successor and does not use the old id itself. Any other name is returned unchanged.
  */
-export const currentLessonId = (name: string, course: Course): string => {
+export const redirectRetiredLessonId = (name: string, course: Course): string => {
   const ids = trackAndLessonIds(course)
   const successor = RETIRED_LESSON_SUCCESSOR
   return name === RETIRED_LESSON && !ids.includes(name) && ids.includes(successor) ? successor : name

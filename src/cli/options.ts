@@ -42,7 +42,7 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** The options of every command. */
+/** The options that all commands share. */
 export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw with ASCII characters only'),

@@ -5,7 +5,7 @@ import { describeYargsError, YARGS_ERROR_TEMPLATES } from './yargs-errors.ts'
 
 /**
  * Creates a yargs parser with the global options but no commands. The parser throws UsageError for invalid arguments.
- * `argv` is not parsed here, and serves only to word those errors.
+ * `argv` is not parsed here. It is needed so that the error messages can name the command and option that were typed.
  */
 export const createParser = (argv: readonly string[], version: string) =>
   yargs()

@@ -44,8 +44,8 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readInput(file, maxBytes, io)
-      const { lines, damaged } = parseProgressFile(text)
-      const events = liveEvents(lines)
+      const { records, damaged } = parseProgressFile(text)
+      const events = liveEvents(records)
       if (events.length > 0) found.push({ file, events, damaged })
       else if (damaged === 0)
         skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)
@@ -67,7 +67,8 @@ export const readProgressExports = async (
 
 const importableFiles = (path: string, files: readonly string[]): readonly string[] => {
   if (files.length === 0) throw new UsageError(`the folder ${describeInput(path)} has no .jsonl file; ${EXPORT_HINT}`)
-  // Skip the backups made by resets, because importing another installation's folder must not undo them.
+  // Resetting progress leaves a backup file. Importing it along with the rest of a folder would undo the reset, so
+  // backups count only if there is no other file.
   const current = files.filter(file => !basename(file).startsWith(RESET_BACKUP_PREFIX))
   return current.length > 0 ? current : files
 }

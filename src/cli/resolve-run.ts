@@ -2,7 +2,7 @@ import { openLab } from '../course/labs/open-lab.ts'
 import { resolveRunCode } from '../course/labs/resolve-run-code.ts'
 import { migrationNotices } from '../course/migrations/notices.ts'
 import type { Lab } from '../lab/definition/lab.ts'
-import { parseKnobs } from '../lab/language/knob-text.ts'
+import { parseKnobSettings } from '../lab/language/knob-text.ts'
 import { parseScript } from '../lab/language/script-text.ts'
 import type { RunCode } from '../lab/session/run-code.ts'
 import type { CommandContext } from './context.ts'
@@ -15,7 +15,10 @@ import { UsageError } from './usage-error.ts'
  * with their times (`p@500` presses p at 500 ms).
  */
 export interface RunArguments {
-  /** A run code, or the name or file of a lab. */
+  /**
+   * What to run: a run code, a lab's name, or the path of a lab file. The field is named after the commands' positional
+   * argument.
+   */
   readonly what: string
   readonly seed?: string | undefined
   readonly set?: string | undefined
@@ -44,5 +47,5 @@ export const resolveRunArguments = async (args: RunArguments, context: CommandCo
   const lab = await openLab(course, args.what)
   for (const notice of migrationNotices(lab)) context.warn(notice)
   const commands = parseScript(args.do ?? '', lab.names)
-  return { lab, seed: seed ?? lab.seed, settings: parseKnobs(args.set ?? '', lab.names), commands, endUs: null }
+  return { lab, seed: seed ?? lab.seed, settings: parseKnobSettings(args.set ?? '', lab.names), commands, endUs: null }
 }

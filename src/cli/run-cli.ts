@@ -2,7 +2,7 @@ import { sanitize, sanitizeLine } from '../tui/sanitize.ts'
 import { cliCommands } from './command-list.ts'
 import { homeCommand } from './commands/home.ts'
 import { printCompletions } from './completion.ts'
-import { type CliProgram, type CommandContext, createCommandContext } from './context.ts'
+import { type CliDependencies, type CommandContext, createCommandContext } from './context.ts'
 import { expandHome } from './expand-home.ts'
 import type { Io } from './io.ts'
 import { configureMainHelp } from './main-help.ts'
@@ -25,10 +25,10 @@ const USER_ERROR_NAMES = new Set([
  * 2 wrong usage or input, 3 undecided. Never throws: every failure becomes one line on `io.stderr`, followed by the
  * stack with `--verbose`, and exit code 2.
  */
-export const runCli = async (argv: readonly string[], program: CliProgram, io: Io): Promise<number> => {
+export const runCli = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
   if (argv[0] === '--complete') return printCompletions(argv.slice(1), io)
   try {
-    return await dispatch(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv, program, io)
+    return await dispatch(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv, dependencies, io)
   } catch (error) {
     io.stderr.write(`netsplit: ${describeError(error)}\n`)
     if (argv.includes('--verbose') && error instanceof Error) io.stderr.write(`${sanitize(error.stack ?? '')}\n`)
@@ -36,8 +36,8 @@ export const runCli = async (argv: readonly string[], program: CliProgram, io: I
   }
 }
 
-const dispatch = async (argv: readonly string[], program: CliProgram, io: Io): Promise<number> => {
-  const parser = createParser(argv, program.version)
+const dispatch = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
+  const parser = createParser(argv, dependencies.version)
   let context: CommandContext | undefined
   for (const command of [homeCommand, ...cliCommands])
     parser.command({
@@ -48,7 +48,7 @@ const dispatch = async (argv: readonly string[], program: CliProgram, io: Io): P
       builder: command === homeCommand ? configureMainHelp : command.builder,
       handler: async parsed => {
         const args = expandHome(parsed, io.env)
-        context = createCommandContext(args, program, io)
+        context = createCommandContext(args, dependencies, io)
         await command.handler(args, context)
       },
     })

@@ -9,8 +9,11 @@ const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
 const SPECIAL_IN_SH = /!|\\(?:\\|$)/
 
 /**
- * Quotes a path as one argument of a command for the user to paste. cmd.exe only knows double quotes, so they are used
- * unless the platform's default shell, sh or PowerShell, would interpret something within them.
+ * Quotes a path as one argument of a command for the user to paste.
+ *
+ * Double quotes are preferred, because they are the only kind that works in cmd.exe too. Single quotes are used if the
+ * path has a character that the platform's shell would interpret within double quotes. That shell is taken to be
+ * PowerShell on Windows, and sh elsewhere.
  */
 export const shellQuote = (path: string, platform: NodeJS.Platform = process.platform): string => {
   const safe = sanitizeLine(path)

@@ -9,7 +9,7 @@ export interface LessonRow {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** The number of goals in the lesson. The next three fields are counts too. */
+  /** How many goals, quiz items, predictions and claims the lesson has. */
   readonly goals: number
   readonly quizItems: number
   readonly predictions: number

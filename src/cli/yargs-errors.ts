@@ -4,8 +4,8 @@ import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
 /**
- * Separates the fields of a templated error. It cannot occur in the user's input, because an argument cannot contain
- * NUL.
+ * Separates the fields that yargs fills into `YARGS_ERROR_TEMPLATES`. The user's input never contains this separator,
+ * because an argument cannot contain NUL.
  */
 const SEPARATOR = '\0|'
 
@@ -13,8 +13,8 @@ const template = (kind: string, fieldCount: number): string => kind + `${SEPARAT
 const singularAndPlural = (text: string) => ({ one: text, other: text })
 
 /**
- * Templates for yargs's `updateStrings`. They make yargs report the kind of error and its fields, for
- * `describeYargsError` to parse, instead of a sentence.
+ * Replacements for yargs's error messages, to pass to `updateStrings`. With these, yargs reports the kind of error and
+ * its fields instead of a sentence, and `describeYargsError` parses the result.
  */
 export const YARGS_ERROR_TEMPLATES = {
   'Unknown argument: %s': singularAndPlural(template('unknown', 1)),
@@ -55,18 +55,19 @@ export const describeYargsError = (message: string, argv: readonly string[]): st
 const parseValueList = (list: string): readonly string[] => JSON.parse(`[${list}]`).map(String)
 
 /**
- * Describes an unknown option, command or surplus argument. yargs's `list` has all of them, and repeats options in
- * camel case, so only the first is reported.
+ * Describes the first unknown option, unknown command or surplus argument. `unknownNames` is yargs's comma-separated
+ * list, in which one mistyped option can appear twice: "dry-run, dryRun".
  */
-const describeUnknownArgument = (list: string, argv: readonly string[]): string => {
+const describeUnknownArgument = (unknownNames: string, argv: readonly string[]): string => {
   const definition = findCommand(argv)
   const command = definition ? `netsplit ${definition.name}` : 'netsplit'
-  const option = argv.find(word => /^--?[^-]/.test(word) && list.includes(optionName(word)))
-  if (option !== undefined && list.split(', ')[0] === optionName(option)) {
+  const option = argv.find(word => /^--?[^-]/.test(word) && unknownNames.includes(optionName(word)))
+  if (option !== undefined && unknownNames.split(', ')[0] === optionName(option)) {
     const known = [...Object.keys(definition?.options ?? {}), ...globalOptionNames]
     return `${command} has no option ${quoted(option.split('=')[0] ?? '')}; ${hint(optionName(option), known, '--')}`
   }
-  const word = argv.find(candidate => list === candidate || list.startsWith(`${candidate}, `)) ?? list
+  const word =
+    argv.find(candidate => unknownNames === candidate || unknownNames.startsWith(`${candidate}, `)) ?? unknownNames
   if (definition)
     return (
       definition.explainSurplus?.(argv) ?? `${command} takes no ${quoted(word)}; use "netsplit ${definition.command}"`

@@ -5,20 +5,22 @@ import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
 /**
- * Checks the exercise in a folder for its author, by judging its starter, its solution and its sample solutions (see
- * `validateJudge`), which executes its code. A wrong solution must break its rule in at least `minFailures` runs.
- * Returns one message per problem.
+ * Checks the exercise in a folder for its author, and returns one message per problem. This executes the exercise's
+ * code.
+ *
+ * The judge is run on the starter, the reference solution and the author's further samples (see `validateJudge`). A
+ * sample that is wrong on purpose declares which rule it breaks, and must break it in at least `minFailingRuns` runs.
  */
 export const checkExercise = async (
   folder: string,
   seed = DEFAULT_JUDGE_SEED,
-  minFailures = 1,
+  minFailingRuns = 1,
 ): Promise<readonly string[]> => {
   const read = catchContentError(() => {
     const exercise = readExercise(folder)
     return { exercise, samples: readSampleSolutions(folder, exercise) }
   })
   if (read instanceof ContentError) return [read.message]
-  const { codeError, problems = [] } = await runJudgeJob({ kind: 'validate', ...read, seed, minFailures })
+  const { codeError, problems = [] } = await runJudgeJob({ kind: 'validate', ...read, seed, minFailingRuns })
   return (codeError === null ? problems : [codeError]).map(formatCodeError)
 }

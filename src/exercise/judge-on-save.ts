@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { Assignment, ExerciseAttempt } from './assignment.ts'
 import { type CodeError, UnusableCode } from './code/code-error.ts'
 import { type ExerciseVerdict, NO_VERDICT } from './judge/verdict.ts'
+import type { ExerciseAttempt, JudgingSetup } from './judging-setup.ts'
 import { runJudgeJob } from './process/run-job.ts'
-import type { RunPlan } from './run/run-plan.ts'
+import type { ExerciseScenario } from './run/scenario.ts'
 import { isUntouchedStarter } from './task-comment.ts'
 import { readSolution } from './workspace.ts'
 
@@ -46,15 +46,14 @@ async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<st
  * `onAttempt` is called for each version, and again whenever its verdict is updated.
  */
 export const judgeOnSave = async (
-  assignment: Assignment,
+  setup: JudgingSetup,
   signal: AbortSignal,
   onAttempt: (attempt: ExerciseAttempt) => void,
 ): Promise<void> => {
-  const { exercise, file, seed, runs } = assignment
+  const { exercise, file, seed, runs } = setup
   let judging = new AbortController()
-  // The plan (requests and faults) of the latest failing run that was not a code error, for the judge to try first on
-  // the next version.
-  let suspect: RunPlan | undefined
+  // The requests and faults of the latest run that broke a rule. The judge tries them first after the next save.
+  let lastFailedScenario: ExerciseScenario | undefined
   let version = 0
   signal.addEventListener('abort', () => judging.abort())
   for await (const content of versionsOf(file, signal)) {
@@ -64,14 +63,22 @@ export const judgeOnSave = async (
     const saved = { version: ++version, text, isStarter: isUntouchedStarter(exercise, text) }
     const onChange = (verdict: ExerciseVerdict): void => {
       const [first] = verdict.replays
-      if (first?.rule && first.codeError === null) suspect = first.plan
+      if (first?.rule && first.codeError === null) lastFailedScenario = first.scenario
       onAttempt({ ...saved, verdict })
     }
     if (typeof content !== 'string') {
       onChange({ ...NO_VERDICT, status: 'unusable', codeError: content })
       continue
     }
-    const job = { kind: 'judge', exercise, source: { file, text }, seed, runs, suspect, replays: MAX_REPLAYS } as const
+    const job = {
+      kind: 'judge',
+      exercise,
+      source: { file, text },
+      seed,
+      runs,
+      lastFailedScenario,
+      maxReplays: MAX_REPLAYS,
+    } as const
     void runJudgeJob(job, { signal: judging.signal, onChange })
     onChange(NO_VERDICT)
   }

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto'
 import { protectCodeSpaces, restoreCodeSpaces } from '../course/exercises/code-marks.ts'
 import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
-import { UNMARKED_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
+import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
-// The comment at the top of a learner's file states the task. Its first line holds the starter's version as two
-// digests, one of the task and one of the code. They distinguish a task that netsplit has since changed from a comment
-// that the learner has edited.
+// A learner's solution file starts with a comment that states the task. The comment's first line ends with a version
+// mark, `(version TASK.CODE)`, which holds hashes of the task and of the starter code as netsplit wrote them. A part
+// that still matches its hash has not been edited by the learner.
 
 const VERSION_MARK = /^\/\/ .*\(version (\w{6}\.\w{6})\)/
 
@@ -20,8 +20,11 @@ const commentOf = (paragraph: string): string =>
     )
     .join('\n')
 
-/** The last sentence of the task comment. `hasOutdatedTask` recognises the comment by it. */
-const closingOf = (exercise: Exercise): string => `The other machines are in ${exerciseFileName(exercise)}.machines.ts.`
+/**
+ * The last sentence of the comment at the top of the learner's file. `hasOutdatedTask` recognises the comment by it.
+ */
+const lastSentenceOf = (exercise: Exercise): string =>
+  `The other machines are in ${exerciseFileName(exercise)}.machines.ts.`
 
 const taskLines = (exercise: Exercise): readonly string[] => [
   ...exercise.task.split('\n'),
@@ -29,12 +32,12 @@ const taskLines = (exercise: Exercise): readonly string[] => [
   'The rules:',
   ...Object.values(exercise.rules).map(rule => `- ${rule}`),
   '',
-  closingOf(exercise),
+  lastSentenceOf(exercise),
 ]
 
 /**
- * The task as a separate Markdown file, for a stage of a project (a series of exercises that build on each other);
- * otherwise null. The stages share one solution file, so its header comment cannot hold their tasks.
+ * The task as a separate Markdown file if the exercise is a project stage (one part of a multi-part exercise);
+ * otherwise null. All parts share one solution file, so its header comment cannot hold their tasks.
  */
 export const taskFileOf = (exercise: Exercise): TextFile | null =>
   exercise.file === undefined
@@ -46,7 +49,7 @@ const commentLines = (exercise: Exercise): readonly string[] =>
     ? taskLines(exercise)
     : [
         `The task is in ${exercise.id}.md. Each stage that you open puts its task beside this file.`,
-        closingOf(exercise),
+        lastSentenceOf(exercise),
       ]
 
 /** Normalises a text for comparison, by dropping line breaks, punctuation, backticks and case. */
@@ -65,10 +68,11 @@ const splitTaskAndCode = (text: string): readonly [task: string, code: string] =
 }
 
 /**
- * The version in the file's first line. For a starter that has no version mark, it is looked up by the exercise's id.
+ * The version (hashes of the task and the code) of the starter that this file was created from. It is in the file's
+ * first line, except in old starters, whose versions are looked up by the exercise's id.
  */
-const writtenVersion = ({ id }: Exercise, text: string): string | undefined =>
-  VERSION_MARK.exec(text)?.[1] ?? UNMARKED_STARTER_VERSIONS.get(id)
+const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
+  VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
 
 /** Puts a header comment with the title, the starter's version and the task in front of the code. */
 export const withTaskComment = (exercise: Exercise, code: string): string => {
@@ -79,19 +83,21 @@ export const withTaskComment = (exercise: Exercise, code: string): string => {
 
 /** Whether the file is still an unedited starter, from this release or an earlier one. */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
-  versionOf(...splitTaskAndCode(text)) === writtenVersion(exercise, text)
+  versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
 /**
- * Whether the file's comment states an outdated version of the task. False if the learner has edited or deleted the
- * comment, and for a stage of a project, whose task is in a file of its own (see `taskFileOf`).
+ * Whether the comment at the top of the learner's file states an outdated version of the task. False if the learner has
+ * edited or deleted the comment. Also false for a part of a multi-part exercise, whose task is in a separate file.
  */
 export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
   const [task] = splitTaskAndCode(text)
   const [words, lines] = [normalizeText(task), taskLines(exercise)]
-  if (exercise.file !== undefined || !words.endsWith(normalizeText(closingOf(exercise)))) return false
-  const written = writtenVersion(exercise, text)
-  // A teacher's exercise from before version marks has no known digest. Check only that every line of the task is
-  // present, which tolerates added notes.
-  if (written === undefined) return lines.some(line => !words.includes(normalizeText(line)))
-  return written.startsWith(taskDigest(task)) && words !== normalizeText(lines.join('\n'))
+  if (exercise.file !== undefined || !words.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
+  const starterVersion = starterVersionOf(exercise, text)
+  // An old file for a teacher's own exercise records no hash of its task, so edits cannot be detected. Check only that
+  // every line of the current task is present, which tolerates text that the learner has added.
+  if (starterVersion === undefined) return lines.some(line => !words.includes(normalizeText(line)))
+  // The comment is unedited if it still matches the hash in the file. It is outdated if it also differs from the
+  // current task.
+  return starterVersion.startsWith(taskDigest(task)) && words !== normalizeText(lines.join('\n'))
 }

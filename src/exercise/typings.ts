@@ -28,13 +28,13 @@ const COMMON_OPTIONS = {
 const TSCONFIG = { compilerOptions: { ...COMMON_OPTIONS, lib: ['es2023'] }, include: ['**/*', GLOBALS_FILE] }
 
 /** The tsconfig.json that earlier releases wrote. Its `lib` declares many APIs that the judge does not provide. */
-const EARLIER_TSCONFIG = { compilerOptions: { ...COMMON_OPTIONS, lib: ['esnext', 'webworker'] } }
+const LEGACY_TSCONFIG = { compilerOptions: { ...COMMON_OPTIONS, lib: ['esnext', 'webworker'] } }
 
-const isEarlierTsconfig = (file: string): boolean => {
+const isLegacyTsconfig = (file: string): boolean => {
   try {
-    return isDeepStrictEqual(JSON.parse(decodeTextOrThrow(readUserFile(file, 2 ** 20)!)), EARLIER_TSCONFIG)
+    return isDeepStrictEqual(JSON.parse(decodeTextOrThrow(readUserFile(file, 2 ** 20)!)), LEGACY_TSCONFIG)
   } catch {
-    // netsplit only ever wrote valid JSON here, so somebody has edited the file.
+    // The file cannot be read or parsed. netsplit only ever wrote valid JSON here, so somebody has edited it.
     return false
   }
 }
@@ -47,7 +47,7 @@ export const writeTsconfig = (folder: string): void => {
   const file = join(folder, 'tsconfig.json')
   const text = `${JSON.stringify(TSCONFIG, null, 2)}\n`
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
-  else if (isEarlierTsconfig(file)) writeFileSync(file, text)
+  else if (isLegacyTsconfig(file)) writeFileSync(file, text)
 }
 
 /** The declaration files that all exercises in a folder share, each with its name in that folder. */
@@ -59,8 +59,10 @@ export const sharedTypings = (): TextFile[] =>
 
 /**
  * Adapts an exercise's source file for the learner's folder. All exercises share that folder, so an import of
- * `./messages` becomes `./pay-once.messages` if `fileName` is `pay-once`. It also adds `.js` to imports and `: any` to
- * caught errors, which an enclosing strict `nodenext` project requires.
+ * `./messages` becomes `./pay-once.messages` if `fileName` is `pay-once`.
+ *
+ * The folder may lie inside the learner's own TypeScript project. So that the file passes a strict `nodenext` tsconfig
+ * there, imports get `.js` and caught errors get `: any`.
  */
 export const adaptForWorkspace = (fileName: string, { text }: TextFile): string =>
   text
@@ -69,8 +71,8 @@ export const adaptForWorkspace = (fileName: string, { text }: TextFile): string 
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
 /**
- * The source of the exercise's own machines (those that do not run the solution), for the learner to read. Type
- * checking is off, so that it need not meet the standards of an enclosing project.
+ * The source code of the machines that the exercise supplies, such as clients and peers, for the learner to read. Type
+ * checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
-export const machinesText = (exercise: Exercise): string =>
+export const otherMachinesSource = (exercise: Exercise): string =>
   `// @ts-nocheck\n${adaptForWorkspace(exerciseFileName(exercise), exercise.files.machines)}`

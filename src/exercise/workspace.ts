@@ -8,7 +8,7 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from
 import { UnusableCode } from './code/code-error.ts'
 import { describeDocumentFormat } from './code/document-kind.ts'
 import { taskFileOf, withTaskComment } from './task-comment.ts'
-import { adaptForWorkspace, machinesText, sharedTypings, writeTsconfig } from './typings.ts'
+import { adaptForWorkspace, otherMachinesSource, sharedTypings, writeTsconfig } from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -77,7 +77,10 @@ const createIfMissing = (file: string, text: string): void => {
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
 }
 
-/** Creates or updates a generated file. A file of that name without the generated notice is left alone. */
+/**
+ * Writes a file that begins with `GENERATED_NOTICE`. An existing file without that first line is not ours, and is left
+ * alone.
+ */
 const updateGeneratedFile = (file: string, text: string): void => {
   const bytes = readUserFile(file, MAX_FILE_BYTES)
   const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `// ${GENERATED_NOTICE}\n`
@@ -99,9 +102,9 @@ const writingTo = <Result>(file: string, write: () => Result): Result => {
 }
 
 /**
- * Readies a folder for an exercise: writes the starter if the learner's file is missing, and updates the files beside
- * it (typings, tsconfig.json, the other machines' code and a stage's task). Returns the path of the learner's file.
- * Throws ContentError.
+ * Readies a folder for an exercise, and returns the path of the learner's file. It writes the starter if that file is
+ * missing. It also updates the files beside it: typings, tsconfig.json, the other machines' code and, for a multi-part
+ * exercise, the Markdown file with the task. Throws ContentError.
  */
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
   const { files } = exercise
@@ -114,7 +117,7 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
     for (const { file, text } of [...sharedTypings(), taskFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
     updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptForWorkspace(name, files.messages))
-    updateGeneratedFile(join(folder, `${name}.machines.ts`), machinesText(exercise))
+    updateGeneratedFile(join(folder, `${name}.machines.ts`), otherMachinesSource(exercise))
     return file
   })
 }

@@ -101,7 +101,7 @@ export const writeCache = (name: string, make: () => Buffer, maxFiles: number): 
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)
   } catch {
-    // For example, the disk is full or the home directory is read-only.
+    // A failed write, say to a full disk, is harmless because the cache is optional. Only clean up.
     try {
       fs.unlinkSync(temporary)
     } catch {}

@@ -4,10 +4,10 @@ export interface DecodedText {
   /** Lines end in `\n`, and none begins with a byte order mark. */
   readonly text: string
   /**
-   * False if some bytes were not valid text, so that `text` may be garbled. A replacement character (U+FFFD) that is
-   * properly encoded in the file counts as text.
+   * False if some bytes could not be decoded, so that `text` may be garbled. A replacement character (U+FFFD) that is
+   * properly encoded in the file is valid.
    */
-  readonly isIntact: boolean
+  readonly isValidText: boolean
 }
 
 /**
@@ -18,16 +18,17 @@ export interface DecodedText {
  */
 export const decodeText = (bytes: Buffer): DecodedText => {
   const asUtf8 = fromUtf8(bytes)
-  const parts = asUtf8.isIntact ? [asUtf8] : splitByEncoding(bytes).map(decodePart)
+  const parts = asUtf8.isValidText ? [asUtf8] : splitByEncoding(bytes).map(decodePart)
   const text = parts.map(part => part.text).join('')
   return {
     // Windows turns CRLF into CR CR LF when it is written in text mode a second time.
     text: text.replace(/\r\r\n|\r\n?/g, '\n').replace(/(^|\n)\ufeff+/g, '$1'),
-    isIntact: parts.every(part => part.isIntact),
+    isValidText: parts.every(part => part.isValidText),
   }
 }
 
-// These patterns match bytes, which Latin-1 maps to one character each.
+// These patterns tell apart the encodings within one file. They are matched against the raw bytes, read as Latin-1 so
+// that each byte is one character.
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 const BEFORE_BOM = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
 const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
@@ -41,22 +42,23 @@ const splitByEncoding = (bytes: Buffer): readonly Buffer[] =>
 
 const fromUtf8 = (bytes: Buffer): DecodedText => ({
   text: bytes.toString('utf8'),
-  isIntact: !bytes.includes(0) && isUtf8(bytes),
+  isValidText: !bytes.includes(0) && isUtf8(bytes),
 })
 
 const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): DecodedText => {
   const order = byteOrderOf(bytes)
   if (order === null) return fromUtf8(bytes)
-  const oddBytes = bytes.length % 2
-  const units = Buffer.from(bytes.subarray(0, bytes.length - oddBytes))
+  const leftoverBytes = bytes.length % 2
+  const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // An odd byte at the end is harmless if it is a newline, because each append to the journal begins with one in UTF-8.
-  const isComplete = oddBytes === 0 || bytes.at(-1) === 0x0a
+  // UTF-16 has two bytes per code unit, so a leftover byte normally means truncation. A leftover newline is harmless:
+  // the journal writes a one-byte newline before the UTF-8 that it appends.
+  const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
   // Almost any bytes are valid UTF-16, so lines of UTF-8 among them would silently turn into Chinese characters.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {
     text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,
-    isIntact: isComplete && !isMixed && !/[\0\p{Cs}]/u.test(text),
+    isValidText: isComplete && !isMixed && !/[\0\p{Cs}]/u.test(text),
   }
 }
 
@@ -64,8 +66,9 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * The byte order if the data is UTF-16, and null otherwise. Without a byte order mark it is inferred from ASCII
- * characters: spaces, line endings and syntax make up at least a tenth of our formats, in any language.
+ * The byte order if the data is UTF-16, and null otherwise. Without a byte order mark, the order is inferred from the
+ * ASCII characters. In any language, at least a tenth of the characters in our file formats are ASCII: spaces, line
+ * endings and syntax.
  */
 const byteOrderOf = (bytes: Buffer): 'little' | 'big' | null => {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'little'

@@ -62,7 +62,7 @@ export const filesBelow = (folder: string, depth = MAX_DEPTH): readonly string[]
 
 const isReadable = (folder: string): boolean => {
   try {
-    // Going through "." also fails for a folder that may be listed but not entered.
+    // The "/." makes this fail for a folder that may be listed but not entered.
     readdirSync(`${folder}/.`)
     return true
   } catch {

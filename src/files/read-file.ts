@@ -50,8 +50,8 @@ export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
  * anything else.
  */
 export const decodeTextOrThrow = (bytes: Buffer): string => {
-  const { text, isIntact } = decodeText(bytes)
-  if (!isIntact) throw new UnreadableFile('is not UTF-8 text; save it as UTF-8')
+  const { text, isValidText } = decodeText(bytes)
+  if (!isValidText) throw new UnreadableFile('is not UTF-8 text; save it as UTF-8')
   return text
 }
 

@@ -10,9 +10,8 @@ export interface LogEntryDetails {
 
 /** A node's copy of a replicated log. Indexes start at 1. */
 export interface LogDetails {
-  /** The node's current term. */
   readonly term: number
-  /** The candidate that the node has voted for in that term. */
+  /** The candidate that the node has voted for in its current term. */
   readonly votedFor: NodeId | null
   readonly commitIndex: number
   /** The index of `entries[0]`. A snapshot has replaced everything before it. */
@@ -20,46 +19,53 @@ export interface LogDetails {
   readonly entries: readonly LogEntryDetails[]
 }
 
-/** A node of a quorum store, whose reads wait for `r` replicas and whose writes wait for `w`. */
+/** What panels may know about one node of a quorum store. Reads wait for `r` replicas, and writes for `w`. */
 export interface QuorumDetails {
   readonly r: number
   readonly w: number
-  /** The requests that the node is coordinating. Each `needs` that many replies from the nodes in `asked`. */
-  readonly pending: readonly { readonly op: RequestId; readonly needs: number; readonly asked: readonly NodeId[] }[]
+  /** The client operations that the node is coordinating. `asked` lists the replicas that it has contacted. */
+  readonly pending: readonly {
+    readonly op: RequestId
+    readonly requiredReplies: number
+    readonly asked: readonly NodeId[]
+  }[]
   replicasOf(key: string): readonly NodeId[]
   /**
    * The value that the node holds for `key`, as a replica or as a stand-in for one (hinted handoff); null if it has
    * none.
    */
-  held(key: string): Json
+  storedValue(key: string): Json
 }
 
 /**
- * Structured data about a node, for panels, whereas the facts of a `NodeView` are text for its card. Each field
- * describes a concept rather than a protocol, so that several protocols can feed the same panel.
+ * Structured data about a node, from which panels are drawn. Each field describes a concept rather than a protocol, so
+ * that several protocols can feed the same panel.
  */
 export interface NodeDetails {
-  readonly chain?: ChainDetails
+  readonly blockchain?: BlockchainDetails
   readonly breakers?: readonly BreakerDetails[]
-  readonly pool?: PoolDetails
+  readonly workerPool?: WorkerPoolDetails
   readonly log?: LogDetails
   readonly quorum?: QuorumDetails
   /** What the node holds for a limited time: registrations, cached answers or leases. */
   readonly expiring?: readonly ExpiringEntry[]
-  /** The concurrent values or versions (siblings) that the node keeps. */
-  readonly kept?: readonly string[]
+  /** The concurrent values or versions that the node keeps side by side. */
+  readonly siblings?: readonly string[]
 }
 
-/** Something that a node holds for a limited time. */
+/** An entry with a time to live (TTL), such as a service registration, a cached reply or a lease. */
 export interface ExpiringEntry {
   readonly name: string
-  /** What is cached under that name. */
+  /** The cached value, if the entry belongs to a cache. */
   readonly value?: string
   readonly ttlUs: number
-  /** The expiry time on the node's monotonic clock; null until the countdown starts. */
+  /**
+   * When the entry expires, on the node's monotonic clock. Null while no expiry is set, as for a cache that is updated
+   * by subscription.
+   */
   readonly untilUs: number | null
-  /** Whether the entry stays in use after it has expired, until a periodic sweep removes it. */
-  readonly isSwept?: boolean
+  /** Whether the entry stays in use after it has expired, until a periodic clean-up removes it. */
+  readonly isEvictedLazily?: boolean
 }
 
 /** A block of a blockchain. `parent` is the id of the block before it. */
@@ -69,24 +75,30 @@ export interface BlockDetails {
   readonly height: number
   /** Empty for the genesis block. */
   readonly miner: string
-  /** `op` is the id of the client operation that made the payment, and `value` says who is paid. */
+  /**
+   * `op` is the id of the client operation that made the payment. `value` is what that operation wrote, namely the
+   * payee.
+   */
   readonly payments: readonly { readonly op: string; readonly value: Json }[]
 }
 
 /** A blockchain as one node knows it. */
-export interface ChainDetails {
+export interface BlockchainDetails {
   readonly blocks: readonly BlockDetails[]
   /** The last block of the longest public chain. */
   readonly tip: string
   /** The last block of the branch that an attacker mines in secret, if it has one. */
   readonly secretTip: string | undefined
   readonly isAttacker: boolean
-  /** The node's share of the hash power, in percent; 0 for a merchant. */
-  readonly power: number
+  /** 0 for a merchant, which is a node that accepts payments and does not mine. */
+  readonly hashPowerPercent: number
   /** How many confirmations a payment needs before the merchant delivers. */
-  readonly confirmations: number
-  /** How many confirmations each payment in the chain up to `tip` has, keyed by its operation. */
-  readonly depths: { readonly [op: string]: number }
+  readonly requiredConfirmations: number
+  /**
+   * How many confirmations each payment has on the chain that ends at `tip`, keyed by the id of the payment's
+   * operation.
+   */
+  readonly confirmationsByPayment: { readonly [op: string]: number }
   /** The payments for which the merchant has delivered the goods, as the ids of their operations. */
   readonly delivered: readonly string[]
 }
@@ -111,20 +123,21 @@ export interface BreakerDetails {
 }
 
 /** A service's pool of workers, each of which blocks while it calls other nodes. */
-export interface PoolDetails {
+export interface WorkerPoolDetails {
   /**
-   * Null for a free worker. `caller` sent the request that the worker handles. `wait` is null unless the worker is
-   * blocked on a call to `target`, which the timer named `timer` ends after `timeoutUs`.
+   * One element for each worker, which is null if the worker is idle. `caller` sent the request that the worker is
+   * handling. `wait` is set while the worker is blocked on a call to `target`, and `timer` is the name of that call's
+   * timeout timer.
    */
   readonly workers: readonly ({
     readonly caller: NodeId
     readonly wait: { readonly target: NodeId; readonly timer: string; readonly timeoutUs: number } | null
   } | null)[]
-  /** The callers of the requests that have no worker yet. */
+  /** The senders of the requests that are waiting for a free worker. */
   readonly queue: readonly NodeId[]
   /** The nodes that the workers may call. */
   readonly targets: readonly NodeId[]
-  /** The configured timeout of a call. That of a single wait may differ, if the timeout is adaptive. */
+  /** The configured timeout of a call. If timeouts are adaptive, a particular call may have a different one. */
   readonly timeoutUs: number
   /** How many workers may wait for one target; 0 for no limit. */
   readonly bulkhead: number

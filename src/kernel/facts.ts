@@ -1,6 +1,9 @@
 import type { Fact } from './view.ts'
 
-/** A numeric fact for a node's card. `suffix` follows the number, and is a unit or a limit. */
+/**
+ * Creates a labelled number for a node's card. `suffix` is shown after the number: a unit such as `%`, or a total such
+ * as the `/4` in `3/4`.
+ */
 export const numberFact = (label: string, amount: number, suffix = ''): Fact => ({
   label,
   value: `${amount}${suffix}`,
@@ -8,7 +11,8 @@ export const numberFact = (label: string, amount: number, suffix = ''): Fact => 
 })
 
 /**
- * A numeric fact with a fixed number of decimals. The amount is rounded too, so that a measure agrees with the card.
+ * Creates a labelled number for a node's card, with a fixed number of decimals. `Fact.amount` is rounded like the text,
+ * so that code reads the same number as the learner sees.
  */
 export const decimalFact = (label: string, exact: number, decimals: number, suffix = ''): Fact => {
   const rounded = exact.toFixed(decimals)
@@ -16,10 +20,10 @@ export const decimalFact = (label: string, exact: number, decimals: number, suff
 }
 
 /**
- * A fact whose text may or may not be a number, such as a value that a client wrote. It has an `amount` if the text
- * starts with a number.
+ * Creates a labelled text for a node's card, such as a value that a client wrote. If the text starts with a number,
+ * that number becomes `Fact.amount`.
  */
-export const dataFact = (label: string, value: string): Fact => {
+export const textFact = (label: string, value: string): Fact => {
   const amount = Number.parseFloat(value)
   return Number.isNaN(amount) ? { label, value } : { label, value, amount }
 }

@@ -15,9 +15,8 @@ export type RequestId = string & { readonly [brand]: 'RequestId' }
  */
 export type MessageId = string & { readonly [brand]: 'MessageId' }
 
-/** Casts a name to a `NodeId`, without checking it. */
 export const nodeId = (name: string): NodeId => name as NodeId
-/** The id of a client's operation number `ordinal`, counting from 1: `alice#3`. */
+/** The id of a client's n-th request, and so of the operation that it starts: `alice#3`. `ordinal` counts from 1. */
 export const requestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
 /** The id of message number `ordinal` on a directed link, counting from 1: `n1>n2#5`. */
 export const messageId = (from: NodeId, to: NodeId, ordinal: number): MessageId =>

@@ -21,7 +21,7 @@ export type OperationKind = (typeof OPERATION_KINDS)[number]
  */
 export type Outcome = 'ok' | 'fail' | 'unknown'
 
-/** One operation as its client saw it. Times are in microseconds of real (simulated) time. */
+/** One operation as its client saw it. Times are in microseconds of global simulation time, not of any node's clock. */
 export interface Operation {
   readonly id: RequestId
   readonly client: NodeId
@@ -70,5 +70,7 @@ export type Completion =
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }
 
-/** Whether the operation is known to have taken effect, or to have observed something, before its answer. */
-export const isAnswered = (op: Operation): boolean => op.outcome !== 'unknown'
+/**
+ * Whether the operation has a definite response (`ok` or `fail`), so that any effect took place before that response.
+ */
+export const hasResponse = (op: Operation): boolean => op.outcome !== 'unknown'

@@ -6,9 +6,10 @@ import type { Sealed, Signed } from './signature.ts'
 import type { NodeView } from './view.ts'
 
 /**
- * A node's state, which holds only JSON values. In a crash, `memory` is lost and `disk` reverts to what the last
- * finished `sync` covered. The exception is a node with `syncMs: 0`, the default: its disk is idealised, and keeps
- * everything even without a sync.
+ * A node's state, which holds only JSON values. A crash wipes `memory`. What a crash does to `disk` depends on the
+ * node's `syncMs`:
+ * - With 0, the default, the disk is idealised and keeps everything.
+ * - Otherwise the disk reverts to its contents at the last completed fsync (`Outbox.sync`).
  */
 export interface ProtocolState<Disk, Memory> {
   disk: Disk
@@ -65,15 +66,16 @@ export interface Outbox<Message, Timer extends string> {
    * Adds a note to the trace. The checkers understand these texts:
    *
    * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the write `over` (null
-   *   for the initial value). A node notes this once per write, because a second note means that it did the work twice.
-   *   `keeps: true` says that the write was added to the old value, which the replica still holds. `by` names the node
-   *   on whose authority it was applied, if that is another node.
+   *   for the initial value). Note each write only once, because a second note means that the replica did the work
+   *   twice. `keeps: true` says that the replica still holds the old value too, as after an append. `by` names the node
+   *   that ordered the write, such as a lease holder, if that is not the replica itself.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector changed its mind about `node`.
    * - `decided` with `{about, value}`: this node made its final decision on something that all must agree on, such as
    *   the generals' order or the request for a sequence number.
    *
-   * A note of any text with the data `{mark, stamp}` shows that name and that timestamp on the node's lane.
+   * Any note with the data `{mark, stamp}` labels an event on the node's lane: `mark` is the event's name, and `stamp`
+   * its timestamp.
    */
   note<Text extends string>(text: Text, ...data: NoteData<Text>): void
   /** Signs a payload as this node. Nobody else can forge the signature. */
@@ -103,12 +105,17 @@ export type MessagePurpose =
 
 /** What the simulated network and the panels may know about a message. */
 export interface MessageInfo {
-  /** A short label, with the message's name from the paper and its gist: `AppendEntries t3 +2`, `write x=2`. */
+  /**
+   * The message's type and gist: `write x=2`, or `AppendEntries t3 +2` for two entries in term 3. A published protocol
+   * uses the type names of its paper.
+   */
   readonly label: string
-  /** One or two words for the map, such as `yes` or `vote?`. Set only if they say more than the sender's name does. */
+  /**
+   * A caption of one or two words for the message on the map, such as `yes` or `vote?`. Without it, the map shows a
+   * default caption for the message's `purpose`.
+   */
   readonly word?: string | undefined
   readonly purpose: MessagePurpose
-  /** Size on the wire in bytes. */
   readonly bytes: number
   /** The receiver's CPU time for handling the message, in microseconds; 0 in the usual idealised model. */
   readonly costUs: number
@@ -155,8 +162,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   /** Whether it confirms only what is durable on a slow disk, without needing an option `awaitSync` for that. */
   readonly alwaysAwaitsSync?: true
   /**
-   * The story's sentence for each of this protocol's notes, keyed by the note's text: `{node} leads`. A lab may
-   * override these. A note for which neither has a sentence is left out of the story.
+   * Maps the text of a note in the trace (`out.note`) to the sentence that the story tells for it, as in `{ 'becomes
+   * leader': '{node} leads' }`. A lab may override these sentences. A note without a sentence is left out of the story.
    */
   readonly noteSentences?: { readonly [note: string]: string }
 }
@@ -165,7 +172,10 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
 // biome-ignore lint/suspicious/noExplicitAny: the type parameters are the protocol's own business
 export type AnyProtocol = Protocol<any, any, any, any, any>
 
-/** The data argument of a note. Notes that the checkers understand must have the fields that the checkers read. */
+/**
+ * The data argument of `Outbox.note`. For the texts that the checkers understand, it must have the fields that they
+ * read.
+ */
 type NoteData<Text extends string> = Text extends 'applied' | 'rolled back'
   ? [data: WithFields<'key' | 'op'>]
   : Text extends 'suspect' | 'trust'

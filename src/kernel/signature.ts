@@ -2,8 +2,8 @@ import type { NodeId } from './ids.ts'
 import type { Json } from './json.ts'
 
 /**
- * A signed payload. Only the signer's own outbox can create one that `Outbox.verify` accepts. It is a JSON value
- * itself, so that it can be sealed.
+ * A payload with a digital signature, made by `Outbox.sign` and checked by `Outbox.verify`. A node can sign only as
+ * itself. The result is JSON too, so it can be encrypted in turn.
  */
 export type Signed<P extends Json> = {
   readonly signer: NodeId

@@ -1,6 +1,7 @@
 /**
- * The form of an id that an author writes, and under which progress is saved. Every id that is derived from a wording
- * matches it too, so an author can write that id down before changing the wording.
+ * The format of an id under which a learner's progress is saved, such as that of a page or a quiz option. Ids that are
+ * generated from a title or label fit this format too. An author can therefore pin a generated id in the file, and then
+ * edit the text without losing saved progress.
  */
 export const STABLE_ID = /^\S+$/
 
@@ -10,8 +11,8 @@ const slug = (text: string, separators: RegExp): string =>
 const asciiSlug = (text: string): string => slug(text, /[^a-z0-9]+/g)
 
 /**
- * The ways to turn a wording into an id, in the order in which they are tried. Saved progress contains the results, so
- * neither they nor their order may change.
+ * The functions that turn a title or label into an id, in the order in which they are tried. Saved progress contains
+ * these ids, so neither the functions nor their order may change.
  */
 const SLUGIFIERS: readonly ((text: string) => string)[] = [
   asciiSlug,
@@ -20,21 +21,21 @@ const SLUGIFIERS: readonly ((text: string) => string)[] = [
 ]
 
 /**
- * The id of something whose author gave it none, such as a page or an option: the first slug of its wording that is not
- * empty and differs from those of `siblings`, the wordings of the others in its list. If there is no such slug, it is
- * the wording itself.
+ * Generates an id from the title or label of an item that has no explicit id, such as a page or a quiz option.
+ * `siblingTexts` are the texts of the items in the same list. Ever less lossy slugs are tried, until one is not empty
+ * and is unique in the list. The last resort is the text itself.
  */
-export const idFromWording = (wording: string, siblings: readonly string[]): string => {
-  const others = siblings.filter(other => other !== wording)
+export const idFromText = (text: string, siblingTexts: readonly string[]): string => {
+  const others = siblingTexts.filter(other => other !== text)
   const slugify = SLUGIFIERS.find(
-    candidate => candidate(wording) !== '' && others.every(other => candidate(other) !== candidate(wording)),
+    candidate => candidate(text) !== '' && others.every(other => candidate(other) !== candidate(text)),
   )
-  return slugify?.(wording) ?? wording
+  return slugify?.(text) ?? text
 }
 
 /**
- * The index of the item that saved progress refers to as `stored`, or -1. Older progress stores the ASCII slug, even if
- * that is empty, so a slug matches too if exactly one item has it.
+ * Finds the index of the item whose id was saved as `stored`, or -1. Legacy progress holds only the ASCII slug of an
+ * id, which is empty for a non-Latin title. Such a slug matches too, provided that exactly one item has it.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

@@ -10,14 +10,16 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** The `TraceEvent.index` of the event that sent it. Unlike `sentUs`, it is not a time. */
+  /** The index (`TraceEvent.index`) of the event that sent the message. The name is part of the JSON output. */
   readonly sentAt: number
 }
 
 /**
- * Why a message never arrived, or was not handled. `lost` is a link's random loss, `dropped` is an action aimed at this
- * message, and `too-big` means larger than the link's MTU. `queue-full` covers both the link's queue and the receiver's
- * inbox.
+ * Why a message never arrived, or was not handled.
+ * - `lost`: the link lost it at random.
+ * - `dropped`: the learner or a script dropped this particular message.
+ * - `too-big`: it was larger than the link's MTU.
+ * - `queue-full`: the link's queue or the receiver's inbox was full.
  */
 export type LossReason =
   | 'cut'
@@ -31,16 +33,17 @@ export type LossReason =
   | 'no-such-address'
 
 /**
- * What triggered an event of the trace. Every event concerns one node, except for actions (`act`), which may concern
- * any number.
+ * What triggered an event of the trace. An action (`act`) may concern any number of nodes, and every other event
+ * concerns one. A message has a `deliver` event when its receiver handles it, and an `arrive` event only if it cannot
+ * be handled on arrival.
  */
 export type TraceCause =
   | { readonly type: 'start'; readonly node: NodeId; readonly restarted: boolean; readonly diskKept: boolean }
   /** The node handles the message, either on arrival or after it waited in the inbox of a paused or busy node. */
   | { readonly type: 'deliver'; readonly node: NodeId; readonly message: MessageRecord }
   /**
-   * The message reached a node that cannot handle it now. It waits in the inbox, unless the effects say that it is
-   * lost.
+   * The message reached its receiver but was not handled. Either it waits in the inbox of a paused or busy node, or the
+   * event has a `lost` effect, for example because the node is down.
    */
   | { readonly type: 'arrive'; readonly node: NodeId; readonly message: MessageRecord }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
@@ -88,7 +91,7 @@ export type TraceEffect =
 /** Whether a node handles its events (`up`), defers them (`paused`) or has crashed (`down`). */
 export type NodeStatus = 'up' | 'paused' | 'down'
 
-/** One step of a run. `index` counts from 0; `atUs` is simulated real time. */
+/** One step of a run. `index` counts from 0. `atUs` is global simulation time, not the time on any node's clock. */
 export interface TraceEvent {
   readonly index: number
   readonly atUs: number

@@ -14,18 +14,25 @@ export interface KeyCopy {
   readonly tentative?: boolean
 }
 
-/** A labelled value that a node's card or a panel may show. `NodeView.facts` lists the most important first. */
+/**
+ * A label and a value that a node displays on its card or in a panel, such as `log 3/5`. `NodeView.facts` lists the
+ * most important first.
+ */
 export interface Fact {
   readonly label: string
-  /** Text for people. Code reads `amount` or `Protocol.details` instead. */
+  /** The text to display. Code should not parse it, but read `amount` or `Protocol.details`. */
   readonly value: string
-  /** The number that the text starts with, in the unit shown. The functions in facts.ts set both. */
+  /**
+   * The number that `value` starts with, in the unit shown: 25 for `25%`. The functions in facts.ts keep `value` and
+   * `amount` consistent.
+   */
   readonly amount?: number
 }
 
 /**
- * Every role that a node can show, named as in its protocol's paper if there is one. Add the roles of a new protocol
- * here, so that labs can refer to them, as in `crash(leader)`.
+ * Every role that a node's card can show, named as in the protocol's paper if there is one. A few are states, which are
+ * listed so that labs can select nodes by them. Add the roles of a new protocol here, so that labs can refer to them,
+ * as in `crash(leader)`.
  */
 export const ROLES = [
   'leader',
@@ -54,12 +61,14 @@ export const ROLES = [
   'lieutenant',
   'miner',
   'merchant',
-  // The four stages of a certificate rotation.
+  // A node's progress in rotating a root certificate: it trusts only the old root (`old`), trusts both (`ready`), also
+  // presents a new certificate (`moved`), and finally trusts only the new root (`new`).
   'old',
   'ready',
   'new',
   'moved',
-  // The three states of an on-call team's alarm.
+  // The state of an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it has filed a ticket and is
+  // `waiting` for the fix.
   'quiet',
   'ringing',
   'waiting',
@@ -77,12 +86,12 @@ export interface NodeView {
   readonly authority?: { readonly over: string; readonly term: number }
   /** The node's current term or epoch, if its protocol has them, whether or not the node is in charge. */
   readonly term?: number
-  /** The server that a client is talking to. */
-  readonly asks?: NodeId | null
+  /** For a client, the server that it is talking to. */
+  readonly currentServer?: NodeId | null
   /**
-   * The correction that a node with clock synchronisation adds to its clock, in microseconds. If it is set, the stage
-   * adds a fact labelled `clock` with the remaining error, which the node itself cannot know. A card shows it as
-   * `{clock}`.
+   * The correction that a clock synchronisation protocol adds to the node's clock, in microseconds. The node cannot
+   * know its remaining clock error, so the stage computes the error from this value. A card's template can show the
+   * error as `{clock}`.
    */
   readonly clockCorrectionUs?: number
   /** The node's copies of the stored data, by key. */

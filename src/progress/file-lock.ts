@@ -32,7 +32,7 @@ const tryLock = async (lock: string): Promise<boolean> => {
 }
 
 const removeIfStale = async (lock: string): Promise<void> => {
-  // After the clock has been set back, an old lock is dated in the future.
+  // Use the absolute difference, because a stale lock is dated in the future if the clock has been set back.
   if (Math.abs(Date.now() - (await lstat(lock)).mtimeMs) > STALE_MS) await rmdir(lock)
 }
 

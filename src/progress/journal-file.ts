@@ -5,14 +5,14 @@ import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { requireRegularFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
 import {
-  endedEpochs,
-  epochOf,
+  discardedWriterIds,
   formatJournal,
   type Journal,
   liveEvents,
-  liveLines,
+  liveRecords,
   MAX_JOURNAL_BYTES,
   parseJournal,
+  writerIdOf,
 } from './journal.ts'
 
 /** The file system calls that write, injectable so that tests can make them fail like a full or read-only disk. */
@@ -28,36 +28,42 @@ export interface JournalFileSystem {
 export class JournalFile {
   readonly #path: string
   readonly #fileSystem: JournalFileSystem
-  /** Every line seen so far, keyed by epoch and id. */
-  readonly #lines = new Map<string, StoredEvent>()
-  /** The keys of the lines that are in the current file. */
+  /** Every record read or written so far, keyed by `recordKeyOf`. */
+  readonly #records = new Map<string, StoredEvent>()
+  /** The keys of the `#records` that are in the file on disk. The others have yet to be written. */
   readonly #keysInFile = new Set<string>()
   // Device, inode and creation time, to detect that the file was replaced.
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * A random id that tags the events which this process writes. A reset discards events by naming their epochs. Each
-   * process starts its own, so that a reset discards only the work of processes whose events it has seen.
+   * A random id that tags the events which this process writes (in their field `epoch`). Resetting the learner's
+   * progress discards events by listing their writer ids. Each process has its own id, so that a reset discards only
+   * the work of processes whose events it has seen.
    */
-  #epoch = randomId()
-  // Whether the file has corrupt lines that the next write must mark as reported, with a `damage-known` line.
-  #hasDamage: boolean
+  #writerId = randomId()
+  // Whether the file has corrupt lines that are not yet followed by a `damage-known` marker. The next write appends the
+  // marker, so that the learner is not warned about the same lines again.
+  #needsDamageMarker: boolean
 
-  constructor(path: string, { lines, damaged }: Journal, fileSystem: JournalFileSystem = { mkdir, open }) {
+  constructor(path: string, { records, damaged }: Journal, fileSystem: JournalFileSystem = { mkdir, open }) {
     this.#path = path
     this.#fileSystem = fileSystem
-    this.#hasDamage = damaged > 0
-    this.#addLines(lines)
-  }
-
-  /** Every line seen so far, including resets and the events that they have discarded. */
-  get lines(): readonly StoredEvent[] {
-    return [...this.#lines.values()]
+    this.#needsDamageMarker = damaged > 0
+    this.#addRecords(records)
   }
 
   /**
-   * Appends events, and resolves once they are fsynced. It also writes the known lines that the file lacks and no reset
-   * has discarded: the events of an old `progress.json`, or all of them if the file was removed or replaced.
+   * Every record read or written so far. This includes `reset` records, which clear the learner's progress, and the
+   * events that they have discarded.
+   */
+  get records(): readonly StoredEvent[] {
+    return [...this.#records.values()]
+  }
+
+  /**
+   * Appends events, and resolves once they are fsynced. It also writes any records that are in memory but not in the
+   * file, unless a reset of the progress has discarded them. That imports a legacy `progress.json`, and restores a
+   * journal that was removed or replaced.
    */
   async append(events: readonly StoredEvent[]): Promise<void> {
     const file = await this.#open()
@@ -65,14 +71,15 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // If a reset has ended this epoch, start a new one so that these events still count. The loop writes them again
-        // if such a reset turns up just after the write.
-        if (this.#isEpochEnded()) this.#epoch = randomId()
-        const missing = liveLines(this.lines).filter(line => !this.#keysInFile.has(keyOf(line)))
-        const lines = [...missing, ...events.map(event => ({ ...event, epoch: this.#epoch }))]
-        if (lines.length > 0) await this.#write(file, lines)
+        // Resetting the progress discards every event that has one of the writer ids seen so far. If ours is among
+        // them, take a new id so that these events still count. Another process may also reset just after the write, in
+        // which case we go round again.
+        if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
+        const missing = liveRecords(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
+        const records = [...missing, ...events.map(event => ({ ...event, epoch: this.#writerId }))]
+        if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
-      } while (this.#isEpochEnded())
+      } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
       await file.close()
@@ -80,21 +87,21 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress by appending a `reset` line that ends every known epoch. Call `append` first, to read the
-   * epochs of other processes.
+   * Discards all progress, by appending a `reset` record that lists the writer id of every event seen so far. Call
+   * `append` first, to read the events that other processes have written under their own ids.
    */
   async reset(): Promise<void> {
-    const epochs = [...new Set(liveEvents(this.lines).map(epochOf))]
-    this.#addLines([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs }])
+    const writerIds = [...new Set(liveEvents(this.records).map(writerIdOf))]
+    this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
     await this.append([])
   }
 
-  #addLines(lines: readonly StoredEvent[]): void {
-    for (const line of lines) this.#lines.set(keyOf(line), line)
+  #addRecords(records: readonly StoredEvent[]): void {
+    for (const record of records) this.#records.set(recordKeyOf(record), record)
   }
 
-  #isEpochEnded(): boolean {
-    return endedEpochs(this.lines).has(this.#epoch)
+  #isWriterIdDiscarded(): boolean {
+    return discardedWriterIds(this.records).has(this.#writerId)
   }
 
   async #open(): Promise<FileHandle> {
@@ -122,31 +129,32 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // A zero byte means UTF-16, which must not be cut inside a character. netsplit never writes UTF-16, so its last
-    // line is already complete.
+    // Leave an unfinished last line for the next read. A zero byte, however, means that another program has saved the
+    // file as UTF-16. No netsplit process is halfway through such a line, and cutting at the newline byte could split a
+    // character, so read to the end.
     const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
-    const { lines } = parseJournal(decodeText(bytes.subarray(0, end)).text)
-    this.#addLines(lines)
-    for (const line of lines) this.#keysInFile.add(keyOf(line))
+    const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
+    this.#addRecords(records)
+    for (const record of records) this.#keysInFile.add(recordKeyOf(record))
     this.#readOffset += end
   }
 
   /**
-   * Appends the lines in a single write, so that other processes see all of them or none. The write starts with a
+   * Appends the records in a single write, so that other processes see all of them or none. The write starts with a
    * newline, so that an earlier torn line (from a full disk or a killed process) cannot corrupt these. A partial write
    * counts as a failure.
    */
-  async #write(file: FileHandle, lines: readonly StoredEvent[]): Promise<void> {
-    const damageMarker = this.#hasDamage ? [{ id: randomId(), kind: 'damage-known' }] : []
-    const bytes = Buffer.from(`\n${formatJournal([...damageMarker, ...lines])}`)
+  async #write(file: FileHandle, records: readonly StoredEvent[]): Promise<void> {
+    const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
+    const bytes = Buffer.from(`\n${formatJournal([...damageMarker, ...records])}`)
     // A journal past the limit could never be read again.
     if (this.#readOffset + bytes.length > MAX_JOURNAL_BYTES)
       throw new UnreadableFile(
         `would grow past ${MAX_JOURNAL_BYTES / 2 ** 20} MB; set NETSPLIT_CONFIG_DIR to another folder`,
       )
     const { bytesWritten } = await file.write(bytes)
-    this.#hasDamage = bytesWritten < bytes.length
-    if (this.#hasDamage) throw Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })
+    this.#needsDamageMarker = bytesWritten < bytes.length
+    if (this.#needsDamageMarker) throw Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })
     await file.sync()
   }
 
@@ -166,10 +174,10 @@ export class JournalFile {
   }
 }
 
-/** A random id of 12 URL-safe characters, for a journal line or an epoch. */
+/** A random id of 12 URL-safe characters, for a journal record or for the process that writes it. */
 export const randomId = (): string => randomBytes(9).toString('base64url')
 
-const keyOf = (line: StoredEvent): string => `${epochOf(line)} ${line.id}`
+const recordKeyOf = (record: StoredEvent): string => `${writerIdOf(record)} ${record.id}`
 
 /**
  * Creates a folder and its parents. It avoids mkdir's `recursive`, with which Node 20 loops for ever under /proc and

@@ -4,43 +4,48 @@ import type { StoredEvent } from '../course/learner/progress-event.ts'
 export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 
 /**
- * The journal has one JSON object per line. Most are progress events, each tagged with an epoch: a random id that its
- * writing process chose. Two kinds of line refer to others:
+ * The parsed journal, which has one JSON record per line. Most records are progress events. Each event carries a writer
+ * id, chosen at random by the process that wrote it and stored in the field `epoch`. Two kinds of record refer to
+ * others:
  *
- * - `reset` ends the epochs that it names: their events no longer count, wherever they are in the file. A reset
- *   therefore still applies after the journals of two machines are merged.
+ * - `reset` clears the learner's progress. It lists writer ids, whose events no longer count wherever they are in the
+ *   file. A reset therefore still applies after the journals of two computers are merged.
  * - `damage-known` marks the corrupt lines above it as already reported to the learner.
  */
 export interface Journal {
-  /** The valid lines, including resets and the events that they discard, but not the `damage-known` lines. */
-  readonly lines: readonly StoredEvent[]
+  /**
+   * The progress events, and the `reset` records that clear earlier progress. Events that a reset has discarded are
+   * still included.
+   */
+  readonly records: readonly StoredEvent[]
   /** How many corrupt lines have not been reported to the learner yet. They are skipped. */
   readonly damaged: number
 }
 
 export const parseJournal = (text: string): Journal => {
-  const lines: StoredEvent[] = []
+  const records: StoredEvent[] = []
   let damaged = 0
   // Concatenating a file that lacks its last newline puts two events on one line.
   for (const row of text.replace(/\}\ufeff?(?=\{"\w)/g, '}\n').split('\n')) {
     const trimmed = row.trim()
     if (trimmed === '') continue
-    const line = parseLine(trimmed)
-    if (line === null) damaged += 1
-    else if (line.kind === 'damage-known') damaged = 0
-    else lines.push(line)
+    const record = parseLine(trimmed)
+    if (record === null) damaged += 1
+    else if (record.kind === 'damage-known') damaged = 0
+    else records.push(record)
   }
-  return { lines, damaged }
+  return { records, damaged }
 }
 
 /**
- * Parses an exported journal, or a `progress.json` from before the journal. The latter is a single JSON object with a
- * list of `events`, each on its own line.
+ * Parses an exported journal, or a legacy `progress.json`. The legacy format is a single JSON object with a list of
+ * `events`, each on its own line.
  */
 export const parseProgressFile = (text: string): Journal => {
   try {
     const value = JSON.parse(text)
-    if (Array.isArray(value.events)) return { lines: value.events.filter(isLine).map(withUtcTime), damaged: 0 }
+    if (Array.isArray(value.events))
+      return { records: value.events.filter(isJournalRecord).map(withUtcTime), damaged: 0 }
     // `jq --slurp` and PowerShell's ConvertTo-Json turn an export into an array.
     if (Array.isArray(value)) return parseJournal(formatJournal(value))
   } catch {
@@ -50,43 +55,47 @@ export const parseProgressFile = (text: string): Journal => {
   return parseJournal(text)
 }
 
-export const formatJournal = (lines: readonly StoredEvent[]): string =>
-  lines.map(line => `${JSON.stringify(line)}\n`).join('')
+export const formatJournal = (records: readonly StoredEvent[]): string =>
+  records.map(record => `${JSON.stringify(record)}\n`).join('')
 
 /**
- * The epoch of an event: the random id with which its writing process tagged it, and by which a reset discards it. ''
- * for events written before epochs existed.
+ * The random id of the process that wrote a record, which is stored in the field `epoch`. It is '' for an old record
+ * that has none.
  */
-export const epochOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
+export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
-/** The epochs whose events a reset has discarded (see `epochOf`). */
-export const endedEpochs = (lines: readonly StoredEvent[]): ReadonlySet<string> =>
-  new Set(lines.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
+/** The ids of the writing processes whose events no longer count, because the learner has reset their progress. */
+export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
+  new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/** The lines that no reset has discarded. Resets themselves are always kept. */
-export const liveLines = (lines: readonly StoredEvent[]): readonly StoredEvent[] => {
-  const ended = endedEpochs(lines)
-  return lines.filter(line => line.kind === 'reset' || !ended.has(epochOf(line)))
+/**
+ * Drops the events that a reset of the progress has discarded. Unlike `liveEvents`, it keeps the `reset` records
+ * themselves.
+ */
+export const liveRecords = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
+  const discarded = discardedWriterIds(records)
+  return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
 }
 
 /**
- * The events among `lines` that no reset has discarded, plus all of `unsaved`, deduplicated by id. Unsaved events get
- * their epoch only when they are written, so no reset applies to them yet. The order of the lines does not matter.
+ * The progress events that still count, deduplicated by id: those in `records` that no reset of the progress has
+ * discarded, plus all of `unsaved`. A reset applies only to events that have been written. The order of the records
+ * does not matter.
  */
 export const liveEvents = (
-  lines: readonly StoredEvent[],
+  records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],
 ): readonly StoredEvent[] => {
-  const events = [...liveLines(lines).filter(({ kind }) => kind !== 'reset'), ...unsaved]
+  const events = [...liveRecords(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
   return [...new Map(events.map(event => [event.id, event])).values()]
 }
 
 const parseLine = (text: string): StoredEvent | null => {
   try {
-    // Strip a trailing comma: progress.json had one between events, and a manual edit may leave one before the closing
-    // brace.
+    // Strip a trailing comma. A damaged legacy progress.json is also parsed line by line, and has commas between its
+    // events. A manual edit may leave a comma before the closing brace.
     const value: unknown = JSON.parse(text.replace(/,\s*(\}?)$/, '$1'))
-    return isLine(value) ? withUtcTime(value) : null
+    return isJournalRecord(value) ? withUtcTime(value) : null
   } catch {
     return null
   }
@@ -99,12 +108,12 @@ const STORED_TIME = /T.{8}\.\d{3}Z$/
  * Normalises the timestamp to UTC with milliseconds. Other tools may write an offset or another precision, and times
  * are compared as strings.
  */
-const withUtcTime = (line: StoredEvent): StoredEvent => {
-  const { at } = line
-  if (typeof at !== 'string' || STORED_TIME.test(at) || !ZONED_TIME.test(at)) return line
+const withUtcTime = (record: StoredEvent): StoredEvent => {
+  const { at } = record
+  if (typeof at !== 'string' || STORED_TIME.test(at) || !ZONED_TIME.test(at)) return record
   const time = new Date(at)
-  return Number.isNaN(time.getTime()) ? line : { ...line, at: time.toISOString() }
+  return Number.isNaN(time.getTime()) ? record : { ...record, at: time.toISOString() }
 }
 
-const isLine = (value: unknown): value is StoredEvent =>
+const isJournalRecord = (value: unknown): value is StoredEvent =>
   typeof value === 'object' && value !== null && 'id' in value && typeof value.id === 'string' && 'kind' in value

@@ -7,7 +7,7 @@ import { formatJournal, liveEvents } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
-  oldProgressPath,
+  legacyProgressPath,
   RESET_BACKUP_PREFIX,
   readProgress,
   type StoredProgress,
@@ -25,13 +25,16 @@ export interface ProgressStoreOptions {
   readonly saveTimeoutMs?: number
 }
 
-/** The save timeout is divided into this many timer ticks. */
-const TIMEOUT_TICKS = 30
 /**
- * A save gets one more tick before it times out for every this many events, which allows for a disk that writes 500 kB
- * a second.
+ * The save timeout is counted in this many ticks of an interval timer, 100 ms each by default. Unlike a single timer,
+ * this does not count time during which the process is busy or suspended.
  */
-const EVENTS_PER_TICK = 250
+const TICKS_PER_SAVE_TIMEOUT = 30
+/**
+ * A large save gets more time: one extra timer tick (100 ms by default) per this many events. At about 200 bytes an
+ * event, that allows for a disk that writes 500 kB a second.
+ */
+const EVENTS_PER_EXTRA_TICK = 250
 
 /**
  * Holds a learner's events in memory and appends them to the journal. An event is on disk once a `SaveStatus` has
@@ -41,12 +44,15 @@ export class ProgressStore {
   readonly #directory: string
   readonly #journal: JournalFile
   readonly #saveTimeoutMs: number
-  #hasOldFile: boolean
+  #hasLegacyFile: boolean
   #unsaved: readonly StoredEvent[] = []
   #lastMs = 0
   /** The tail of the save queue: each save waits for the previous one. */
   #saving: Promise<unknown> = Promise.resolve()
-  /** Set from a timeout until that save completes, so that the learner waits for an unresponsive disk only once. */
+  /**
+   * Non-null while a save that has timed out is still pending. Later saves return this status at once, so that the
+   * learner waits for an unresponsive disk only once.
+   */
   #timeoutStatus: SaveStatus | null = null
 
   constructor({
@@ -58,12 +64,12 @@ export class ProgressStore {
     this.#directory = directory
     this.#journal = new JournalFile(journalPath(directory), stored, fileSystem)
     this.#saveTimeoutMs = saveTimeoutMs
-    this.#hasOldFile = stored.hasOldFile
+    this.#hasLegacyFile = stored.hasLegacyFile
   }
 
   /** The events that no reset has discarded, including those that are not saved yet. */
   get events(): readonly StoredEvent[] {
-    return liveEvents(this.#journal.lines, this.#unsaved)
+    return liveEvents(this.#journal.records, this.#unsaved)
   }
 
   get progress(): Progress {
@@ -88,12 +94,12 @@ export class ProgressStore {
       const written = this.#unsaved
       await this.#journal.append(written)
       this.#unsaved = this.#unsaved.slice(written.length)
-      if (this.#hasOldFile) await this.#retireOldFile()
+      if (this.#hasLegacyFile) await this.#retireLegacyFile()
     })
   }
 
-  /** Tries once more to save what could not be saved before. */
-  async finish(): Promise<SaveStatus> {
+  /** Retries saving any events that are not on disk yet. */
+  async flush(): Promise<SaveStatus> {
     return this.#unsaved.length === 0 ? { saved: true } : this.add([])
   }
 
@@ -115,8 +121,8 @@ export class ProgressStore {
   }
 
   /**
-   * A timestamp that increases strictly within this process, so that events keep their order. It follows the clock
-   * backwards only by more than `CLOCK_TOLERANCE_MS`, which means that the clock was corrected.
+   * The timestamp for a new event. It is later than the previous one, so that events keep their order. The exception is
+   * a clock that has gone back by more than `CLOCK_TOLERANCE_MS`: that is taken for a correction, and followed.
    */
   #now(): string {
     const nowMs = Date.now()
@@ -147,7 +153,7 @@ export class ProgressStore {
   async #withTimeout(saving: Promise<SaveStatus>): Promise<SaveStatus> {
     if (this.#timeoutStatus) return this.#timeoutStatus
     let timer: NodeJS.Timeout | undefined
-    let ticksLeft = TIMEOUT_TICKS + Math.floor(this.#unsaved.length / EVENTS_PER_TICK)
+    let ticksLeft = TICKS_PER_SAVE_TIMEOUT + Math.floor(this.#unsaved.length / EVENTS_PER_EXTRA_TICK)
     const timeout = new Promise<SaveStatus>(resolve => {
       timer = setInterval(() => {
         ticksLeft -= 1
@@ -155,7 +161,7 @@ export class ProgressStore {
         const message = `Nothing is saved yet: the disk of ${this.#directory} does not answer; once it does, everything is saved.`
         this.#timeoutStatus = { saved: false, message }
         resolve(this.#timeoutStatus)
-      }, this.#saveTimeoutMs / TIMEOUT_TICKS)
+      }, this.#saveTimeoutMs / TICKS_PER_SAVE_TIMEOUT)
     })
     const status = await Promise.race([saving, timeout])
     clearInterval(timer)
@@ -163,12 +169,12 @@ export class ProgressStore {
   }
 
   /**
-   * Renames the old `progress.json` once its events are in the journal. If that fails, the next start reads it again,
-   * which is harmless.
+   * Renames the legacy `progress.json` once its events are in the journal. If that fails, the next start reads it
+   * again, which is harmless.
    */
-  async #retireOldFile(): Promise<void> {
-    const path = oldProgressPath(this.#directory)
+  async #retireLegacyFile(): Promise<void> {
+    const path = legacyProgressPath(this.#directory)
     await rename(path, `${path}.old`).catch(() => {})
-    this.#hasOldFile = false
+    this.#hasLegacyFile = false
   }
 }

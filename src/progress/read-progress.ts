@@ -10,16 +10,16 @@ export interface StoredProgress extends Journal {
   readonly events: readonly StoredEvent[]
   /** One sentence when something is wrong with a file; null otherwise. */
   readonly notice: string | null
-  /** Whether an old `progress.json` was found. Its events are included in `events`. */
-  readonly hasOldFile: boolean
+  /** Whether a legacy `progress.json` was found. Its events are included in `events`. */
+  readonly hasLegacyFile: boolean
 }
 
 export const journalPath = (directory: string): string => join(directory, 'progress.jsonl')
 
 /** Where progress was kept before there was a journal. The store imports this file and then renames it. */
-export const oldProgressPath = (directory: string): string => join(directory, 'progress.json')
+export const legacyProgressPath = (directory: string): string => join(directory, 'progress.json')
 
-/** How the name begins of the backup file that `ProgressStore.reset` writes into the config folder. */
+/** The file name prefix of the backups that `ProgressStore.reset` writes into the config folder. */
 export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
@@ -27,15 +27,15 @@ export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
  * `notice` rather than an error. The home screen waits for this, so it imports few modules.
  */
 export const readProgress = (directory: string): StoredProgress => {
-  const journal = readLines(journalPath(directory), parseJournal)
-  const old = readLines(oldProgressPath(directory), parseProgressFile)
-  const lines = [...old.lines, ...journal.lines]
+  const journal = readRecords(journalPath(directory), parseJournal)
+  const old = readRecords(legacyProgressPath(directory), parseProgressFile)
+  const records = [...old.records, ...journal.records]
   return {
-    lines,
+    records,
     damaged: old.damaged + journal.damaged,
-    events: liveEvents(lines),
+    events: liveEvents(records),
     notice: journal.notice ?? old.notice,
-    hasOldFile: old.exists,
+    hasLegacyFile: old.exists,
   }
 }
 
@@ -44,7 +44,7 @@ interface ReadResult extends Journal {
   readonly notice: string | null
 }
 
-const readLines = (path: string, parse: (text: string) => Journal): ReadResult => {
+const readRecords = (path: string, parse: (text: string) => Journal): ReadResult => {
   try {
     const bytes = readUserFile(path, MAX_JOURNAL_BYTES)
     const journal = parse(bytes === null ? '' : decodeText(bytes).text)
@@ -53,6 +53,6 @@ const readLines = (path: string, parse: (text: string) => Journal): ReadResult =
     return { ...journal, notice, exists: bytes !== null }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
-    return { lines: [], damaged: 0, notice: `${path} ${error.message}.`, exists: false }
+    return { records: [], damaged: 0, notice: `${path} ${error.message}.`, exists: false }
   }
 }

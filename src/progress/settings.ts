@@ -38,14 +38,15 @@ export const readSettings = async (directory: string, report?: (notice: string) 
  * Saves the settings, and preserves unknown fields. A failed write, as on a full disk, is ignored. A file that is
  * unreadable or has comments is left unchanged, and the result is then a message that says so; otherwise it is null.
  *
- * Call this only after progress was saved successfully, because conf writes synchronously and retries for a whole
- * second if it lacks permission.
+ * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
+ * `conf` package blocks the process for a whole second while it retries.
  */
 export const saveSettings = async (directory: string, settings: Settings): Promise<string | null> => {
   const path = pathOf(directory)
   try {
     const text = readText(path)
-    // Damage is reported before comments, because it has to be corrected first.
+    // Throws if the file is not valid JSON. Check that first, because it is a more urgent problem than a comment in the
+    // file.
     parseJsonObject(text)
     if (hasJsonComments(text)) return `This setting is not saved: ${path} would lose its comments; change it there.`
     const conf = await openConf(directory, DEFAULT_SETTINGS)
@@ -71,14 +72,18 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, MAX_FILE_BYTES) ?? Buffer.alloc(0))
 
-/** conf writes missing `defaults` into the file at once, so a caller that only reads must not give any. */
+/**
+ * Opens `settings.json` with the `conf` package. The package writes any missing `defaults` into the file at once, so a
+ * caller that only reads must not pass any.
+ */
 const openConf = async (directory: string, defaults?: Settings): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
   return new Conf<UncheckedObject>({
     cwd: directory,
     configName: 'settings',
     defaults: { ...defaults },
-    // conf decodes every file as UTF-8, which loses bytes of other encodings. Such a file has to be read again.
+    // The `conf` package decodes every file as UTF-8, which turns the bytes of other encodings into U+FFFD. In that
+    // case, read the file again with our own decoder.
     deserialize: text =>
       parseJsonObject(text.includes('\ufffd') ? readText(pathOf(directory)) : decodeTextOrThrow(Buffer.from(text))),
   })

@@ -5,13 +5,14 @@ import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
 
 /**
- * One option of a protocol. The name of a duration ends in its unit: `heartbeatMs` is in milliseconds of the node's own
- * clock. `expects` describes a valid value, and follows "must be" in an error message: `a number of at least 0`.
+ * One option of a protocol. An option that holds a duration has the unit in its name, as in `heartbeatMs`, and is
+ * measured on the node's own clock.
  */
 export interface ProtocolOption<Value extends Json> {
   readonly default: Value
   /** What it does, in one line. */
   readonly doc: string
+  /** Describes a valid value, to follow "must be" in an error message: `a number of at least 0`. */
   readonly expects: string
   accepts(value: Json): boolean
   /** The node or address that the value names, or for a list one of its items. Empty if it names none. */
@@ -103,7 +104,6 @@ const describeLimits = ({ min, max, integer }: Limits): string => {
   return `${what}${min === undefined ? '' : ` of at least ${min}`}${max === undefined ? '' : ` of at most ${max}`}`
 }
 
-/** Declares a numeric option. */
 export const numberOption = (
   spec: Limits & { readonly default: number; readonly doc: string },
 ): ProtocolOption<number> => ({
@@ -123,8 +123,11 @@ export const numberOrNullOption = (
   accepts: value => value === null || isWithinLimits(value, spec),
 })
 
-/** Declares an option that holds a minimum and a maximum duration, between which the simulator samples. */
-export const rangeOption = (spec: {
+/**
+ * Declares an option that holds a minimum and a maximum duration, between which the simulator samples. The option's
+ * name gives the unit, as in `electionTimeoutMs`.
+ */
+export const durationRangeOption = (spec: {
   readonly min?: number
   readonly default: readonly [number, number]
   readonly doc: string
@@ -138,7 +141,6 @@ export const rangeOption = (spec: {
   },
 })
 
-/** Declares a boolean option. */
 export const booleanOption = (spec: { readonly default: boolean; readonly doc: string }): ProtocolOption<boolean> => ({
   ...spec,
   expects: 'true or false',
@@ -156,7 +158,6 @@ export const enumOption = <const Word extends string>(
   accepts: value => words.some(word => word === value),
 })
 
-/** Declares a string option. */
 export const textOption = <Text extends string = string>(spec: {
   readonly default: Text
   readonly doc: string

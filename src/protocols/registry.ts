@@ -1,12 +1,12 @@
 import type { AnyProtocol } from '../kernel/protocol.ts'
 import { apiOptions, apiServer } from './api/api.ts'
 import { apiClient, apiClientOptions } from './api/api-client.ts'
-import { bulkOptions, bulkTransfer } from './api/bulk.ts'
+import { bulkTransfer, bulkTransferOptions } from './api/bulk.ts'
 import { edgeCache, edgeOptions } from './api/edge.ts'
-import { generals, generalsOptions } from './byzantine/generals.ts'
+import { byzantineGeneralsOptions, generals } from './byzantine/generals.ts'
 import { causal, causalOptions } from './causal/causal.ts'
-import { chain } from './chain/chain.ts'
-import { chainOptions } from './chain/chain-state.ts'
+import { blockchain } from './chain/blockchain.ts'
+import { blockchainOptions } from './chain/blockchain-state.ts'
 import { client, clientOptions } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
 import { logicalClocks, logicalClocksOptions } from './clocks/logical-clocks.ts'
@@ -23,13 +23,13 @@ import { leaseHolder, leaseHolderOptions } from './leases/lease-holder.ts'
 import { lockService, lockServiceOptions } from './leases/lock-service.ts'
 import { logShipping } from './log-shipping/log-shipping.ts'
 import { logShippingOptions } from './log-shipping/log-shipping-state.ts'
-import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
-import { locator } from './naming/locator.ts'
+import { namedServiceInstance, namedServiceInstanceOptions } from './naming/instance.ts'
+import { locatorClient } from './naming/locator.ts'
 import { locatorOptions } from './naming/locator-options.ts'
 import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
-import { domain } from './operations/domain.ts'
-import { domainOptions } from './operations/domain-config.ts'
-import { onCall, onCallOptions } from './operations/on-call.ts'
+import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
+import { organisationService } from './operations/organisation.ts'
+import { organisationOptions } from './operations/organisation-config.ts'
 import type { AnyOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
 import { pbftOptions } from './pbft/config.ts'
@@ -37,7 +37,7 @@ import { pbft } from './pbft/pbft.ts'
 import { primaryBackupOptions } from './primary-backup/config.ts'
 import { primaryBackup } from './primary-backup/primary-backup.ts'
 import { quorumOptions } from './quorum/config.ts'
-import { quorum } from './quorum/quorum.ts'
+import { quorumStore } from './quorum/quorum.ts'
 import { raftOptions } from './raft/config.ts'
 import { raft } from './raft/raft.ts'
 import { interceptor, interceptorOptions } from './security/interceptor.ts'
@@ -45,7 +45,7 @@ import { secureClient, secureClientOptions } from './security/secure-client.ts'
 import { secureServer, secureServerOptions } from './security/secure-server.ts'
 import { balancerOptions, loadBalancer } from './services/balancer.ts'
 import { serverOptions, singleServer } from './services/server.ts'
-import { serviceLayer } from './services/service.ts'
+import { middleTierService } from './services/service.ts'
 import { serviceOptions } from './services/service-options.ts'
 import { connectionOptions, tcpLikeConnection } from './transport/connection.ts'
 import { withRelay } from './transport/relay.ts'
@@ -74,7 +74,7 @@ const entry = (
 export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map([
   entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
   entry(singleServer, 'server', 'One server with one copy.', serverOptions),
-  entry(serviceLayer, 'server', 'A layer between clients and a store.', serviceOptions),
+  entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
   entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
   entry(
     tcpLikeConnection,
@@ -84,8 +84,13 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   ),
   entry(failureDetector, 'server', 'Sends heartbeats, or suspects a machine when they stop.', failureDetectorOptions),
   entry(logShipping, 'server', 'Ships log records to an archive; a monitor watches both.', logShippingOptions),
-  entry(domain, 'server', "One owner's part of a path, with its own clock and certificate.", domainOptions),
-  entry(onCall, 'client', 'Those on call for a service, with a probe.', onCallOptions),
+  entry(
+    organisationService,
+    'server',
+    "One owner's part of a path, with its own clock and certificate.",
+    organisationOptions,
+  ),
+  entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
   entry(
     stampedStore,
@@ -107,7 +112,7 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   entry(middlebox, 'server', 'A router, a tunnel or a balancer on the way.', middleboxOptions),
   entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
   entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
-  entry(quorum, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
+  entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
   entry(causal, 'server', 'Copies that answer alone and show no effect before its cause.', causalOptions),
   entry(
     logicalClocks,
@@ -119,18 +124,18 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions),
   entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
   entry(databaseClient, 'client', 'Reads, computes and writes in transactions.', databaseClientOptions),
-  entry(generals, 'server', 'Generals who agree on an order although some of them lie.', generalsOptions),
+  entry(generals, 'server', 'Generals who agree on an order although some of them lie.', byzantineGeneralsOptions),
   entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
   entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
   entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
   entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiOptions),
   entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
   entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
-  entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkOptions),
-  entry(locator, 'client', 'Finds a service by its name and calls it. Also a load balancer.', locatorOptions),
-  entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
+  entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
+  entry(locatorClient, 'client', 'Finds a service by its name and calls it. Also a load balancer.', locatorOptions),
+  entry(namedServiceInstance, 'server', 'One instance of a service at an address.', namedServiceInstanceOptions),
   entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
-  entry(chain, 'server', 'Miners of a chain whose payments are never quite final.', chainOptions),
+  entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
   entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
   entry(pbftClient, 'client', 'Asks a PBFT store and believes what f+1 replicas say.', pbftClientOptions),
   entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),

@@ -2,14 +2,14 @@ import { assertNever } from '../kernel/assert-never.ts'
 import type { NodeId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
-import { monotonicClockUs, realTimeOf } from './clock.ts'
+import { monotonicClockUs, simulationTimeOf } from './clock.ts'
 import { addToInbox } from './deliver.ts'
 import { performLinkAction } from './link-actions.ts'
 import { performMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
 import { openOperation } from './operations.ts'
 import type { RefusedAction, SimAction } from './spec.ts'
-import { nodeStateOf, planOfNode, type StepContext, scheduleEvent } from './step.ts'
+import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
 
 type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly act: Kind }>
@@ -17,9 +17,9 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 const refuse = (refused: string): RefusedAction => ({ refused })
 
 /**
- * Performs an action as the event that `step` describes, and returns its cause for the trace, or says why it cannot be
- * performed. A refused action leaves the world unchanged. From outside the simulator, call `applyAction`, which also
- * starts and ends the step.
+ * Performs an action, such as a fault or a client request, within the current simulation step. The action is what
+ * triggers the step's trace event, so it is returned as a `TraceCause`. A refused action leaves the world unchanged.
+ * From outside the simulator, call `applyAction` instead.
  */
 export const performAction = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
   switch (action.act) {
@@ -34,7 +34,7 @@ export const performAction = (step: StepContext, action: SimAction): TraceCause 
     case 'request':
       return invokeRequest(step, action)
     default:
-      return step.plan.nodes.has(action.node)
+      return step.compiledSpec.nodes.has(action.node)
         ? performNodeAction(step, action)
         : refuse(`There is no node ${action.node} in this run.`)
   }
@@ -92,7 +92,7 @@ const restart = (step: StepContext, action: ActionOfKind<'restart'>): TraceCause
   const id = action.node
   if (nodeStateOf(step, id).status !== 'down')
     return refuse(`${id} is running and cannot be restarted; crash it first.`)
-  if (step.world.queue.some(({ due }) => due.type === 'start' && due.node === id))
+  if (step.world.queue.some(({ event }) => event.type === 'start' && event.node === id))
     return refuse(`${id} is starting already.`)
   scheduleEvent(step, step.world.nowUs, { type: 'start', node: id, restarted: true, diskKept: action.disk === 'kept' })
   return causeOf(action, action.disk === 'kept' ? `${id} restarts` : `${id} restarts with an empty disk`)
@@ -107,7 +107,10 @@ const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
   return causeOf(action, `${action.node} loses ${percent} % of what it ${verb}`)
 }
 
-/** A jump (`stepUs`) moves only the wall clock. A new rate also changes the real time at which pending timers fire. */
+/**
+ * A jump (`stepUs`) moves only the wall clock. A new rate also changes the simulation time at which pending timers
+ * fire.
+ */
 const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | RefusedAction => {
   const { ratePpm, stepUs = 0 } = action
   if (ratePpm !== undefined && ratePpm <= -1e6)
@@ -117,9 +120,9 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
   clock.offsetUs += Math.round(stepUs)
   if (ratePpm !== undefined) {
     clock.monotonicUs = monotonicClockUs(clock, step.world.nowUs)
-    clock.realUs = step.world.nowUs
+    clock.simulationUs = step.world.nowUs
     clock.ratePpm = ratePpm
-    for (const timer of node.timers) timer.firesUs = realTimeOf(clock, timer.dueUs)
+    for (const timer of node.timers) timer.firesUs = simulationTimeOf(clock, timer.dueUs)
     if (node.status === 'up') {
       suspendTimers(step, action.node)
       resumeTimers(step, action.node)
@@ -133,8 +136,8 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
 }
 
 /**
- * Resolves the action's path in the node's state to an object and the name of a field, or says why it cannot. Only own
- * fields count.
+ * Resolves the action's path in the node's state to an object and the name of a field, or says why it cannot. Inherited
+ * properties, such as `constructor`, are not followed.
  */
 const resolvePath = (
   step: StepContext,
@@ -156,7 +159,10 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/** Flips one bit, from 0 to 51, of a non-negative integer in the node's state. The trace records it as a corruption. */
+/**
+ * Flips one bit of a non-negative integer in the node's state. Only bits 0 to 51 are allowed, so the result is still a
+ * safe integer. The trace records the flip as a corruption.
+ */
 const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | RefusedAction => {
   const target = resolvePath(step, action)
   if ('refused' in target) return target
@@ -190,12 +196,14 @@ const turnByzantine = (step: StepContext, action: ActionOfKind<'byzantine'>): Tr
     delete node.byzantine
     return causeOf(action, `${action.node} is honest again`)
   }
-  const strategy = step.plan.strategies.get(action.strategy)
+  const strategy = step.compiledSpec.strategies.get(action.strategy)
   if (strategy === undefined) {
-    return refuse(`There is no strategy ${action.strategy}; there are ${[...step.plan.strategies.keys()].join(', ')}.`)
+    return refuse(
+      `There is no strategy ${action.strategy}; there are ${[...step.compiledSpec.strategies.keys()].join(', ')}.`,
+    )
   }
   const samples = node.byzantine?.samples ?? 0
-  const strategyState = strategy.initial(action.node, planOfNode(step, action.node).spec.peers)
+  const strategyState = strategy.initial(action.node, compiledNodeOf(step, action.node).spec.peers)
   node.byzantine = { strategy: strategy.name, strategyState: copyJson(strategyState), samples }
   return causeOf(action, `${action.node} turns Byzantine: ${strategy.name}`)
 }
@@ -213,7 +221,7 @@ const configure = (step: StepContext, action: ActionOfKind<'configure'>): TraceC
 
 const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): TraceCause | RefusedAction => {
   const id = action.node
-  if (!step.plan.nodes.has(id)) return refuse(`There is no node ${id} in this run.`)
+  if (!step.compiledSpec.nodes.has(id)) return refuse(`There is no node ${id} in this run.`)
   const node = nodeStateOf(step, id)
   if (node.status === 'down') return refuse(`${id} is down and cannot ask for anything.`)
   const request = openOperation(step, id, action.request)
@@ -223,7 +231,7 @@ const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): Trac
 }
 
 const setAddress = (step: StepContext, action: ActionOfKind<'address'>): TraceCause | RefusedAction => {
-  if (action.node !== null && !step.plan.nodes.has(action.node))
+  if (action.node !== null && !step.compiledSpec.nodes.has(action.node))
     return refuse(`There is no node ${action.node} in this run.`)
   step.world.addresses[action.address] = action.node
   return {

@@ -5,8 +5,8 @@ import type { TraceCause } from '../kernel/trace.ts'
 import { sampleBernoulli } from './network.ts'
 import { handleNodeEvent, mustWaitInInbox, resumeNode, scheduleWake, startNode } from './node.ts'
 import { closeOperation } from './operations.ts'
-import { RANDOM_STREAMS, randomSubjectOf } from './random.ts'
-import { nodeStateOf, planOfNode, type StepContext } from './step.ts'
+import { RANDOM_STREAMS, randomSubstreamOf } from './random.ts'
+import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
 
 /** Carries out an event that has been taken from the queue, and returns its cause for the trace. */
@@ -16,7 +16,7 @@ export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCaus
       startNode(step, due.node, due.restarted, due.diskKept)
       return due
     case 'deliver':
-      return arrive(step, due.node, due.envelope)
+      return receiveMessage(step, due.node, due.envelope)
     case 'timer':
       return fireTimer(step, due.node, due.timer)
     case 'synced':
@@ -42,8 +42,8 @@ const fireTimer = (step: StepContext, id: NodeId, timer: string): TraceCause => 
   return { type: 'timer', node: id, timer }
 }
 
-/** A message reaches its receiver, where it is handled, queued in the inbox, or lost. */
-const arrive = (step: StepContext, id: NodeId, envelope: Envelope): TraceCause => {
+/** Takes in a message that has reached its receiver. The message is handled at once, queued in the inbox, or lost. */
+const receiveMessage = (step: StepContext, id: NodeId, envelope: Envelope): TraceCause => {
   const { message } = envelope
   const node = nodeStateOf(step, id)
   const lossReason = lossAtReceiver(step, node, envelope)
@@ -62,12 +62,12 @@ const lossAtReceiver = (step: StepContext, node: NodeState, { message }: Envelop
   if (node.status === 'down') return 'receiver-down'
   const probability = node.receiveOmission
   if (probability > 0 && message.from !== message.to) {
-    if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubjectOf(message.id), 0, probability))
+    if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubstreamOf(message.id), 0, probability))
       return 'receive-omission'
   }
   if (!mustWaitInInbox(step.world, node)) return undefined
   const waiting = node.inbox.filter(item => item.type === 'message').length
-  return waiting >= planOfNode(step, message.to).spec.inboxLimit ? 'queue-full' : undefined
+  return waiting >= compiledNodeOf(step, message.to).spec.inboxLimit ? 'queue-full' : undefined
 }
 
 const deliver = (step: StepContext, id: NodeId, { message, content }: Envelope): TraceCause => {
@@ -88,7 +88,7 @@ export const addToInbox = (step: StepContext, id: NodeId, node: NodeState, item:
 
 const finishSync = (step: StepContext, id: NodeId, disk: Json): TraceCause => {
   const node = nodeStateOf(step, id)
-  if (!planOfNode(step, id).instantDisk) node.durable = disk
+  if (!compiledNodeOf(step, id).instantDisk) node.durable = disk
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'synced' })
   else handleNodeEvent(step, id, { type: 'synced' }, 0)
   return { type: 'synced', node: id }

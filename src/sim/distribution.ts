@@ -3,13 +3,12 @@ import { normalQuantile } from './normal.ts'
 import type { Distribution } from './spec.ts'
 
 /**
- * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. For a uniform or
- * normal distribution, that is the quantile at `u`. For an exponential or Pareto one, it is the quantile at `1 - u`,
- * and for a mixture or a list of samples it need not follow the order of `u` at all.
+ * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. A larger `u` need
+ * not give a larger sample; use `distributionQuantileMs` for that.
  *
  * Powers are computed as `exp(a * log(b))`, because the last bit of `**` differs between versions of V8.
  */
-export const quantileMs = (distribution: Distribution, u: number): number => {
+export const sampleFromUniformMs = (distribution: Distribution, u: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('constant' in distribution) return distribution.constant
   if ('uniform' in distribution) {
@@ -26,29 +25,29 @@ export const quantileMs = (distribution: Distribution, u: number): number => {
     const samples = distribution.empirical
     return samples[Math.floor(u * samples.length)] ?? 0
   }
-  return mixtureQuantileMs(distribution.mixture, u)
+  return sampleMixtureMs(distribution.mixture, u)
 }
 
-const PERCENTILE_SAMPLES = 1000
+const MIXTURE_QUANTILE_SAMPLES = 1000
 
 /**
- * The value below which a `share` of the samples lies (0 < share < 1), in milliseconds. Unlike `quantileMs`, it never
- * decreases as `share` grows. For a mixture it is an estimate from evenly spaced samples.
+ * The quantile of a distribution at `p` (0 < p < 1), in milliseconds: 0.5 gives the median. For a mixture, the result
+ * is an estimate from evenly spaced samples.
  */
-export const percentileMs = (distribution: Distribution, share: number): number => {
+export const distributionQuantileMs = (distribution: Distribution, p: number): number => {
   if (typeof distribution === 'number') return distribution
-  if ('exponential' in distribution || 'pareto' in distribution) return quantileMs(distribution, 1 - share)
+  if ('exponential' in distribution || 'pareto' in distribution) return sampleFromUniformMs(distribution, 1 - p)
   if ('empirical' in distribution)
-    return quantileMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, share)
-  if (!('mixture' in distribution)) return quantileMs(distribution, share)
-  const empirical = Array.from({ length: PERCENTILE_SAMPLES }, (_, index) =>
-    quantileMs(distribution, (index + 0.5) / PERCENTILE_SAMPLES),
+    return sampleFromUniformMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)
+  if (!('mixture' in distribution)) return sampleFromUniformMs(distribution, p)
+  const empirical = Array.from({ length: MIXTURE_QUANTILE_SAMPLES }, (_, index) =>
+    sampleFromUniformMs(distribution, (index + 0.5) / MIXTURE_QUANTILE_SAMPLES),
   )
-  return percentileMs({ empirical }, share)
+  return distributionQuantileMs({ empirical }, p)
 }
 
 /** `u` selects the component. The remainder of `u`, rescaled to 0..1, selects the value within that component. */
-const mixtureQuantileMs = (
+const sampleMixtureMs = (
   parts: readonly { readonly weight: number; readonly of: Distribution }[],
   u: number,
 ): number => {
@@ -57,7 +56,7 @@ const mixtureQuantileMs = (
   for (const [index, part] of parts.entries()) {
     if (rest < part.weight || index === parts.length - 1) {
       const within = Math.min(rest / part.weight, 1 - Number.EPSILON)
-      return quantileMs(part.of, within > 0 ? within : Number.EPSILON)
+      return sampleFromUniformMs(part.of, within > 0 ? within : Number.EPSILON)
     }
     rest -= part.weight
   }
@@ -69,4 +68,4 @@ const mixtureQuantileMs = (
  * called if the distribution is a bare number.
  */
 export const sampleUs = (distribution: Distribution, minMs: number, u: () => number): number =>
-  msToUs(Math.max(minMs, typeof distribution === 'number' ? distribution : quantileMs(distribution, u())))
+  msToUs(Math.max(minMs, typeof distribution === 'number' ? distribution : sampleFromUniformMs(distribution, u())))

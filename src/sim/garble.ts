@@ -18,8 +18,9 @@ const flipLowestBit = (value: Json): Json | undefined => {
 }
 
 /**
- * Copies a message, with one bit flipped in the first payload value that is found. Returns undefined if it has no
- * payload. `isPayload` is for the recursion: it says that `message` lies inside one of the `PAYLOAD_FIELDS`.
+ * Simulates a single bit error: returns a copy of the message with one bit flipped in its application data, which is
+ * anything under one of the `PAYLOAD_FIELDS` (`body`, `value` and so on). Returns undefined if the message has no such
+ * data. Only the recursion passes `isPayload`.
  */
 export const garble = (message: Json, isPayload = false): Json | undefined => {
   if (message === null || typeof message !== 'object') return isPayload ? flipLowestBit(message) : undefined

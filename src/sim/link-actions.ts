@@ -39,7 +39,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
       const label = `${action.links.map(formatLink).join(', ')}: ${Object.keys(action.set).join(', ')} changed`
       return changeLinks(step, action.links, action.act, label, (from, to) => {
         const link = linkStateOf(step.world, from, to)
-        link.set = { ...link.set, ...copyJson(action.set) }
+        link.overrides = { ...link.overrides, ...copyJson(action.set) }
       })
     }
     default:
@@ -54,7 +54,7 @@ const changeLinks = (
   label: string,
   apply: (from: NodeId, to: NodeId) => void,
 ): TraceCause | RefusedAction => {
-  const unknownNode = links.flat().find(node => !step.plan.nodes.has(node))
+  const unknownNode = links.flat().find(node => !step.compiledSpec.nodes.has(node))
   if (unknownNode !== undefined) return { refused: `There is no node ${unknownNode} in this run.` }
   if (links.length === 0)
     return { refused: kind === 'heal' ? 'No link is cut.' : 'There is no link between these nodes.' }

@@ -6,12 +6,15 @@ import { garble } from './garble.ts'
 import { sendDuplicate } from './network.ts'
 import { heapRemoveAt } from './queue.ts'
 import type { RefusedAction, SimAction } from './spec.ts'
-import { planOfNode, type StepContext, scheduleEvent } from './step.ts'
+import { compiledNodeOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, HeldMessage } from './world.ts'
 
 type MessageAction = Extract<SimAction, { readonly act: 'message' }>
 
-/** A message that is in flight or held, with the means to remove or replace it. */
+/**
+ * A message that is in flight, or that a `hold` action has stopped. Either way, `remainingUs` is the travel time that
+ * it has left.
+ */
 interface LocatedMessage extends HeldMessage {
   readonly isHeld: boolean
   remove(): void
@@ -20,8 +23,8 @@ interface LocatedMessage extends HeldMessage {
 }
 
 /**
- * Holds, releases, delivers, drops, duplicates or garbles one message. A held message stops travelling, and needs the
- * rest of its latency once it is released.
+ * Holds, releases, delivers, drops, duplicates or garbles one message. Holding stops a message in mid-flight. Once
+ * released, it arrives after the travel time that it had left.
  */
 export const performMessageAction = (step: StepContext, action: MessageAction): TraceCause | RefusedAction => {
   const found = locateMessage(step, action.message)
@@ -56,7 +59,7 @@ export const performMessageAction = (step: StepContext, action: MessageAction): 
     case 'garble': {
       const content = garble(copyJson(envelope.content))
       if (content === undefined) return { refused: `The message ${action.message} has no content to garble.` }
-      const info = planOfNode(step, envelope.message.from).protocol.describe(content)
+      const info = compiledNodeOf(step, envelope.message.from).protocol.describe(content)
       found.replace({ ...envelope, content, message: { ...envelope.message, info } })
       break
     }
@@ -70,17 +73,17 @@ export const performMessageAction = (step: StepContext, action: MessageAction): 
 const locateMessage = (step: StepContext, id: MessageId): LocatedMessage | undefined => {
   const { world } = step
   const { queue } = world
-  const at = queue.findIndex(({ due }) => due.type === 'deliver' && due.envelope.message.id === id)
+  const at = queue.findIndex(({ event }) => event.type === 'deliver' && event.envelope.message.id === id)
   const entry = queue[at]
-  if (entry !== undefined && entry.due.type === 'deliver') {
-    const { due } = entry
+  if (entry !== undefined && entry.event.type === 'deliver') {
+    const { event } = entry
     return {
-      envelope: due.envelope,
+      envelope: event.envelope,
       remainingUs: entry.us - world.nowUs,
       isHeld: false,
       remove: () => heapRemoveAt(queue, at),
       replace: envelope => {
-        queue[at] = { ...entry, due: { ...due, envelope } }
+        queue[at] = { ...entry, event: { ...event, envelope } }
       },
     }
   }

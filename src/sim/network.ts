@@ -6,9 +6,9 @@ import { msToUs } from '../kernel/time.ts'
 import type { LossReason, MessageRecord } from '../kernel/trace.ts'
 import { sampleUs } from './distribution.ts'
 import type { Word64 } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubjectOf, sampleUniform } from './random.ts'
+import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from './random.ts'
 import type { LinkSpec } from './spec.ts'
-import { nodeStateOf, planOfNode, type StepContext, scheduleEvent } from './step.ts'
+import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, LinkState, World } from './world.ts'
 
 /** The mutable state of a directed link, created on first use. */
@@ -16,21 +16,21 @@ export const linkStateOf = (world: World, from: NodeId, to: NodeId): LinkState =
   world.links[from] ??= {}
   const known = lookup(world.links[from], to)
   if (known !== undefined) return known
-  world.links[from][to] = { sent: 0, cut: false, freeUs: 0, lastArrivalUs: 0 }
+  world.links[from][to] = { sent: 0, cut: false, busyUntilUs: 0, lastArrivalUs: 0 }
   return world.links[from][to]
 }
 
 /** The properties in force on a link: those of its specification, overridden by any that an action has set. */
 const propertiesOf = (step: StepContext, link: LinkState, from: NodeId, to: NodeId): LinkSpec => {
-  const { spec } = step.plan.link(from, to)
-  return link.set === undefined ? spec : { ...spec, ...link.set }
+  const { spec } = step.compiledSpec.link(from, to)
+  return link.overrides === undefined ? spec : { ...spec, ...link.overrides }
 }
 
 /** The node that an address resolves to, or null. An address that is not in the table is taken as a node's id. */
 const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
   const entry = lookup(step.world.addresses, address)
   if (entry !== undefined) return entry
-  return step.plan.nodes.has(address) ? address : null
+  return step.compiledSpec.nodes.has(address) ? address : null
 }
 
 /**
@@ -46,7 +46,7 @@ export const transmit = (step: StepContext, from: NodeId, address: NodeId, conte
     id: messageId(from, to ?? address, ++link.sent),
     from,
     to: to ?? address,
-    info: planOfNode(step, from).protocol.describe(content),
+    info: compiledNodeOf(step, from).protocol.describe(content),
     sentUs: world.nowUs,
     sentAt: world.nextIndex,
   }
@@ -72,19 +72,19 @@ const enterLink = (
     return undefined
   }
   const properties = propertiesOf(step, link, from, to)
-  const { subject } = step.plan.link(from, to)
-  const reason = lossAtSender(step, link, properties, message.info, from, subject)
+  const { randomSubstream: substream } = step.compiledSpec.link(from, to)
+  const reason = lossAtSender(step, link, properties, message.info, from, substream)
   if (reason !== undefined) return reason
   const onWireUs = queueForWire(step.world, link, properties, message.info.bytes, departsUs)
   if (onWireUs === undefined) return 'queue-full'
-  if (sampleBernoulli(step, RANDOM_STREAMS.loss, subject, link.sent, properties.loss)) return 'lost'
-  const isDuplicated = sampleBernoulli(step, RANDOM_STREAMS.duplicate, subject, link.sent, properties.duplicate)
+  if (sampleBernoulli(step, RANDOM_STREAMS.loss, substream, link.sent, properties.loss)) return 'lost'
+  const isDuplicated = sampleBernoulli(step, RANDOM_STREAMS.duplicate, substream, link.sent, properties.duplicate)
   scheduleArrival(
     step,
     link,
     properties,
     { message, content, copies: isDuplicated ? 1 : 0 },
-    subject,
+    substream,
     link.sent,
     onWireUs,
   )
@@ -99,32 +99,33 @@ const lossAtSender = (
   properties: LinkSpec,
   info: MessageInfo,
   from: NodeId,
-  subject: Word64,
+  substream: Word64,
 ): LossReason | undefined => {
-  if (sampleBernoulli(step, RANDOM_STREAMS.sendOmission, subject, link.sent, nodeStateOf(step, from).sendOmission))
+  if (sampleBernoulli(step, RANDOM_STREAMS.sendOmission, substream, link.sent, nodeStateOf(step, from).sendOmission))
     return 'send-omission'
   if (link.cut) return 'cut'
   return properties.mtu !== null && info.bytes > properties.mtu ? 'too-big' : undefined
 }
 
 /**
- * True with the given probability. `stream`, `subject` and `ordinal` select the random number, as in `sampleUniform`. A
- * probability of 0 or 1 needs none.
+ * Returns true with the given probability. The outcome is deterministic: it uses the `ordinal`-th random number for one
+ * purpose (`stream`) and one link, node or message (`substream`).
  */
 export const sampleBernoulli = (
   step: StepContext,
   stream: number,
-  subject: Word64,
+  substream: Word64,
   ordinal: number,
   probability: number,
 ): boolean =>
-  probability > 0 && (probability >= 1 || sampleUniform(step.spec.seed, stream, subject, ordinal) < probability)
+  probability > 0 && (probability >= 1 || sampleUniform(step.spec.seed, stream, substream, ordinal) < probability)
 
 /**
- * Queues a message for the wire, and returns when its last byte is sent. Messages go one after the other, at
- * `bandwidth` bytes per second. The queue consists of the bytes not yet on the wire, including the rest of the message
- * being sent, and links with the same `line` share it. Returns undefined if the queue is not empty and the message does
- * not fit.
+ * Queues a message for transmission, and returns the time at which its last byte is sent. Messages are sent one after
+ * the other, at `bandwidth` bytes per second. Links that name the same physical `line` share one queue.
+ *
+ * Returns undefined if the unsent bytes, including this message, would exceed `queueBytes`. An idle wire accepts a
+ * message of any size, because the message does not have to wait.
  */
 const queueForWire = (
   world: World,
@@ -135,15 +136,15 @@ const queueForWire = (
 ): number | undefined => {
   if (bandwidth === null) return departsUs
   const isShared = line !== undefined && line !== null
-  const freeUs = isShared ? (lookup(world.lines ?? {}, line) ?? 0) : link.freeUs
+  const freeUs = isShared ? (lookup(world.lineBusyUntilUs ?? {}, line) ?? 0) : link.busyUntilUs
   const backlogUs = Math.max(0, freeUs - departsUs)
   const backlogBytes = (backlogUs * bandwidth) / 1e6
   if (queueBytes !== null && backlogUs > 0 && backlogBytes + bytes > queueBytes) return undefined
   const onWireUs = departsUs + backlogUs + Math.ceil((bytes * 1e6) / bandwidth)
   if (isShared) {
-    world.lines ??= {}
-    world.lines[line] = onWireUs
-  } else link.freeUs = onWireUs
+    world.lineBusyUntilUs ??= {}
+    world.lineBusyUntilUs[line] = onWireUs
+  } else link.busyUntilUs = onWireUs
   return onWireUs
 }
 
@@ -152,7 +153,7 @@ const scheduleArrival = (
   link: LinkState,
   properties: LinkSpec,
   envelope: Envelope,
-  subject: Word64,
+  substream: Word64,
   ordinal: number,
   onWireUs: number,
 ): void => {
@@ -160,10 +161,10 @@ const scheduleArrival = (
   let arrivesUs =
     onWireUs +
     sampleUs(properties.latencyMs, properties.minMs, () =>
-      sampleUniform(seed, RANDOM_STREAMS.latency, subject, ordinal),
+      sampleUniform(seed, RANDOM_STREAMS.latency, substream, ordinal),
     )
-  if (sampleBernoulli(step, RANDOM_STREAMS.reorder, subject, ordinal, properties.reorder)) {
-    arrivesUs += msToUs(properties.reorderMs * sampleUniform(seed, RANDOM_STREAMS.reorderDelay, subject, ordinal))
+  if (sampleBernoulli(step, RANDOM_STREAMS.reorder, substream, ordinal, properties.reorder)) {
+    arrivesUs += msToUs(properties.reorderMs * sampleUniform(seed, RANDOM_STREAMS.reorderDelay, substream, ordinal))
   }
   if (properties.fifo) {
     arrivesUs = Math.max(arrivesUs, link.lastArrivalUs)
@@ -174,9 +175,9 @@ const scheduleArrival = (
 }
 
 /**
- * Sends duplicate number `copy` of a message, counting from 1. It gets an id like `n1>n2#5+1`, and a latency of its
- * own, which is sampled for that id and counts from the real time `onWireUs`. It is not subject to the link's cut, loss
- * or bandwidth.
+ * Sends duplicate number `copy` of a message, counting from 1, with an id like `n1>n2#5+1`. The duplicate leaves the
+ * sender at the simulation time `onWireUs`, and has a random latency of its own. It is not subject to the link's cut,
+ * loss or bandwidth.
  */
 export const sendDuplicate = (
   step: StepContext,
@@ -188,5 +189,5 @@ export const sendDuplicate = (
   const message = { ...original, id: `${original.id}+${copy}` as MessageId }
   const link = linkStateOf(step.world, message.from, message.to)
   const properties = propertiesOf(step, link, message.from, message.to)
-  scheduleArrival(step, link, properties, { message, content, copies: 0 }, randomSubjectOf(message.id), 0, onWireUs)
+  scheduleArrival(step, link, properties, { message, content, copies: 0 }, randomSubstreamOf(message.id), 0, onWireUs)
 }

@@ -7,8 +7,8 @@ import { sampleUs } from './distribution.ts'
 import { NodeOutbox } from './outbox.ts'
 import { heapRemoveAll } from './queue.ts'
 import { RANDOM_STREAMS, sampleUniform } from './random.ts'
-import { nodeStateOf, planOfNode, type StepContext, scheduleEvent } from './step.ts'
-import type { MutableJson, PlannedMessage, StrategyContext } from './strategy.ts'
+import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
+import type { ByzantineContext, MutableJson, OutgoingMessage } from './strategy.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
 import type { NodeState, World } from './world.ts'
 
@@ -21,12 +21,13 @@ export type UnstampedNodeEvent = Event extends infer E
   : never
 
 /**
- * Has a node's protocol handle an event, or its strategy if the node is Byzantine. `costUs` is the CPU time of this
- * event, on top of the node's own `slowUs`. The node is busy for that long, and its messages leave afterwards.
+ * Passes an event to the node's protocol or, if the node is Byzantine, to its Byzantine strategy. `costUs` is the CPU
+ * time that the event takes, and a `slow` fault adds to it. The node is busy for that time, and its messages leave
+ * afterwards.
  */
 export const handleNodeEvent = (step: StepContext, id: NodeId, unstamped: UnstampedNodeEvent, costUs: number): void => {
   const { world } = step
-  const plan = planOfNode(step, id)
+  const compiledNode = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
   const state = node.state
   if (state === null) throw new Error(`${id} is down and cannot handle ${unstamped.type}`)
@@ -34,7 +35,7 @@ export const handleNodeEvent = (step: StepContext, id: NodeId, unstamped: Unstam
   const event = unstamped as Event & { now: number }
   event.now = wallClockUs(node.clock, world.nowUs)
   const out = new NodeOutbox(step, id, totalCostUs)
-  if (node.byzantine === undefined) plan.protocol.on(state, event, out)
+  if (node.byzantine === undefined) compiledNode.protocol.on(state, event, out)
   else runStrategy(step, id, node.byzantine, event, out)
   if (totalCostUs > 0) node.busyUntilUs = Math.max(world.nowUs, node.busyUntilUs) + totalCostUs
   if (out.wantsSync) startSync(step, id)
@@ -48,12 +49,12 @@ const runStrategy = (
   out: NodeOutbox,
 ): void => {
   const { world } = step
-  const { protocol, spec, subject } = planOfNode(step, id)
-  const strategy = step.plan.strategies.get(byzantine.strategy)
+  const { protocol, spec, randomSubstream } = compiledNodeOf(step, id)
+  const strategy = step.compiledSpec.strategies.get(byzantine.strategy)
   const state = nodeStateOf(step, id).state
   if (strategy === undefined || state === null) throw new Error(`${id} cannot lie by ${byzantine.strategy}`)
-  world.colluders[byzantine.strategy] ??= {}
-  const context: StrategyContext = {
+  world.sharedStateByStrategy[byzantine.strategy] ??= {}
+  const context: ByzantineContext = {
     self: id,
     peers: spec.peers,
     colluders: step.spec.nodes
@@ -62,17 +63,17 @@ const runStrategy = (
     event,
     state,
     strategyState: byzantine.strategyState as MutableJson,
-    channel: world.colluders[byzantine.strategy] as MutableJson,
+    sharedState: world.sharedStateByStrategy[byzantine.strategy] as MutableJson,
     out,
-    random: () => sampleUniform(step.spec.seed, RANDOM_STREAMS.strategy, subject, ++byzantine.samples),
-    runHonestly(honestEvent = event): PlannedMessage[] {
+    random: () => sampleUniform(step.spec.seed, RANDOM_STREAMS.strategy, randomSubstream, ++byzantine.samples),
+    runHonestly(honestEvent = event): OutgoingMessage[] {
       out.intercepted = []
       protocol.on(state, honestEvent, out)
-      const planned = out.intercepted
+      const outgoing = out.intercepted
       out.intercepted = undefined
-      return planned
+      return outgoing
     },
-    send: planned => out.sendPlanned(planned),
+    send: outgoing => out.sendForStrategy(outgoing),
   }
   strategy.onEvent(context)
 }
@@ -83,11 +84,11 @@ const runStrategy = (
  */
 const startSync = (step: StepContext, id: NodeId): void => {
   const { world } = step
-  const { spec, instantDisk, subject } = planOfNode(step, id)
+  const { spec, instantDisk, randomSubstream } = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
-  const ordinal = ++node.syncs
+  const ordinal = ++node.syncCount
   const durationUs = sampleUs(spec.syncMs, 0, () =>
-    sampleUniform(step.spec.seed, RANDOM_STREAMS.sync, subject, ordinal),
+    sampleUniform(step.spec.seed, RANDOM_STREAMS.sync, randomSubstream, ordinal),
   )
   node.syncDoneUs = Math.max(node.syncDoneUs, world.nowUs + durationUs)
   const disk = instantDisk || node.state === null ? null : copyJson(node.state.disk)
@@ -99,7 +100,7 @@ const startSync = (step: StepContext, id: NodeId): void => {
  * only for its first boot.
  */
 export const startNode = (step: StepContext, id: NodeId, restarted: boolean, diskKept: boolean): void => {
-  const { protocol, spec } = planOfNode(step, id)
+  const { protocol, spec } = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
   if (!diskKept) delete node.durable
   const disk = node.durable === undefined ? undefined : copyJson(node.durable)
@@ -120,7 +121,7 @@ const setStatus = (step: StepContext, id: NodeId, status: NodeStatus): void => {
  */
 export const crashNode = (step: StepContext, id: NodeId): void => {
   const node = nodeStateOf(step, id)
-  if (planOfNode(step, id).instantDisk && node.state !== null) node.durable = copyJson(node.state.disk)
+  if (compiledNodeOf(step, id).instantDisk && node.state !== null) node.durable = copyJson(node.state.disk)
   node.state = null
   node.timers = []
   node.busyUntilUs = step.world.nowUs
@@ -135,8 +136,8 @@ export const crashNode = (step: StepContext, id: NodeId): void => {
 }
 
 /**
- * Stops a node from handling events. It keeps its state and its timers, and resumes by itself after `forUs`, if that is
- * given.
+ * Stops a node from handling events. The node keeps its state, and its clock runs on, so timers that fall due meanwhile
+ * fire when it resumes. If `forUs` is given, it resumes by itself after that time.
  */
 export const pauseNode = (step: StepContext, id: NodeId, forUs: number | undefined): void => {
   suspendTimers(step, id)

@@ -1,4 +1,8 @@
-/** Coefficients of AS 241, PPND16: numerator and denominator, from the highest power down, for the three ranges. */
+/**
+ * Wichura's algorithm AS 241 (PPND16) approximates the inverse normal CDF by three rational functions: for the centre,
+ * the middle range and the far tail. Each of these tables holds a numerator and a denominator, from the highest power
+ * down.
+ */
 const CENTRAL_COEFFICIENTS = [
   [
     2509.0809287301227, 33430.57558358813, 67265.7709270087, 45921.95393154987, 13731.69376550946, 1971.5909503065513,

@@ -10,7 +10,7 @@ import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
  */
 export const openOperation = (step: StepContext, client: NodeId, request: Omit<ClientRequest, 'id'>): ClientRequest => {
   const { world, spec } = step
-  const id = requestId(client, ++nodeStateOf(step, client).requests)
+  const id = requestId(client, ++nodeStateOf(step, client).invocationCount)
   const { kind, key } = request
   const operation: Operation = {
     id,
@@ -40,7 +40,7 @@ export const closeOperation = (step: StepContext, client: NodeId, id: RequestId,
   if (open === undefined || open.client !== client || open.outcome !== 'unknown' || open.gaveUpUs !== null) return
   const operation = withResult(open, copyJson(result), world.nowUs)
   world.history[at] = operation
-  const deadline = world.queue.findIndex(({ due }) => due.type === 'deadline' && due.op === id)
+  const deadline = world.queue.findIndex(({ event }) => event.type === 'deadline' && event.op === id)
   if (deadline >= 0) heapRemoveAt(world.queue, deadline)
   const { outcome, output, reason } = operation
   step.effects.push({

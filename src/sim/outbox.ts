@@ -7,18 +7,21 @@ import { transmit } from './network.ts'
 import { closeOperation } from './operations.ts'
 import { openSealed, sealPayload, signPayload, verifySignature } from './seal.ts'
 import { nodeStateOf, type StepContext } from './step.ts'
-import type { PlannedMessage } from './strategy.ts'
+import type { OutgoingMessage } from './strategy.ts'
 import { cancelTimer, setTimer } from './timers.ts'
 
 /**
- * The outbox that a node writes to during one event. Effects are carried out as they are requested, which gives the
- * order that `Outbox` promises. The exception is the sync, which covers the disk as it is at the end of the event.
+ * The outbox that a node writes to during one event. It carries out each effect at once, so effects happen in the order
+ * in which they were requested. Only a sync is deferred, because it covers the disk as it is at the end of the event.
  */
 export class NodeOutbox implements Outbox<Json, string> {
   /** Whether the node requested a sync during the event. */
   wantsSync = false
-  /** Collects the honest protocol's messages instead of sending them, while a Byzantine strategy controls the node. */
-  intercepted: PlannedMessage[] | undefined
+  /**
+   * While a Byzantine strategy runs the honest protocol, the protocol's messages are collected here instead of being
+   * sent.
+   */
+  intercepted: OutgoingMessage[] | undefined
   readonly #step: StepContext
   readonly #self: NodeId
   readonly #costUs: number
@@ -36,10 +39,10 @@ export class NodeOutbox implements Outbox<Json, string> {
     else transmit(this.#step, this.#self, to, content, this.#costUs)
   }
 
-  /** Sends a message for a Byzantine strategy, bypassing `intercepted`. */
-  sendPlanned(planned: PlannedMessage): void {
-    const delayUs = Math.max(0, Math.round(planned.delayUs ?? 0))
-    transmit(this.#step, this.#self, planned.to, copyJson(planned.message), this.#costUs + delayUs)
+  /** Sends a message that a Byzantine strategy has chosen to send. Unlike `send`, this always reaches the network. */
+  sendForStrategy(outgoing: OutgoingMessage): void {
+    const delayUs = Math.max(0, Math.round(outgoing.delayUs ?? 0))
+    transmit(this.#step, this.#self, outgoing.to, copyJson(outgoing.message), this.#costUs + delayUs)
   }
 
   complete(request: RequestId, result: Completion): void {
@@ -71,7 +74,7 @@ export class NodeOutbox implements Outbox<Json, string> {
   }
 
   seal<P extends Json>(readers: readonly NodeId[], payload: P): Sealed<P> {
-    const nonce = `${this.#self}#${++nodeStateOf(this.#step, this.#self).seals}`
+    const nonce = `${this.#self}#${++nodeStateOf(this.#step, this.#self).sealCount}`
     return sealPayload(this.#step.spec.seed, readers, nonce, payload)
   }
 

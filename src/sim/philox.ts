@@ -38,7 +38,10 @@ export const philox4x32 = (
   out[3] = x3
 }
 
-/** The upper 32 bits of `word` times the 32-bit constant with these halves. No sum here needs more than 32 bits. */
+/**
+ * Multiplies `word` by a 32-bit constant, and returns the upper 32 bits of the 64-bit product. The constant is passed
+ * as two 16-bit halves, so that no intermediate sum needs more than 32 bits.
+ */
 const highWord = (word: number, constantHigh: number, constantLow: number): number => {
   const high = word >>> 16
   const low = word & 0xffff

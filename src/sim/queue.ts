@@ -47,7 +47,6 @@ export const heapPop = (heap: QueueEntry[]): QueueEntry | undefined => {
 /** Replaces the earliest entry with a later one. */
 export const heapReplaceFirst = (heap: QueueEntry[], entry: QueueEntry): void => siftDown(heap, 0, entry)
 
-/** Removes the entry at an index of the heap. */
 export const heapRemoveAt = (heap: QueueEntry[], at: number): void => {
   const last = heap.pop()
   if (last === undefined || at >= heap.length) return
@@ -59,7 +58,7 @@ export const heapRemoveAt = (heap: QueueEntry[], at: number): void => {
 /** Removes every entry that matches, and rebuilds the heap (Floyd's method). */
 export const heapRemoveAll = (heap: QueueEntry[], shouldRemove: (due: ScheduledEvent) => boolean): void => {
   let kept = 0
-  for (const entry of heap) if (!shouldRemove(entry.due)) heap[kept++] = entry
+  for (const entry of heap) if (!shouldRemove(entry.event)) heap[kept++] = entry
   heap.length = kept
   for (let at = (kept >> 1) - 1; at >= 0; at--) siftDown(heap, at, heap[at] as QueueEntry)
 }

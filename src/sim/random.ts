@@ -24,25 +24,28 @@ export const RANDOM_STREAMS = {
 const words = new Uint32Array(4)
 
 /**
- * The key that gives a link, a node or a message its own random numbers within a stream: the 64-bit FNV-1a hash of its
- * name.
+ * Gives a link, a node or a message its own sequence of random numbers, independent of all others. The sequence is
+ * identified by a hash of the name.
  */
-export const randomSubjectOf = (name: string): Word64 => fnv1a64(name)
+export const randomSubstreamOf = (name: string): Word64 => fnv1a64(name)
 
 /**
- * Writes 128 random bits to `out`, as four words. They are a pure function of the other arguments, which mean the same
- * as in `sampleUniform`.
+ * Writes 128 random bits to `out`, as four words. They depend only on the seed, their purpose (`stream`), the link,
+ * node or message that they are for (`substream`), and a counter (`ordinal`).
  */
-export const sampleWords = (seed: number, stream: number, subject: Word64, ordinal: number, out: Uint32Array): void =>
-  philox4x32(ordinal, subject.lo, subject.hi, stream, seed, Math.floor(seed / 0x100000000), out)
+export const sampleWords = (seed: number, stream: number, substream: Word64, ordinal: number, out: Uint32Array): void =>
+  philox4x32(ordinal, substream.lo, substream.hi, stream, seed, Math.floor(seed / 0x100000000), out)
 
 /**
- * A uniform random number strictly between 0 and 1, with 52 random bits. It is a pure function of the seed, the purpose
- * (`stream`, from `RANDOM_STREAMS`), whom it is for (`subject`, from `randomSubjectOf`) and a counter (`ordinal`). So
- * the latency of the k-th message from n1 to n2 depends on nothing else, and a fault changes only what it causes.
+ * A uniform random number strictly between 0 and 1, with 52 random bits. It depends only on the seed, its purpose
+ * (`stream`, from `RANDOM_STREAMS`), the link, node or message that it is for (`substream`, from `randomSubstreamOf`),
+ * and a counter (`ordinal`).
+ *
+ * There is no shared generator state, so injecting a fault does not shift unrelated random numbers. For example, the
+ * k-th message from n1 to n2 always gets the same latency.
  */
-export const sampleUniform = (seed: number, stream: number, subject: Word64, ordinal: number): number => {
-  sampleWords(seed, stream, subject, ordinal, words)
+export const sampleUniform = (seed: number, stream: number, substream: Word64, ordinal: number): number => {
+  sampleWords(seed, stream, substream, ordinal, words)
   const high = (words[0] as number) >>> 6
   const low = (words[1] as number) >>> 6
   return (high * 0x4000000 + low + 0.5) / 0x10000000000000

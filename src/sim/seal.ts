@@ -2,16 +2,16 @@ import type { NodeId } from '../kernel/ids.ts'
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Sealed, Signed } from '../kernel/signature.ts'
 import { type Word64, word64ToHex } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubjectOf, sampleWords } from './random.ts'
+import { RANDOM_STREAMS, randomSubstreamOf, sampleWords } from './random.ts'
 import { sipHash } from './siphash.ts'
 
 /**
- * A 128-bit secret key of this run. `owner` names its use, such as `sign n1` or `box`. Protocols and strategies see
- * neither the key nor the seed.
+ * Derives a 128-bit secret key from the run's seed, for a purpose such as `sign n1`. The simulated nodes see neither
+ * the key nor the seed, even if they are Byzantine.
  */
-const secretOf = (seed: number, owner: string): [Word64, Word64] => {
+const secretOf = (seed: number, purpose: string): [Word64, Word64] => {
   const words = new Uint32Array(4)
-  sampleWords(seed, RANDOM_STREAMS.secret, randomSubjectOf(owner), 0, words)
+  sampleWords(seed, RANDOM_STREAMS.secret, randomSubstreamOf(purpose), 0, words)
   const [a = 0, b = 0, c = 0, d = 0] = words
   return [
     { hi: a, lo: b },
@@ -25,8 +25,8 @@ const bytesOf = (text: string): number[] => {
   return bytes
 }
 
-const tagOf = (seed: number, owner: string, text: string): string =>
-  word64ToHex(sipHash(secretOf(seed, owner), bytesOf(text)))
+const tagOf = (seed: number, purpose: string, text: string): string =>
+  word64ToHex(sipHash(secretOf(seed, purpose), bytesOf(text)))
 
 /** Signs a payload as `signer`. The simulator calls it only from that node's own outbox. */
 export const signPayload = <P extends Json>(seed: number, signer: NodeId, payload: P): Signed<P> => ({
@@ -35,21 +35,33 @@ export const signPayload = <P extends Json>(seed: number, signer: NodeId, payloa
   tag: tagOf(seed, `sign ${signer}`, canonicalJson(payload)),
 })
 
-/** Whether `signed` was made by the outbox of the signer that it names, for exactly this payload. Never throws. */
+/**
+ * Whether the node named in `signed` really signed exactly this payload. The signing keys are derived from the run's
+ * `seed`. Never throws.
+ */
 export const verifySignature = (seed: number, signed: Signed<Json>): boolean =>
   typeof signed === 'object' &&
   signed !== null &&
   typeof signed.signer === 'string' &&
   signed.tag === tagOf(seed, `sign ${signed.signer}`, canonicalJson(signed.payload))
 
-/** Encrypts or decrypts UTF-16 code units with a Philox keystream in counter mode. A nonce must never be reused. */
+/**
+ * Encrypts or decrypts UTF-16 code units by XORing them with the output of the Philox generator in counter mode. This
+ * toy cipher only has to hide data from other simulated nodes. A nonce must never be reused.
+ */
 const xorKeystream = (seed: number, nonce: string, units: readonly number[]): number[] => {
-  const subject = randomSubjectOf(nonce)
-  const [key] = secretOf(seed, 'box')
+  const substream = randomSubstreamOf(nonce)
+  const [encryptionKey] = secretOf(seed, 'box')
   const words = new Uint32Array(4)
   return units.map((unit, at) => {
     if (at % 8 === 0)
-      sampleWords(key.lo, RANDOM_STREAMS.keystream, { hi: subject.hi ^ key.hi, lo: subject.lo }, at / 8, words)
+      sampleWords(
+        encryptionKey.lo,
+        RANDOM_STREAMS.keystream,
+        { hi: substream.hi ^ encryptionKey.hi, lo: substream.lo },
+        at / 8,
+        words,
+      )
     const word = words[(at % 8) >> 1] as number
     return unit ^ (at % 2 === 0 ? word & 0xffff : word >>> 16)
   })

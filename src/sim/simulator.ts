@@ -3,12 +3,12 @@ import { copyJson, isSameJson, type Json } from '../kernel/json.ts'
 import type { MessageRecord, TraceEvent } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
 import { performAction } from './actions.ts'
+import { compileSpec } from './compiled-spec.ts'
 import { dispatchEvent } from './deliver.ts'
 import { garble } from './garble.ts'
-import { simPlanOf } from './plan.ts'
 import { heapPop, heapPush } from './queue.ts'
 import type { LinkSpec, NodeSpec, RefusedAction, SimAction, SimSpec } from './spec.ts'
-import { endStep, startStep } from './step.ts'
+import { createStepContext, endStep } from './step.ts'
 import { TIMER_BUCKETS } from './timers.ts'
 import type { InFlightMessage, LinkState, NodeState, World } from './world.ts'
 
@@ -26,11 +26,11 @@ export const createWorld = (spec: SimSpec): World => {
     held: [],
     history: [],
     addresses: { ...spec.addresses },
-    colluders: {},
+    sharedStateByStrategy: {},
   }
   for (const { id } of spec.nodes) {
-    const due = { type: 'start', node: id, restarted: false, diskKept: false } as const
-    heapPush(world.queue, { us: 0, seq: world.nextSeq++, due })
+    const event = { type: 'start', node: id, restarted: false, diskKept: false } as const
+    heapPush(world.queue, { us: 0, seq: world.nextSeq++, event })
   }
   return world
 }
@@ -38,18 +38,18 @@ export const createWorld = (spec: SimSpec): World => {
 const initialNodeState = ({ clock }: NodeSpec): NodeState => ({
   status: 'down',
   state: null,
-  clock: { realUs: 0, monotonicUs: 0, ratePpm: clock.ratePpm, offsetUs: clock.offsetUs },
+  clock: { simulationUs: 0, monotonicUs: 0, ratePpm: clock.ratePpm, offsetUs: clock.offsetUs },
   timers: [],
-  timerSamples: new Array(TIMER_BUCKETS).fill(0),
+  timerSampleCounts: new Array(TIMER_BUCKETS).fill(0),
   inbox: [],
   busyUntilUs: 0,
   slowUs: 0,
   sendOmission: 0,
   receiveOmission: 0,
-  requests: 0,
-  syncs: 0,
+  invocationCount: 0,
+  syncCount: 0,
   syncDoneUs: 0,
-  seals: 0,
+  sealCount: 0,
 })
 
 /** When the next event is due, in microseconds; undefined if the queue is empty. */
@@ -60,13 +60,13 @@ export const runNextEvent = (spec: SimSpec, world: World): TraceEvent | undefine
   const next = heapPop(world.queue)
   if (next === undefined) return undefined
   world.nowUs = next.us
-  const step = startStep(spec, world)
-  return endStep(step, dispatchEvent(step, next.due))
+  const step = createStepContext(spec, world)
+  return endStep(step, dispatchEvent(step, next.event))
 }
 
 /** Applies an action to the run at the current time, as an event of its own. A refused action changes nothing. */
 export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | RefusedAction => {
-  const step = startStep(spec, world)
+  const step = createStepContext(spec, world)
   const result = performAction(step, action)
   return 'refused' in result ? result : endStep(step, result)
 }
@@ -93,18 +93,21 @@ export const idleUntil = (world: World, us: number): void => {
  */
 export const nodeView = (spec: SimSpec, world: World, id: NodeId): NodeView => {
   const state = world.nodes[id]?.state
-  const plan = simPlanOf(spec).nodes.get(id)
-  if (state === undefined || state === null || plan === undefined) return { role: 'down', values: {}, facts: [] }
-  return plan.protocol.view(state)
+  const compiledNode = compileSpec(spec).nodes.get(id)
+  if (state === undefined || state === null || compiledNode === undefined)
+    return { role: 'down', values: {}, facts: [] }
+  return compiledNode.protocol.view(state)
 }
 
 /** The messages in flight, in order of arrival, followed by those that a `hold` action has stopped. */
 export const messagesInFlight = (world: World): readonly InFlightMessage[] => {
-  const entries = world.queue.filter(({ due }) => due.type === 'deliver')
+  const entries = world.queue.filter(({ event }) => event.type === 'deliver')
   return [
     ...entries
       .sort((a, b) => a.us - b.us || a.seq - b.seq)
-      .flatMap(({ us, due }) => (due.type === 'deliver' ? [{ message: due.envelope.message, arrivesUs: us }] : [])),
+      .flatMap(({ us, event }) =>
+        event.type === 'deliver' ? [{ message: event.envelope.message, arrivesUs: us }] : [],
+      ),
     ...world.held.map(({ envelope }) => ({ message: envelope.message, arrivesUs: null })),
   ]
 }
@@ -112,7 +115,7 @@ export const messagesInFlight = (world: World): readonly InFlightMessage[] => {
 /** Whether a message that is in flight or held has a payload in which a bit could be flipped. */
 export const canGarble = (world: World, id: MessageId): boolean => {
   const envelopes = [
-    ...world.queue.flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope] : [])),
+    ...world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
     ...world.held.map(({ envelope }) => envelope),
   ]
   const envelope = envelopes.find(candidate => candidate.message.id === id)
@@ -122,7 +125,7 @@ export const canGarble = (world: World, id: MessageId): boolean => {
 /** Counts the matching messages that are in flight or held. */
 export const countMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
   let count = 0
-  for (const { due } of world.queue) if (due.type === 'deliver' && matches(due.envelope.message)) count++
+  for (const { event } of world.queue) if (event.type === 'deliver' && matches(event.envelope.message)) count++
   for (const { envelope } of world.held) if (matches(envelope.message)) count++
   return count
 }
@@ -151,10 +154,12 @@ const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
 /**
  * Whether a link differs from its specification. One that was changed and then changed back does not count as a fault.
  */
-const isChanged = (spec: SimSpec, from: NodeId, to: NodeId, { set }: LinkState): boolean => {
-  if (set === undefined) return false
-  const original = simPlanOf(spec).link(from, to).spec
-  return (Object.keys(set) as (keyof LinkSpec)[]).some(name => !isSameJson(set[name] as Json, original[name] as Json))
+const isChanged = (spec: SimSpec, from: NodeId, to: NodeId, { overrides }: LinkState): boolean => {
+  if (overrides === undefined) return false
+  const original = compileSpec(spec).link(from, to).spec
+  return (Object.keys(overrides) as (keyof LinkSpec)[]).some(
+    name => !isSameJson(overrides[name] as Json, original[name] as Json),
+  )
 }
 
 const isNodeFaulty = (world: World, spec: NodeSpec): boolean => {

@@ -1,28 +1,31 @@
 import type { Word64 } from './fnv.ts'
 
-/** SipHash's state of four 64-bit words (lanes), as 32-bit halves: v0 high, v0 low, v1 high, ... */
-type Lanes = Uint32Array
+/** SipHash's state of four 64-bit words, as 32-bit halves: v0 high, v0 low, v1 high, ... */
+type SipState = Uint32Array
 
-const add = (v: Lanes, to: number, from: number): void => {
+const add = (v: SipState, to: number, from: number): void => {
   const low = (v[to + 1] as number) + (v[from + 1] as number)
   v[to] = (v[to] as number) + (v[from] as number) + (low > 0xffffffff ? 1 : 0)
   v[to + 1] = low
 }
 
-/** Rotates a lane left by `bits`, then XORs it with the lane at `xorLane`, unless that is negative. */
-const rotateThenXor = (v: Lanes, lane: number, bits: number, xorLane: number): void => {
-  const high = v[lane] as number
-  const low = v[lane + 1] as number
+/**
+ * Rotates the 64-bit word at `index` left by `bits`, and then XORs it with the word at `xorIndex`. An `xorIndex` of -1
+ * skips the XOR.
+ */
+const rotateThenXor = (v: SipState, index: number, bits: number, xorIndex: number): void => {
+  const high = v[index] as number
+  const low = v[index + 1] as number
   const left = bits % 32
   const a = bits < 32 ? high : low
   const b = bits < 32 ? low : high
   const rotatedHigh = left === 0 ? a : (a << left) | (b >>> (32 - left))
   const rotatedLow = left === 0 ? b : (b << left) | (a >>> (32 - left))
-  v[lane] = rotatedHigh ^ (xorLane < 0 ? 0 : (v[xorLane] as number))
-  v[lane + 1] = rotatedLow ^ (xorLane < 0 ? 0 : (v[xorLane + 1] as number))
+  v[index] = rotatedHigh ^ (xorIndex < 0 ? 0 : (v[xorIndex] as number))
+  v[index + 1] = rotatedLow ^ (xorIndex < 0 ? 0 : (v[xorIndex + 1] as number))
 }
 
-const rounds = (v: Lanes, count: number): void => {
+const rounds = (v: SipState, count: number): void => {
   for (let i = 0; i < count; i++) {
     add(v, 0, 2)
     rotateThenXor(v, 2, 13, 0)
@@ -69,7 +72,7 @@ export const sipHash = (key: readonly [Word64, Word64], bytes: readonly number[]
   absorb(littleEndian(rest, 4) | ((bytes.length & 0xff) << 24), littleEndian(rest, 0))
   v[5] = (v[5] as number) ^ 0xff
   rounds(v, 4)
-  const word = (lane: number): number => (v[lane] as number) ^ (v[lane + 2] as number)
+  const word = (index: number): number => (v[index] as number) ^ (v[index + 2] as number)
   return {
     hi: (word(0) ^ word(4)) >>> 0,
     lo: (word(1) ^ word(5)) >>> 0,

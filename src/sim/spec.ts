@@ -67,7 +67,7 @@ export interface NodeSpec {
   readonly config: Json
   /** The other nodes that the lab gives the same role. */
   readonly peers: readonly NodeId[]
-  /** The history holds the operations of clients, and the stage draws clients apart from servers. */
+  /** Whether the node provides the service or invokes operations on it. The stage draws the two kinds separately. */
   readonly kind: 'server' | 'client'
   readonly clock: ClockSpec
   /** How long a sync takes. With 0, the usual idealised model, all of `disk` is durable at the end of every event. */
@@ -84,7 +84,10 @@ export interface SimSpec {
   readonly network: LinkSpec
   /** Overrides of `network` for single directed links, keyed like `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
-  /** Aliases to which messages can be sent, each with the node that it leads to at the start. */
+  /**
+   * Movable addresses, like virtual IPs, each with the node that it points to at the start. An `address` action points
+   * one at another node.
+   */
   readonly addresses: { readonly [address: string]: NodeId }
   /** How long a client waits for a reply before the operation's outcome is `unknown`, in microseconds. */
   readonly deadlineUs: number
@@ -93,8 +96,8 @@ export interface SimSpec {
 }
 
 /**
- * An intervention in a run, such as a fault, a repair or a client request, with everything resolved to ids. `act` is
- * its kind.
+ * An intervention in a run, such as a fault, a repair or a client request. `act` is its kind. It names nodes and
+ * messages by id, so a target such as `leader` must have been resolved already.
  */
 export type SimAction =
   /**

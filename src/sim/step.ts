@@ -1,29 +1,31 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../kernel/trace.ts'
-import { type NodePlan, type SimPlan, simPlanOf } from './plan.ts'
+import { type CompiledNode, type CompiledSpec, compileSpec } from './compiled-spec.ts'
 import { heapPush, heapReplaceFirst } from './queue.ts'
 import type { SimSpec } from './spec.ts'
 import type { NodeState, ScheduledEvent, World } from './world.ts'
 
-/** The context of the event being simulated: the world that it mutates, and its effects so far. */
+/**
+ * The context of one step of the simulation, which processes one event: the world that the event mutates, and the
+ * event's effects so far.
+ */
 export interface StepContext {
   readonly spec: SimSpec
-  readonly plan: SimPlan
+  readonly compiledSpec: CompiledSpec
   readonly world: World
   readonly effects: TraceEffect[]
 }
 
-/** Creates the context for the next event. */
-export const startStep = (spec: SimSpec, world: World): StepContext => ({
+export const createStepContext = (spec: SimSpec, world: World): StepContext => ({
   spec,
-  plan: simPlanOf(spec),
+  compiledSpec: compileSpec(spec),
   world,
   effects: [],
 })
 
 /**
- * Finishes an event and returns it for the trace. It also postpones outdated timers at the front of the queue (see
- * `refreshQueueHead`), so that the first entry is really the next to happen.
+ * Finishes a simulation step and returns its event for the trace. Timers that must now fire later than they were queued
+ * for are moved back, so that the head of the queue is really the next event.
  */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
@@ -31,11 +33,11 @@ export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }
 
-/** A node's specification and what is precomputed from it. Throws if the run has no such node. */
-export const planOfNode = (step: StepContext, id: NodeId): NodePlan => {
-  const plan = step.plan.nodes.get(id)
-  if (plan === undefined) throw new Error(`no node ${id} in this run`)
-  return plan
+/** Throws if the run has no such node. */
+export const compiledNodeOf = (step: StepContext, id: NodeId): CompiledNode => {
+  const compiledNode = step.compiledSpec.nodes.get(id)
+  if (compiledNode === undefined) throw new Error(`no node ${id} in this run`)
+  return compiledNode
 }
 
 /** The mutable state of a node. */
@@ -45,42 +47,49 @@ export const nodeStateOf = (step: StepContext, id: NodeId): NodeState => {
   return node
 }
 
-/** Queues an event for the real time `us`, after those already queued for that time. */
-export const scheduleEvent = (step: StepContext, us: number, due: ScheduledEvent): void =>
-  heapPush(step.world.queue, { us, seq: step.world.nextSeq++, due })
+/** Queues an event for the global simulation time `us`, after the events already queued for that time. */
+export const scheduleEvent = (step: StepContext, us: number, event: ScheduledEvent): void =>
+  heapPush(step.world.queue, { us, seq: step.world.nextSeq++, event })
 
 /**
- * Reschedules outdated entries at the front of the queue. A timer that was reset to a later time keeps its old entry,
- * and a timer that is due while its node is busy must wait until the node is free and has handled earlier events. Both
- * are postponed only when they reach the front, so a timer has just one entry, however often it is reset. A `wake`
- * entry is postponed likewise if its node has become busy again.
+ * Moves entries back from the head of the queue until the first one is really due at its time. Three kinds of entry can
+ * be too early:
+ * - a timer that has been reset to a later time;
+ * - a timer whose node is busy, which must wait until the node has handled earlier events;
+ * - a `wake` entry (a node's turn to handle its inbox) whose node has become busy again.
+ *
+ * Moving entries only when they reach the head lets a timer keep a single entry, however often it is reset.
  */
 const refreshQueueHead = (step: StepContext): void => {
   for (;;) {
     const first = step.world.queue[0]
-    if (first === undefined || (first.due.type !== 'timer' && first.due.type !== 'wake')) return
-    const { due } = first
-    const node = step.world.nodes[due.node]
-    if (node === undefined) throw new Error(`no node ${due.node} in this run`)
-    if (due.type === 'wake') {
+    if (first === undefined || (first.event.type !== 'timer' && first.event.type !== 'wake')) return
+    const { event } = first
+    const node = step.world.nodes[event.node]
+    if (node === undefined) throw new Error(`no node ${event.node} in this run`)
+    if (event.type === 'wake') {
       if (node.busyUntilUs <= first.us) return
       heapReplaceFirst(step.world.queue, { ...first, us: node.busyUntilUs })
       continue
     }
-    const timer = node.timers.find(pending => pending.name === due.timer)
-    if (timer === undefined) throw new Error(`the queue holds a timer that ${due.node} does not have: ${due.timer}`)
+    const timer = node.timers.find(pending => pending.name === event.timer)
+    if (timer === undefined) throw new Error(`the queue holds a timer that ${event.node} does not have: ${event.timer}`)
     const us = Math.max(timer.firesUs, node.busyUntilUs)
     if (us === first.us && timer.seq === first.seq) return
     const isDelayed = us > timer.firesUs && first.us <= timer.firesUs
-    heapReplaceFirst(step.world.queue, { us, seq: isDelayed ? renumber(step, due.node, due.timer) : timer.seq, due })
+    heapReplaceFirst(step.world.queue, {
+      us,
+      seq: isDelayed ? renumberTimer(step, event.node, event.timer) : timer.seq,
+      event,
+    })
   }
 }
 
 /**
- * Gives a timer that waited for its busy node a new sequence number, so that it follows the events scheduled in the
- * meantime.
+ * Gives a timer a new sequence number when it is postponed until its node is free. Ties in time are broken by sequence
+ * number, so the timer then fires after the events already queued for that moment, such as a waiting message.
  */
-const renumber = (step: StepContext, id: NodeId, name: string): number => {
+const renumberTimer = (step: StepContext, id: NodeId, name: string): number => {
   const seq = step.world.nextSeq++
   for (const timer of nodeStateOf(step, id).timers) if (timer.name === name) timer.seq = seq
   return seq

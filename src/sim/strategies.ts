@@ -1,7 +1,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { JsonObject } from '../kernel/json.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
-import type { ByzantineStrategy, MutableJson, PlannedMessage, StrategyContext } from './strategy.ts'
+import type { ByzantineContext, ByzantineStrategy, MutableJson, OutgoingMessage } from './strategy.ts'
 
 /**
  * The names of the fields in which protocols put a message's payload. Other fields (terms, versions, ids) are never
@@ -30,7 +30,7 @@ const mapFields = (fields: JsonObject, change: (value: Json, name: string) => Js
  * Alters the payload of a message. What this node signed is signed again. What other nodes signed cannot be changed,
  * and is passed on as it is.
  */
-const falsify = (context: StrategyContext, message: Json): Json => {
+const falsify = (context: ByzantineContext, message: Json): Json => {
   if (message === null || typeof message !== 'object') return message
   if (Array.isArray(message)) return message.map(item => falsify(context, item))
   const fields = message as JsonObject
@@ -59,23 +59,25 @@ const equivocate: ByzantineStrategy = {
     'It tells half of the nodes the truth and the other half something else. Several traitors lie to the same half.',
   initial: emptyState,
   onEvent(context) {
-    for (const planned of context.runHonestly()) {
-      const message = sideOf(context, planned.to) === 'deceived' ? falsify(context, planned.message) : planned.message
-      context.send({ ...planned, message })
+    for (const outgoing of context.runHonestly()) {
+      const message =
+        groupOf(context, outgoing.to) === 'group-b' ? falsify(context, outgoing.message) : outgoing.message
+      context.send({ ...outgoing, message })
     }
   },
 }
 
 /**
- * Which half a node is in: 'told' (the truth) or 'deceived'. Nodes alternate in the order in which the colluders meet
- * them. The choice is stored in the shared channel, so that the colluders never contradict each other.
+ * Assigns a node to one of the two groups to which Byzantine nodes tell different things. Nodes are assigned
+ * alternately, as they are first met. The assignment is kept in the state that colluding nodes share, so that they
+ * never contradict each other.
  */
-const sideOf = (context: StrategyContext, node: NodeId): Json => {
-  const key = `side of ${node}`
-  if (context.channel[key] === undefined) {
-    context.channel[key] = Object.keys(context.channel).length % 2 === 0 ? 'told' : 'deceived'
+const groupOf = (context: ByzantineContext, node: NodeId): Json => {
+  const entryName = `side of ${node}`
+  if (context.sharedState[entryName] === undefined) {
+    context.sharedState[entryName] = Object.keys(context.sharedState).length % 2 === 0 ? 'group-a' : 'group-b'
   }
-  return context.channel[key]
+  return context.sharedState[entryName]
 }
 
 const corruptValues: ByzantineStrategy = {
@@ -83,8 +85,8 @@ const corruptValues: ByzantineStrategy = {
   description: 'It falsifies the values in everything that it sends.',
   initial: emptyState,
   onEvent(context) {
-    for (const planned of context.runHonestly())
-      context.send({ ...planned, message: falsify(context, planned.message) })
+    for (const outgoing of context.runHonestly())
+      context.send({ ...outgoing, message: falsify(context, outgoing.message) })
   },
 }
 
@@ -96,10 +98,10 @@ const delayAndReplay: ByzantineStrategy = {
   description: 'It sends everything up to 500 ms late, and now and then repeats an old message.',
   initial: () => ({ sent: [] }),
   onEvent(context) {
-    const sent = context.strategyState.sent as unknown as PlannedMessage[]
-    for (const planned of context.runHonestly()) {
-      context.send({ ...planned, delayUs: Math.floor(context.random() * 500_000) })
-      sent.push({ to: planned.to, message: planned.message })
+    const sent = context.strategyState.sent as unknown as OutgoingMessage[]
+    for (const outgoing of context.runHonestly()) {
+      context.send({ ...outgoing, delayUs: Math.floor(context.random() * 500_000) })
+      sent.push({ to: outgoing.to, message: outgoing.message })
       if (sent.length > MAX_REPLAYABLE_MESSAGES) sent.shift()
       const old = context.random() < 0.25 ? sent[Math.floor(context.random() * sent.length)] : undefined
       if (old !== undefined) context.send({ ...old, delayUs: Math.floor(context.random() * 500_000) })
@@ -108,10 +110,10 @@ const delayAndReplay: ByzantineStrategy = {
 }
 
 /**
- * Runs two honest nodes under one name, each with its own state: one for the 'told' half of the nodes and one for the
- * 'deceived' half. No single message reveals this equivocation, because everything that either twin sends is signed and
- * follows the protocol (Bano et al., "Twins: BFT Systems Made Robust", OPODIS 2021). The twins of colluders talk to the
- * same halves.
+ * Runs two honest copies of a node (twins) under one identity, each with its own state. One twin talks only to group A
+ * of the nodes, and the other only to group B. No single message reveals this equivocation, because each twin follows
+ * the protocol and has valid signatures (Bano et al., "Twins: BFT Systems Made Robust", OPODIS 2021). Colluding nodes
+ * all use the same two groups.
  */
 const twins: ByzantineStrategy = {
   name: 'twins',
@@ -119,26 +121,31 @@ const twins: ByzantineStrategy = {
     'It behaves like two honest nodes with one name, each with a state of its own, and each talks to one half of the nodes.',
   initial: () => ({ twin: null }),
   onEvent(context) {
-    for (const peer of context.peers) if (!context.colluders.includes(peer)) sideOf(context, peer)
+    for (const peer of context.peers) if (!context.colluders.includes(peer)) groupOf(context, peer)
     context.strategyState.twin ??= copyJson(context.state as unknown as Json)
     const { event } = context
-    const senderSide = event.type === 'message' ? sideUnlessColluder(context, event.from) : undefined
-    if (senderSide !== 'deceived') sendTo(context, 'told', context.runHonestly())
-    if (senderSide !== 'told') asTwin(context, () => sendTo(context, 'deceived', context.runHonestly(copyJson(event))))
+    const senderGroup = event.type === 'message' ? groupUnlessColluder(context, event.from) : undefined
+    if (senderGroup !== 'group-b') sendToGroup(context, 'group-a', context.runHonestly())
+    if (senderGroup !== 'group-a')
+      runAsSecondTwin(context, () => sendToGroup(context, 'group-b', context.runHonestly(copyJson(event))))
   },
 }
 
-/** The half that a node is in; undefined for a colluder, which has a twin in each. */
-const sideUnlessColluder = (context: StrategyContext, node: NodeId): Json | undefined =>
-  context.colluders.includes(node) ? undefined : sideOf(context, node)
+/** Which of the two groups an honest node is in. Undefined for a colluding Byzantine node, which takes part in both. */
+const groupUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
+  context.colluders.includes(node) ? undefined : groupOf(context, node)
 
-const sendTo = (context: StrategyContext, side: 'told' | 'deceived', planned: readonly PlannedMessage[]): void => {
-  for (const outgoing of planned)
-    if ((sideUnlessColluder(context, outgoing.to) ?? side) === side) context.send(outgoing)
+const sendToGroup = (
+  context: ByzantineContext,
+  group: 'group-a' | 'group-b',
+  messages: readonly OutgoingMessage[],
+): void => {
+  for (const outgoing of messages)
+    if ((groupUnlessColluder(context, outgoing.to) ?? group) === group) context.send(outgoing)
 }
 
-/** Runs a function with the twin's state swapped in for the node's own. */
-const asTwin = (context: StrategyContext, run: () => void): void => {
+/** Runs a function as the second of the node's two copies (twins), by temporarily swapping in that copy's state. */
+const runAsSecondTwin = (context: ByzantineContext, run: () => void): void => {
   const { disk, memory } = context.state
   const twin = context.strategyState.twin as { disk: Json; memory: Json }
   context.state.disk = twin.disk

@@ -3,29 +3,32 @@ import type { Json } from '../kernel/json.ts'
 import type { NodeEvent, Outbox, ProtocolState } from '../kernel/protocol.ts'
 
 /** A message that a node intends to send. It is held back for `delayUs` before it enters the network. */
-export interface PlannedMessage {
+export interface OutgoingMessage {
   readonly to: NodeId
   readonly message: Json
   readonly delayUs?: number
 }
 
-/** JSON that a strategy may change in place. */
+/** A JSON object that a Byzantine strategy may change in place. */
 export type MutableJson = { [key: string]: Json | undefined }
 
-/** One event at a Byzantine node, and the means that its strategy has to handle it. */
-export interface StrategyContext {
+/** What a Byzantine node's strategy can see and do while it handles one event. */
+export interface ByzantineContext {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   /** The nodes that currently follow the same strategy, including this one. */
   readonly colluders: readonly NodeId[]
   readonly event: NodeEvent<Json, string, Json>
-  /** The protocol's state, which the strategy may read and corrupt. */
+  /** The state of the honest protocol, which the Byzantine node may read and corrupt. */
   readonly state: ProtocolState<Json, Json>
-  /** The strategy's own state at this node. */
+  /** What the Byzantine strategy remembers at this node between events. The honest protocol does not see it. */
   readonly strategyState: MutableJson
-  /** State shared by the colluders. They all read and write it instantly, without any messages. */
-  readonly channel: MutableJson
-  /** The node's own outbox: it signs as this node only, and opens only what this node may read. */
+  /** State that all colluding nodes read and write instantly, without any messages. */
+  readonly sharedState: MutableJson
+  /**
+   * The Byzantine node's cryptography and trace notes. It can sign only as itself, and decrypt (`open`) only what was
+   * encrypted for it.
+   */
   readonly out: Pick<Outbox<Json, string>, 'sign' | 'verify' | 'seal' | 'open' | 'note'>
   /** The next number between 0 and 1 in this node's own deterministic random stream. */
   random(): number
@@ -33,14 +36,14 @@ export interface StrategyContext {
    * Runs the honest protocol on the event (or on another one), and returns the messages that it would send. If this is
    * not called, the protocol never sees the event.
    */
-  runHonestly(event?: NodeEvent<Json, string, Json>): PlannedMessage[]
-  send(planned: PlannedMessage): void
+  runHonestly(event?: NodeEvent<Json, string, Json>): OutgoingMessage[]
+  send(outgoing: OutgoingMessage): void
 }
 
 /**
  * The behaviour of a Byzantine node: a deterministic state machine that wraps the protocol. It may change, suppress and
- * add messages, feed the protocol false events and corrupt its memory. It cannot forge a signature, or open a box
- * sealed for others.
+ * add messages, feed the protocol false events and corrupt its memory. It cannot forge a signature, or decrypt what was
+ * encrypted for other nodes.
  */
 export interface ByzantineStrategy {
   readonly name: string
@@ -48,5 +51,5 @@ export interface ByzantineStrategy {
   readonly description: string
   /** The strategy's own state when it takes over a node. */
   initial(self: NodeId, peers: readonly NodeId[]): MutableJson
-  onEvent(context: StrategyContext): void
+  onEvent(context: ByzantineContext): void
 }

@@ -1,14 +1,15 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { TimerRange } from '../kernel/protocol.ts'
-import { monotonicClockUs, realTimeOf } from './clock.ts'
+import { monotonicClockUs, simulationTimeOf } from './clock.ts'
 import { heapPush, heapRemoveAll, heapRemoveAt } from './queue.ts'
 import { RANDOM_STREAMS, sampleUniform } from './random.ts'
-import { nodeStateOf, planOfNode, type StepContext } from './step.ts'
+import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * Each node hashes its timers' names into this many buckets, each with one counter of the random delays drawn. Timer
- * names are unlimited, so a counter for each name would make the node's state grow.
+ * A timer's random delay is a function of the seed, the timer's name and a counter. Timer names are unlimited, so a
+ * counter for each name would make a node's state grow. Instead, names are hashed into this many buckets, and the names
+ * in a bucket share a counter.
  */
 export const TIMER_BUCKETS = 32
 
@@ -19,9 +20,9 @@ const normalizeRange = (range: TimerRange): TimerRange => {
 }
 
 /**
- * Converts a timer's range from the node's clock to real time, for a clock that drifts by `ratePpm` parts per million.
+ * Converts a timer's range from the node's own clock, which drifts by `ratePpm` parts per million, to simulation time.
  */
-export const toRealTimeRange = (range: TimerRange, ratePpm: number): TimerRange => {
+export const toSimulationTimeRange = (range: TimerRange, ratePpm: number): TimerRange => {
   const { minUs, maxUs } = normalizeRange(range)
   const rate = 1 + ratePpm / 1e6
   return { minUs: Math.ceil(minUs / rate), maxUs: Math.ceil(maxUs / rate) }
@@ -38,12 +39,12 @@ export const setTimer = (step: StepContext, id: NodeId, name: string, range: Tim
   const span = maxUs - minUs
   const delayUs = span === 0 ? minUs : minUs + Math.floor(sampleForTimer(step, id, node, name) * (span + 1))
   const dueUs = monotonicClockUs(node.clock, world.nowUs) + delayUs
-  const firesUs = realTimeOf(node.clock, dueUs)
+  const firesUs = simulationTimeOf(node.clock, dueUs)
   const seq = world.nextSeq++
   const existing = node.timers.find(timer => timer.name === name)
   if (existing === undefined) {
     node.timers.push({ name, dueUs, firesUs, seq })
-    heapPush(step.world.queue, { us: firesUs, seq, due: { type: 'timer', node: id, timer: name } })
+    heapPush(step.world.queue, { us: firesUs, seq, event: { type: 'timer', node: id, timer: name } })
   } else {
     const isSooner = firesUs < existing.firesUs
     existing.dueUs = dueUs
@@ -63,22 +64,22 @@ const moveEntryEarlier = (step: StepContext, id: NodeId, timer: TimerState): voi
   const entry = step.world.queue[at]
   if (entry === undefined || entry.us <= timer.firesUs) return
   heapRemoveAt(step.world.queue, at)
-  heapPush(step.world.queue, { us: timer.firesUs, seq: timer.seq, due: entry.due })
+  heapPush(step.world.queue, { us: timer.firesUs, seq: timer.seq, event: entry.event })
 }
 
 const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
-  step.world.queue.findIndex(({ due }) => due.type === 'timer' && due.timer === name && due.node === id)
+  step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
 /**
- * The next random number for a timer. There can be any number of timer names (one per request), so samples are counted
- * in a fixed number of buckets. A name thus never gets the same ordinal twice, and the table of counters does not grow.
+ * Draws the next random number for a timer, from the random substream of its name and the counter of its bucket (see
+ * `TIMER_BUCKETS`). The counter only goes up, so no draw reuses the inputs of an earlier draw.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
-  const subject = planOfNode(step, id).timerSubject(name)
-  const bucket = subject.lo % TIMER_BUCKETS
-  const ordinal = (node.timerSamples[bucket] ?? 0) + 1
-  node.timerSamples[bucket] = ordinal
-  return sampleUniform(step.spec.seed, RANDOM_STREAMS.timer, subject, ordinal)
+  const substream = compiledNodeOf(step, id).timerRandomSubstream(name)
+  const bucket = substream.lo % TIMER_BUCKETS
+  const counter = (node.timerSampleCounts[bucket] ?? 0) + 1
+  node.timerSampleCounts[bucket] = counter
+  return sampleUniform(step.spec.seed, RANDOM_STREAMS.timer, substream, counter)
 }
 
 /** Removes a timer from its node and from the queue. It does nothing if the timer is not set. */
@@ -107,7 +108,7 @@ export const resumeTimers = (step: StepContext, id: NodeId): void => {
     heapPush(step.world.queue, {
       us: timer.firesUs,
       seq: timer.seq,
-      due: { type: 'timer', node: id, timer: timer.name },
+      event: { type: 'timer', node: id, timer: timer.name },
     })
   }
 }

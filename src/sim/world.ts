@@ -31,18 +31,18 @@ export type ScheduledEvent =
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
 
 /**
- * An entry of the event queue: the event `due` happens at the real time `us`. Entries with the same time go in the
- * order of `seq`, which counts up as they are scheduled. They are never mutated, only replaced.
+ * An entry of the event queue: `event` happens at the simulation time `us`. Entries with the same time go in the order
+ * of `seq`, which counts up as they are scheduled. Entries are never mutated, only replaced.
  */
 export interface QueueEntry {
   readonly us: number
   readonly seq: number
-  readonly due: ScheduledEvent
+  readonly event: ScheduledEvent
 }
 
 /**
- * A pending timer. `dueUs` is on the node's monotonic clock, and `firesUs` is the corresponding real time at the
- * clock's current rate.
+ * A pending timer. `dueUs` is a reading of the node's monotonic clock. `firesUs` is the simulation time at which the
+ * clock will show that reading, at its current rate.
  */
 export interface TimerState {
   readonly name: string
@@ -53,11 +53,11 @@ export interface TimerState {
 }
 
 /**
- * A node's two clocks. The monotonic clock read `monotonicUs` at the real time `realUs`, and runs at the rate `1 +
- * ratePpm / 1e6`. The wall clock, which protocols read, is the monotonic clock plus `offsetUs`.
+ * A node's two clocks. The monotonic clock showed `monotonicUs` when the simulation time was `simulationUs`, and runs
+ * at the rate `1 + ratePpm / 1e6`. The wall clock, which protocols read, is the monotonic clock plus `offsetUs`.
  */
 export interface ClockState {
-  realUs: number
+  simulationUs: number
   monotonicUs: number
   ratePpm: number
   offsetUs: number
@@ -86,8 +86,8 @@ export interface NodeState {
   config?: Json
   clock: ClockState
   timers: TimerState[]
-  /** For each bucket of timer names (see `TIMER_BUCKETS`), how many random delays have been sampled. */
-  timerSamples: number[]
+  /** The counters from which the random delays of timers are drawn. Timer names share them (see `TIMER_BUCKETS`). */
+  timerSampleCounts: number[]
   inbox: InboxItem[]
   /** Until when the node's CPU is busy. */
   busyUntilUs: number
@@ -97,14 +97,14 @@ export interface NodeState {
   sendOmission: number
   // The probability of losing a message that it receives.
   receiveOmission: number
-  /** How many operations this node has invoked so far. */
-  requests: number
-  // How many syncs it has requested. The count selects the random duration of each.
-  syncs: number
+  /** How many operations this node has invoked as a client. The count gives each operation its id. */
+  invocationCount: number
+  // How many disk syncs it has requested. This is the counter from which each sync's random duration is drawn.
+  syncCount: number
   /** When the most recently requested sync finishes. Syncs finish in the order in which they were requested. */
   syncDoneUs: number
-  // How many payloads it has sealed. The count makes each nonce unique.
-  seals: number
+  // How many payloads it has encrypted with `Outbox.seal`. The count makes each nonce unique.
+  sealCount: number
   /** For a Byzantine node: the name of its strategy, the strategy's state, and how many random numbers it has used. */
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
 }
@@ -114,12 +114,12 @@ export interface LinkState {
   /** How many messages have been handed to the link, which is also the ordinal of the last one. */
   sent: number
   cut: boolean
-  /** When the link's queue will be empty. Used only with a `bandwidth`. */
-  freeUs: number
+  /** When the link will have finished transmitting its queue. Used only with a `bandwidth`. */
+  busyUntilUs: number
   /** The latest arrival time so far. Used only with `fifo`. */
   lastArrivalUs: number
-  /** Properties changed during the run. */
-  set?: Partial<LinkSpec>
+  /** The properties that have been changed during the run. They replace those in the link's specification. */
+  overrides?: Partial<LinkSpec>
 }
 
 /** A message that a hold action has stopped, with the latency that it had left. */
@@ -133,13 +133,13 @@ export interface HeldMessage {
  * and `copyWorld` takes a snapshot.
  */
 export interface World {
-  /** Real (simulated) time, integer microseconds. */
+  /** The simulation time, in integer microseconds. Each node's own clock may differ from it. */
   nowUs: number
   /** The index that the next event will have. */
   nextIndex: number
   // The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time.
   nextSeq: number
-  /** A binary heap. */
+  /** The scheduled events, as a binary heap with the earliest first. */
   queue: QueueEntry[]
   nodes: { [node: string]: NodeState }
   /** By sender, then receiver. It has only the links that have been used or changed. */
@@ -152,10 +152,15 @@ export interface World {
   history: Operation[]
   /** Aliases to which messages can be sent, each with the node that it now leads to, or null if it leads nowhere. */
   addresses: { [address: string]: NodeId | null }
-  /** When the queue of each shared line (`LinkSpec.line`) will be empty; absent until a line is used. */
-  lines?: { [line: string]: number }
-  /** The state shared by the Byzantine nodes of each strategy. */
-  colluders: { [strategy: string]: Json }
+  /**
+   * Links with the same `LinkSpec.line` share one wire, and so its bandwidth. This says when each such wire will have
+   * finished transmitting its queue. It is absent until a shared wire is used.
+   */
+  lineBusyUntilUs?: { [line: string]: number }
+  /**
+   * The state that colluding Byzantine nodes share, by the name of the strategy (the misbehaviour) that they follow.
+   */
+  sharedStateByStrategy: { [strategy: string]: Json }
 }
 
 /** A message in flight, as panels see it. */

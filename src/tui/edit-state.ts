@@ -4,15 +4,16 @@ import { Immer } from 'immer'
 const { produce } = new Immer({ autoFreeze: false })
 
 /**
- * A writable version of `T`. A lab's run (recognised by its `session`), an array or a Map keeps its read-only type, so
- * a recipe can replace it but not modify it.
+ * A writable version of `T`, for use inside `editState`. Arrays, Maps and a lab's run (recognised by its `session`)
+ * keep their read-only types, so they can be replaced but not modified.
  */
 type Draft<T> = T extends { readonly session: unknown } | Iterable<unknown>
   ? T
   : { -readonly [K in keyof T]: Draft<T[K]> }
 
 /**
- * Returns a copy of `base` with the changes that `recipe` makes to an Immer draft. If the state holds a lab's run, read
- * it from `base` and not from the draft, so that Immer does not wrap it.
+ * Returns a copy of `base` with the changes that `edit` makes to an Immer draft.
+ *
+ * Inside `edit`, read a lab's run from `base`. Reading it from the draft would wrap the run in Immer's proxies.
  */
-export const editState = <T>(base: T, recipe: (draft: Draft<T>) => void): T => produce(base, recipe)
+export const editState = <T>(base: T, edit: (draft: Draft<T>) => void): T => produce(base, edit)

@@ -22,12 +22,12 @@ export type KeyAction =
   | 'tip'
   | 'restart'
   | 'copy'
-  // Shows or hides a lab's background messages, or unfolds or folds an exercise's story.
-  | 'chatter'
-  // In a workshop, shows the learner's vote as a big sign.
-  | 'vote'
-  // In a workshop, shows a big sign that says that the learner is done, or needs help.
-  | 'sign'
+  // Shows or hides a lab's background traffic. In an exercise, switches between the full story and its summary.
+  | 'toggle-verbose'
+  // In a workshop, shows the learner's vote as a banner that fills the screen.
+  | 'vote-banner'
+  // In a workshop, shows a banner that says that the learner is done, or needs help.
+  | 'status-banner'
   // Shows the sandbox's run without its latest fault.
   | 'without'
   | 'causes'
@@ -38,12 +38,11 @@ export type KeyAction =
   | 'task'
   | 'another'
   | 'details'
-  // Goes on to an exercise's next stage or a workshop's next step. It has nothing to do with the stage that draws a
-  // run.
+  // Goes on to the next part of a multi-part exercise (its next project stage), or to a workshop's next step.
   | 'stage'
   | 'solution'
-  // Searches for a run with a finding, first among other seeds of this run.
-  | 'nearest'
+  // Searches for a run that shows a finding of the learner's choice, starting with other seeds of the current run.
+  | 'search-for-finding'
 
 /** A key that was pressed, with its action from `keymap` if it has one. */
 export interface PressedKey {
@@ -94,7 +93,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', 't', 'tip', 'a tip for the goal'),
   bind('lab', '!', 'restart', 'start this run again'),
   bind('lab', 'y', 'copy', 'share this run as code or picture'),
-  bind('lab', '.', 'chatter', 'show or hide background messages'),
+  bind('lab', '.', 'toggle-verbose', 'show or hide background messages'),
   bind('incident', 't', 'tip', 'a tip; the third gives the answer'),
   bind('incident', 'y', 'copy', 'copy your result, once it is solved'),
   bind('exercise', 'e', 'edit', 'open your file in $EDITOR'),
@@ -111,16 +110,16 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '-', 'slower', 'faster or slower'),
   bind('exercise', 'u', 'undo', 'take back your last fault'),
   bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
-  bind('exercise', '.', 'chatter', 'unfold or fold the story'),
+  bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
   bind('exercise', 'o', 'details', 'the whole message and variables'),
   bind('exercise', '>', 'stage', 'the next stage or workshop step'),
-  bind('lesson', 'V', 'vote', 'in a workshop: show a big sign'),
-  bind('lesson', '#', 'sign', 'in a workshop: show a big sign'),
+  bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
+  bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
   bind('sandbox', 'v', 'without', 'this run without the latest fault'),
   bind('sandbox', 'l', 'causes', 'causes and effects of this moment'),
   bind('sandbox', 'f', 'letters', 'pick anything by its letter'),
   bind('sandbox', '%', 'sweep', 'a thousand runs like this one'),
-  bind('sandbox', '*', 'nearest', 'the nearest run with a finding'),
+  bind('sandbox', '*', 'search-for-finding', 'the nearest run with a finding'),
 ]
 
 /** The action of a key while these scopes are active. If several bindings match, the first in `keymap` wins. */

@@ -18,7 +18,6 @@ export const blankLine: Line = []
 /** The width in terminal columns. */
 export const lineWidth = (spans: Line): number => spans.reduce((width, { text }) => width + stringWidth(text), 0)
 
-/** The text without its styles. */
 export const plainText = (spans: Line): string => spans.map(({ text }) => text).join('')
 
 /** Created on first use, because creating it would delay the start. */

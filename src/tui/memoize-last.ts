@@ -1,4 +1,3 @@
-/** Whether two lists have identical (`===`) items. */
 export const areShallowEqual = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
 

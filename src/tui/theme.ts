@@ -1,4 +1,4 @@
-import type { Hue } from '../lab/panels/label.ts'
+import type { NeutralColour } from '../lab/panels/label.ts'
 import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
@@ -6,13 +6,13 @@ import { stringWidth } from './width.ts'
  * The meaning of a piece of text. The theme decides how it looks.
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
  * - `fresh`: just changed (bold)
- * - `old`: dim, for whatever is past or secondary, such as a caption
+ * - `dim`: past or secondary, such as a caption
  * - `accent`: has the focus
  * - `title`, `key`: headings, and names of keys
  * - `selected`: under the cursor
  * - `strong`: emphasised in prose
  * - `message`: a message between nodes
- * - `lit`: highlighted because the page's text mentions it
+ * - `highlight`: mentioned by the page's text
  * - `filled`: turns the colour of the tone that it is combined with into the background
  * - a `Hue`: a colour that tells one value, term or version from another
  */
@@ -22,18 +22,18 @@ export type Tone =
   | 'unknown'
   | 'bad'
   | 'fresh'
-  | 'old'
+  | 'dim'
   | 'accent'
   | 'title'
   | 'key'
   | 'selected'
   | 'strong'
   | 'message'
-  | 'lit'
+  | 'highlight'
   | 'filled'
-  | Hue
+  | NeutralColour
 
-/** One tone, or several combined, such as `['message', 'old']`. */
+/** One tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
 
 const YELLOW = 33
@@ -41,8 +41,8 @@ const YELLOW = 33
 const AMBER = '38;5;136'
 
 /**
- * SGR (ANSI style) codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. Only
- * `YELLOW` is replaced, by `AMBER`.
+ * SGR (ANSI style) codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. Yellow
+ * is hard to read on white, so `sgrPrefixOf` draws yellow text in amber.
  */
 const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   plain: [],
@@ -50,14 +50,14 @@ const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   unknown: [35],
   bad: [31],
   fresh: [1],
-  old: [2],
+  dim: [2],
   accent: [36],
   title: [1],
   key: [36],
   selected: [7],
   strong: [1],
   message: [94],
-  lit: [1, YELLOW],
+  highlight: [1, YELLOW],
   filled: [7],
   cyan: [36],
   magenta: [35],
@@ -70,14 +70,14 @@ const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
   unknown: [4],
   bad: [1],
   fresh: [1],
-  old: [2],
+  dim: [2],
   accent: [1],
   title: [1],
   key: [1],
   selected: [1, 4],
   strong: [1],
   message: [],
-  lit: [1, 4],
+  highlight: [1, 4],
   filled: [],
   cyan: [],
   magenta: [],
@@ -98,17 +98,18 @@ export interface Theme {
   paint(style: Style, text: string): string
 }
 
+/** The tones that a style combines, such as `bad` or `strong`, as a list. */
 export const tonesOf = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
 /**
- * How much a style stands out, from 0 (dim) to 4 (selected). Where connecting lines on the stage overlap, the more
- * prominent one is drawn on top.
+ * How much a style stands out, from 0 (dimmed) to 4 (selected). Emphasised text and text that has just changed
+ * (`fresh`) get 3. Where connecting lines on the stage overlap, the more prominent one is drawn on top.
  */
 export const prominenceOf = (style: Style): number => {
   const tones = tonesOf(style)
   if (tones.includes('selected')) return 4
   if (tones.includes('fresh') || tones.includes('strong')) return 3
-  if (tones.includes('old')) return 0
+  if (tones.includes('dim')) return 0
   return tones.includes('plain') ? 1 : 2
 }
 

@@ -108,6 +108,6 @@ export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] =
 /** Wraps text after a dimmed marker, such as a bullet or a time. Later rows are indented by `indent`. */
 export const wrapAfterMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
   wrapText(text, columns - indent, columns).map((row, at) => [
-    { text: at === 0 ? marker : ' '.repeat(indent), style: 'old' },
+    { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },
     ...row,
   ])

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Exercise } from '../course/exercises/exercise.ts'
 import type { Course } from '../course/loading/load.ts'
-import { canonicalFolderPath } from '../exercise/find-work.ts'
+import { canonicalFolderPath } from '../exercise/find-edited-solution.ts'
 import { DEFAULT_JUDGE_SEED } from '../exercise/judge/verdict.ts'
 import { runJudgeJob } from '../exercise/process/run-job.ts'
 import { hasOutdatedTask, isUntouchedStarter } from '../exercise/task-comment.ts'
@@ -24,7 +24,6 @@ import type { ExerciseOptions } from './exercise-options.ts'
 /** What the exercise effects need from the running tutor. */
 export interface ExerciseEffectContext {
   readonly terminal: Terminal
-  /** The exercise options from the command line. */
   readonly options: ExerciseOptions
   /** The directory that holds progress and settings, or null if nothing should be saved. */
   readonly configDir: string | null
@@ -37,7 +36,7 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // An untouched starter already opens with the task showing, so r would hide it.
+  // The `r` key toggles the task. With an untouched starter file the task is already shown, so `r` would hide it.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }
@@ -53,18 +52,22 @@ const openExercise = async (
   const openedMessage = (file: string, ...notices: readonly (string | null)[]): AppMessage => ({
     type: 'exercise-opened',
     assignment: { exercise, file, seed, runs },
-    isNamed: options.id === id && file === options.file,
+    hasExplicitPath: options.id === id && file === options.file,
     notice: sanitizeLine([changedTaskNotice(exercise, file), ...notices].filter(Boolean).join(' ')),
   })
-  if (options.file && [exercise, ...exercise.earlier].some(stage => stage.id === options.id))
+  if (options.file && [exercise, ...exercise.earlierProjectStages].some(projectStage => projectStage.id === options.id))
     return openedMessage(options.file)
   const chosen = pickedFolder ?? options.folder
-  const { folder, earlier, needsChoice } = resolveExerciseLocation(exercise, { chosen, configDir, interactive: true })
-  if (needsChoice && earlier !== null)
-    return { type: 'earlier-file-found', state: { id, title, earlier, fresh: solutionFile(exercise, folder) } }
+  const {
+    folder,
+    newerFileElsewhere: existingPath,
+    needsChoice,
+  } = resolveExerciseLocation(exercise, { chosen, configDir, interactive: true })
+  if (needsChoice && existingPath !== null)
+    return { type: 'earlier-file-found', state: { id, title, existingPath, freshPath: solutionFile(exercise, folder) } }
   const file = prepareWorkspace(exercise, folder)
   if (configDir !== null) await recordRecentExerciseFolders(configDir, [canonicalFolderPath(folder)])
-  return openedMessage(file, ignoredJsFileNotice(file), earlier && `You last worked on this in ${earlier}.`)
+  return openedMessage(file, ignoredJsFileNotice(file), existingPath && `You last worked on this in ${existingPath}.`)
 }
 
 /**
@@ -90,8 +93,8 @@ export const performExerciseEffect = async (
     const copy = resetToStarter(exercise, file)
     return notice(copy && `Your version is kept as ${copy}.`)
   }
-  const { text, plan } = effect
-  const { replays, codeError } = await runJudgeJob({ kind: 'replay', exercise, source: { file, text }, plan })
+  const { text, scenario } = effect
+  const { replays, codeError } = await runJudgeJob({ kind: 'replay', exercise, source: { file, text }, scenario })
   const [replay] = replays
   return replay === undefined ? notice(codeError?.text ?? null) : { type: 'exercise-replayed', text, replay }
 }

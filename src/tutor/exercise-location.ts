@@ -1,22 +1,27 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, isAbsolute, relative, resolve } from 'node:path'
 import type { Exercise } from '../course/exercises/exercise.ts'
-import { EXERCISE_FOLDER } from '../exercise/assignment.ts'
-import { canonicalFolderPath, findNewerWorkElsewhere, findWorkIn } from '../exercise/find-work.ts'
+import {
+  canonicalFolderPath,
+  findEditedSolution,
+  findNewerSolutionElsewhere,
+} from '../exercise/find-edited-solution.ts'
+import { EXERCISE_FOLDER } from '../exercise/judging-setup.ts'
 import { solutionFile } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
-/** The folder for an exercise's files, and any more recent work in another folder. */
+/** Where an exercise's files go, and whether the learner has newer work somewhere else. */
 export interface ExerciseLocation {
   readonly folder: string
   /**
    * The path of the learner's file for this exercise in another folder, if it was saved more recently than any work in
-   * `folder`. It is "earlier" in that it comes from an earlier session.
+   * `folder`.
    */
-  readonly earlier: string | null
+  readonly newerFileElsewhere: string | null
   /**
-   * Whether the learner should choose between `folder` and `earlier` before anything is written. They are asked only if
-   * `folder` has no work of theirs, and they have not already chosen it.
+   * Whether to ask the learner, before anything is written, if they want to start in `folder` or continue
+   * `newerFileElsewhere`. They are not asked if `folder` has work of theirs, or if they have already chosen that
+   * folder.
    */
   readonly needsChoice: boolean
 }
@@ -27,8 +32,8 @@ interface LocationOptions {
   /** The directory that holds progress and settings, or null if nothing should be saved. */
   readonly configDir: string | null
   /**
-   * Whether a learner is at the terminal. If not, nobody is asked to choose, and an enclosing `netsplit-exercises`
-   * folder is not used.
+   * Whether a learner is at the terminal. False for a script, which cannot be asked which folder to use, and expects
+   * the files below its current folder.
    */
   readonly interactive: boolean
 }
@@ -46,26 +51,28 @@ const shortPath = (path: string): string => {
 }
 
 /**
- * Decides in which folder an exercise opens, without writing anything. Unless one was `chosen`, it is
- * `netsplit-exercises` in the current folder or, if `interactive`, a folder of that name that the learner is already
- * inside.
+ * Decides in which folder an exercise opens, without writing anything. The first of these that applies is used:
+ *
+ * 1. the `chosen` folder
+ * 2. if `interactive`, a folder named `netsplit-exercises` that the learner is already inside
+ * 3. `netsplit-exercises` in the current folder
  */
 export const resolveExerciseLocation = (
   exercise: Exercise,
   { chosen, configDir, interactive }: LocationOptions,
 ): ExerciseLocation => {
-  if (chosen !== undefined) return { folder: chosen, earlier: null, needsChoice: false }
+  if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
   const enclosing = findEnclosingWorkspace(resolve())
-  // Scripts rely on the folder being below the current one.
+  // A script that runs netsplit expects the files below its current folder, so only a learner gets the enclosing one.
   const folder = interactive && enclosing !== null ? shortPath(enclosing) : EXERCISE_FOLDER
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
-  const earlier = findNewerWorkElsewhere(exercise, folder, [
+  const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [
     ...recentFolders,
     EXERCISE_FOLDER,
     ...(enclosing === null ? [] : [enclosing]),
   ])
-  if (earlier === null) return { folder, earlier, needsChoice: false }
+  if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }
   const hasChosenHere = recentFolders[0] === canonicalFolderPath(folder) && existsSync(solutionFile(exercise, folder))
-  const needsChoice = interactive && !hasChosenHere && findWorkIn(exercise, folder) === null
-  return { folder, earlier: shortPath(earlier), needsChoice }
+  const needsChoice = interactive && !hasChosenHere && findEditedSolution(exercise, folder) === null
+  return { folder, newerFileElsewhere: shortPath(newerFileElsewhere), needsChoice }
 }

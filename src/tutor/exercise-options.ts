@@ -4,7 +4,7 @@ export interface ExerciseOptions {
   readonly id?: string | undefined
   /** The value of `--dir`. */
   readonly folder?: string | undefined
-  /** A file to judge for `id`, instead of the one in the folder. */
+  /** A solution file to judge for the exercise `id`, instead of that exercise's usual file. */
   readonly file?: string | undefined
   /** The seed with which the solution is judged. The default is `DEFAULT_JUDGE_SEED`. */
   readonly seed?: number | undefined

@@ -3,11 +3,14 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import { mergeStalenessTrials, type StalenessTrials } from '../lab/staleness/trials.ts'
-import type { QuorumStore } from '../lab/staleness/wars.ts'
+import type { WarsModel } from '../lab/staleness/wars.ts'
 import { type LabRunResults, mergeRunResults, type SeedSweep } from '../lab/sweep/lab-runs.ts'
 import { createBatchRunner, type SweepTask } from '../lab/sweep/task.ts'
 
-/** The `count` consecutive runs or trials of a sweep that start at index `first`. */
+/**
+ * One worker's share of a sweep (the same simulation repeated many times): `count` repetitions, starting at index
+ * `first`.
+ */
 interface Batch {
   readonly first: number
   readonly count: number
@@ -35,12 +38,12 @@ export const defaultPoolOptions = (): WorkerPoolOptions => ({
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A task to run `count` times, in batches of `size`. `add` merges two results. */
+/** A task to run `count` times, in batches. */
 interface BatchedWork<Result> {
   readonly task: SweepTask
   readonly count: number
-  readonly size: number
-  readonly add: (a: Result, b: Result) => Result
+  readonly batchSize: number
+  readonly merge: (a: Result, b: Result) => Result
 }
 
 /**
@@ -48,18 +51,18 @@ interface BatchedWork<Result> {
  * `signal` aborts.
  */
 async function* runBatches<Result>(
-  { task, count, size, add }: BatchedWork<Result>,
+  { task, count, batchSize, merge }: BatchedWork<Result>,
   signal: AbortSignal,
   { threads, program }: WorkerPoolOptions,
 ): AsyncGenerator<Result> {
-  const batchCount = Math.ceil(count / size)
+  const batchCount = Math.ceil(count / batchSize)
   const results = new EventEmitter()
   let dispatched = 0
   const workers = Array.from({ length: Math.min(batchCount, threads) }, () => {
     const worker = new Worker(program, { argv: ['sweep'], workerData: task })
     const dispatchNext = (): void => {
-      const first = size * dispatched++
-      if (first < count) worker.postMessage({ first, count: Math.min(size, count - first) } satisfies Batch)
+      const first = batchSize * dispatched++
+      if (first < count) worker.postMessage({ first, count: Math.min(batchSize, count - first) } satisfies Batch)
     }
     worker.on('message', result => {
       dispatchNext()
@@ -74,7 +77,7 @@ async function* runBatches<Result>(
     let merged: Result | undefined
     let done = 0
     for await (const [result] of on(results, 'part', { signal })) {
-      merged = merged === undefined ? result : add(merged, result)
+      merged = merged === undefined ? result : merge(merged, result)
       yield merged as Result
       if (++done === batchCount || signal.aborted) return
     }
@@ -90,24 +93,28 @@ async function* runBatches<Result>(
  * cumulative result after each batch. The final result does not depend on the number of cores.
  */
 export const sweepTrials = (
-  store: QuorumStore,
+  model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
   signal: AbortSignal,
   pool = defaultPoolOptions(),
 ): AsyncGenerator<StalenessTrials> =>
-  runBatches({ task: { kind: 'trials', store, seed }, count, size: 100_000, add: mergeStalenessTrials }, signal, pool)
+  runBatches(
+    { task: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrials },
+    signal,
+    pool,
+  )
 
 /**
  * Runs a lab with `count` seeds on all cores, and yields the cumulative result after each batch. Ends early, without an
  * error, if `signal` aborts.
  */
 export const sweepRuns = (
-  { lab, choice, count }: SeedSweep,
+  { lab, inputs, count }: SeedSweep,
   signal: AbortSignal,
   pool = defaultPoolOptions(),
 ): AsyncGenerator<LabRunResults> =>
   runBatches(
-    { task: { kind: 'runs', lab: lab.definition, choice }, count, size: 5, add: mergeRunResults },
+    { task: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeRunResults },
     signal,
     pool,
   )

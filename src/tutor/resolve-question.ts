@@ -5,19 +5,20 @@ import { labOf } from '../course/loading/lab-runner.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { QuizItem } from '../course/quiz/quiz-item.ts'
 import type { QuestionSource } from '../course/quiz/quiz-topic.ts'
-import { correctedBeliefsIn } from '../course/review/beliefs.ts'
+import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
 import { currentPageOf, openPage } from '../tui/lesson/lesson-state.ts'
-import { toGradableItem } from '../tui/quiz/gradable-items.ts'
-import type { LoadedItem } from '../tui/quiz/topic-quiz.ts'
+import { resolveQuizItem } from '../tui/quiz/resolved-items.ts'
+import type { LoadedQuizItem } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
 /**
- * Prepares a quiz item. If it is a prediction (the kind `run`), it gets the lesson page that asks it, whose stage is
- * shown beside the question. If no page asks it, one is made up that shows the map and the story.
+ * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, so it needs a lesson
+ * page on which to show that run. It gets the page that asks the same prediction or, failing that, a made-up page with
+ * the map and the story.
  */
-const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedItem => {
+const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
   if (item.kind !== 'run') return item
   const { prediction } = item
   const lab = labOf(lesson.lab)
@@ -28,14 +29,15 @@ const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedItem => {
   }
   const pages = [...lesson.pages, page]
   const predictionPage = openPage({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
-  return { ...toGradableItem(lesson, lab, item), isCompact: true, predictionPage }
+  return { ...resolveQuizItem(lesson, lab, item), isCompact: true, predictionPage }
 }
 
 /**
- * Returns the quiz question that `source` refers to: an item or prediction of a lesson, an item of a track's own quiz
- * (`source.lesson` then names the track), or one generated from a new run. Throws if the lesson has no such item.
+ * Loads or generates the quiz item that `source` identifies. It may be a lesson's question or prediction, a question
+ * from a track's own quiz (`source.lesson` is then the track's id), or a question generated from a new run. Throws if
+ * the lesson has no such item.
  */
-export const resolveQuestion = (course: Course, source: QuestionSource): LoadedItem => {
+export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQuizItem => {
   if (source.kind === 'run') return generateQuizItem(source.generatedKind, source.seed)
   const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
   if (standalone) return standalone
@@ -49,17 +51,17 @@ export const resolveQuestion = (course: Course, source: QuestionSource): LoadedI
 }
 
 /**
- * Loads the look-back at the end of a track, which goes over the predictions and questions that the learner got wrong
- * at the first attempt. `next` is the lesson that follows it, if any.
+ * Loads the recap at the end of a track, which goes over the predictions and questions that the learner got wrong at
+ * the first attempt. `next` is the lesson to open after the recap, if any.
  */
-export const loadTrackLookBack = (
+export const loadTrackRecap = (
   course: Course,
   { track, progress, next }: Extract<AppEffect, { type: 'look-back' }>,
 ): AppMessage => {
-  const beliefs = track.lessons.flatMap(lesson =>
-    correctedBeliefsIn(course, lesson, progress, item =>
+  const mistakes = track.lessons.flatMap(lesson =>
+    firstAttemptMistakesIn(course, lesson, progress, item =>
       resolveQuestion(course, { kind: 'lesson', lesson: lesson.id, item }),
     ),
   )
-  return { type: 'looked-back', state: { track, beliefs, beliefIndex: 0, next } }
+  return { type: 'track-recap-ready', state: { track, mistakes, mistakeIndex: 0, next } }
 }

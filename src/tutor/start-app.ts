@@ -29,7 +29,7 @@ import type { WorkshopRole } from '../tui/workshop/workshop.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseOptions } from './exercise-options.ts'
 import { openTopicQuiz } from './open-topic-quiz.ts'
-import { loadTrackLookBack, resolveQuestion } from './resolve-question.ts'
+import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
 
 /**
  * The screen on which the app opens. A lab is passed already loaded, because only the CLI layer can read run codes and
@@ -46,7 +46,8 @@ export type AppStart = {
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
   | ({ readonly kind: 'exercise' } & ExerciseOptions)
   /**
-   * `id` is the incident's number in the numbered series that is called the game day, or the date of a daily incident.
+   * `id` is either the date of a daily incident, or an incident's number in the fixed series that the screen calls
+   * "game day".
    */
   | { readonly kind: 'incident'; readonly id: string }
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
@@ -99,9 +100,9 @@ export const startApp = async (
   const [model, effects] = openStartScreen(withWorkshopRole(home, start.role ?? 'alone'), start)
   terminal.onClose(() => void flushProgress(store))
   const copy: AppPorts['copy'] = async text => (await import('./clipboard.ts')).copyToClipboard(text, terminal)
-  const share: AppPorts['share'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
+  const exportRun: AppPorts['exportRun'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
   const send = (message: AppMessage): void => app.send(message)
-  const { answer: perform, replace } = createCourseLoader(course, {
+  const { perform, replace } = createCourseEffectHandler(course, {
     terminal,
     options: exerciseOptions,
     configDir: isFresh ? null : directory,
@@ -110,11 +111,11 @@ export const startApp = async (
   const app = runApp(terminal, model, [...effects, ...rescheduleReview(model)], {
     ...(isFresh ? memoryPorts() : storePorts(openStore, directory)),
     copy,
-    share,
+    exportRun,
     perform,
     sweep,
     judge,
-    findNearest,
+    searchForFinding,
   })
   // If the changed files cannot be loaded, the app shows the error and keeps the course that it has.
   watchCourse?.(reloaded =>
@@ -126,8 +127,8 @@ export const startApp = async (
 }
 
 /**
- * This port (a function through which the app reaches the outside world) and the next two import their modules on first
- * use.
+ * The ports `sweep`, `judge` and `searchForFinding` import their modules on first use, so that they do not delay the
+ * first frame.
  */
 const sweep: AppPorts['sweep'] = async function* (...args) {
   const { sweepRuns } = await import('./parallel-sweep.ts')
@@ -136,17 +137,18 @@ const sweep: AppPorts['sweep'] = async function* (...args) {
 
 const judge: AppPorts['judge'] = async (...args) => (await import('../exercise/judge-on-save.ts')).judgeOnSave(...args)
 
-const findNearest: AppPorts['findNearest'] = async function* (...args) {
-  const { findNearestRun } = await import('./nearest-run.ts')
-  yield* findNearestRun(...args)
+const searchForFinding: AppPorts['searchForFinding'] = async function* (...args) {
+  const { findRunWithFinding } = await import('./find-run-with-finding.ts')
+  yield* findRunWithFinding(...args)
 }
 
 /** Retries any writes that failed earlier, and warns the learner on stderr if progress is still not saved. */
 const flushProgress = async (store: ProgressStore | undefined): Promise<void> => {
-  const status = await store?.finish()
+  const status = await store?.flush()
   if (status === undefined || status.saved) return
   process.stderr.write(`netsplit: ${status.message}\n`)
-  // Node stays alive while a write to an unresponsive disk is pending, so the latest progress may still be saved.
+  // The timer is unreferenced, so it fires only if a pending write to an unresponsive disk keeps Node alive. That write
+  // may still save the latest progress.
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
@@ -193,8 +195,8 @@ const storePorts = (
       return { progress: store.progress, notice: newNotice }
     },
     saveSettings: async settings => {
-      // conf writes synchronously and would freeze the screen, so an empty write to the journal first checks that the
-      // disk responds.
+      // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
+      // hung. An empty write to the progress journal first checks that the disk responds.
       const store = await openStore()
       if (!(await store.add([])).saved) return
       const problem = await saveSettings(directory, settings)
@@ -204,7 +206,10 @@ const storePorts = (
   }
 }
 
-/** Ports that keep progress in memory only, until the program ends. */
+/**
+ * The app's functions for saving, under `--fresh`: progress is kept in memory until the program ends, and settings are
+ * not saved.
+ */
 const memoryPorts = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
   const events: StoredEvent[] = []
   return {
@@ -223,19 +228,20 @@ const labEntries = ({ labs }: Course): readonly SandboxLabEntry[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
- * Creates `answer`, the port that loads parts of the course and performs the exercise effects, and `replace`, which
- * switches to a reloaded course and returns the message that tells the app.
+ * Creates the two functions that share the current course. `perform` carries out the app's effects that need the
+ * course, such as opening a lesson or an exercise. `replace` switches to a reloaded course, and returns the message
+ * that tells the app.
  */
-const createCourseLoader = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
+const createCourseEffectHandler = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse
-  /** The ids of the lessons that the app has opened, which are sent again when the course changes. */
-  const opened = new Set<string>()
-  const answer: AppPorts['perform'] = async effect => {
+  /** When the course is reloaded, the app gets the new version of each of these lessons. */
+  const openedLessonIds = new Set<string>()
+  const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {
       case 'open-lesson': {
-        const { id, shows = true, page, route } = effect
-        opened.add(id)
-        return { type: 'lesson-opened', ...lessonWithLab(course, id), shows, page, route }
+        const { id, shouldShow: shouldOpen = true, page, route } = effect
+        openedLessonIds.add(id)
+        return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldOpen, page, route }
       }
       case 'open-gallery-run':
         return { type: 'gallery-run-opened', entry: effect.entry, ...galleryRun(course, effect.entry) }
@@ -244,17 +250,17 @@ const createCourseLoader = (initialCourse: Course, exerciseContext: ExerciseEffe
         return { type: 'lab-opened', lab, run: { seed: lab.seed } }
       }
       case 'load-question':
-        return { type: 'question-posed', source: effect.source, item: resolveQuestion(course, effect.source) }
+        return { type: 'question-loaded', source: effect.source, item: resolveQuestion(course, effect.source) }
       case 'schedule-review': {
         const { reviewScheduleOf } = await import('../course/review/schedule.ts')
         return {
           type: 'review-scheduled',
           schedule: reviewScheduleOf(course.index, effect.progress),
-          starts: effect.starts,
+          startsReview: effect.starts,
         }
       }
       case 'look-back':
-        return loadTrackLookBack(course, effect)
+        return loadTrackRecap(course, effect)
       case 'open-atlas':
         return { type: 'atlas-opened', atlas: course.atlas() }
       case 'open-glossary':
@@ -266,11 +272,11 @@ const createCourseLoader = (initialCourse: Course, exerciseContext: ExerciseEffe
     }
   }
   const replace = (next: Course): AppMessage => {
-    const lessons = allLessons(next.index).flatMap(({ id }) => (opened.has(id) ? lessonWithLab(next, id) : []))
+    const lessons = allLessons(next.index).flatMap(({ id }) => (openedLessonIds.has(id) ? lessonWithLab(next, id) : []))
     course = next
     return { type: 'course-changed', course: next.index, labs: labEntries(next), lessons }
   }
-  return { answer, replace }
+  return { perform, replace }
 }
 
 const lessonWithLab = (course: Course, id: string): { readonly lesson: Lesson; readonly lab: Lab } => {

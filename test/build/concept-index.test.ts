@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { conceptIndex } from '../../build/docs/concept-index.ts'
-import { readYaml } from '../../src/course/loading/yaml-file.ts'
+import { parseYamlFile } from '../../src/course/loading/yaml-file.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
-const indexOf = (text: string) => conceptIndex(readYaml('docs/concepts.yaml', text), bundledCourse)
+const indexOf = (text: string) => conceptIndex(parseYamlFile('docs/concepts.yaml', text), bundledCourse)
 
 it('every page that the index of concepts names exists', () => {
   expect(indexOf(readFileSync('docs/concepts.yaml', 'utf8'))).toContainEqual({

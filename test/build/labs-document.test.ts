@@ -8,14 +8,14 @@ import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
 import {
   CONDITION_SYNTAX,
   NODE_CONDITION_SYNTAX,
-  OPERATION_STATUS_EXAMPLES,
+  OPERATION_STATUS_SYNTAX,
 } from '../../src/lab/language/condition-table.ts'
 import { parseCondition } from '../../src/lab/language/condition-text.ts'
 import { MEASURES, parseMeasure } from '../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { reservedKeys } from '../../src/tui/keymap.ts'
-import { findCrowdedPages } from '../../src/tui/lesson/crowded-pages.tsx'
+import { findPageProblems } from '../../src/tui/lesson/page-problems.tsx'
 
 const text = readFileSync('docs/labs.md', 'utf8')
 const blocks = [...text.matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(([, , file = '', content = '']) => ({
@@ -36,7 +36,7 @@ test('the lab of the document can be played, and becomes a lesson in which every
     lesson: fileNamed('lesson.md'),
     quiz: fileNamed('quiz.yaml'),
   }
-  const rules = { reserved: reservedKeys, crowded: findCrowdedPages }
+  const rules = { reservedKeys, findOverflowingPages: findPageProblems }
   const { lesson, errors } = checkLesson(files, createLabRunner(), rules)
   expect(errors).toEqual([])
   expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
@@ -83,12 +83,12 @@ const textsOf = (rows: readonly { readonly examples: object }[]): readonly strin
 test.each(textsOf(Object.values(COMMAND_SYNTAX)))('the command %s does something', example => {
   const first = before[/^\w+/.exec(example)?.[0] ?? ''] ?? ''
   const run = runLab(lab, { commands: parseScript(`${first} ${example}`, lab.names) })
-  expect(run.log.at(-1)).toMatchObject({ state: 'done', why: null })
+  expect(run.commandLog.at(-1)).toMatchObject({ state: 'done', why: null })
 })
 
 test.each([
   ...textsOf([...Object.values(CONDITION_SYNTAX), ...Object.values(NODE_CONDITION_SYNTAX)]),
-  ...Object.values(OPERATION_STATUS_EXAMPLES).flatMap(examples => Object.keys(examples)),
+  ...Object.values(OPERATION_STATUS_SYNTAX).flatMap(examples => Object.keys(examples)),
 ])('%s is a condition', example => {
   expect(() => parseCondition(example, lab.names)).not.toThrow()
 })

@@ -1,8 +1,8 @@
-import type { ModelStep, ObjectModel } from '../../src/check/model.ts'
+import type { ObjectModel, StateTransition } from '../../src/check/model.ts'
 import type { History } from '../../src/kernel/operation.ts'
 
 interface Placeable {
-  readonly step: ModelStep
+  readonly step: StateTransition
   readonly from: number
   readonly runUntil: number
   readonly must: boolean
@@ -13,7 +13,7 @@ interface Placeable {
  */
 export const linearizableByDefinition = (history: History, model: ObjectModel, start: string): boolean => {
   const all: Placeable[] = history.flatMap(op => {
-    const step = model.step(op)
+    const step = model.transitionOf(op)
     if (step === undefined) return []
     const must = op.outcome !== 'unknown'
     return [{ step, from: op.invokedUs, runUntil: must ? (op.returnedUs as number) : Number.POSITIVE_INFINITY, must }]
@@ -42,7 +42,7 @@ export const linearizableByDefinition = (history: History, model: ObjectModel, s
  */
 export const sequentialByDefinition = (history: History, model: ObjectModel, start: string): boolean => {
   const all = history.flatMap((op, at) => {
-    const step = model.step(op)
+    const step = model.transitionOf(op)
     return step === undefined ? [] : [{ op, at, step, must: op.outcome !== 'unknown' }]
   })
   const place = (state: string, left: typeof all): boolean => {

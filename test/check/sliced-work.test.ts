@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkCausal, checkCausalInSlices } from '../../src/check/causal.ts'
 import { checkLinearizable, checkLinearizableInSlices } from '../../src/check/linearizable.ts'
-import { type ModelName, objectModels, withoutAnswer } from '../../src/check/model.ts'
+import { type ModelName, objectModels, withoutResponse } from '../../src/check/model.ts'
 import { checkSequential, checkSequentialInSlices } from '../../src/check/sequential.ts'
 import { runToCompletion, type SlicedWork } from '../../src/check/sliced-work.ts'
 import type { Verdict } from '../../src/check/verdict.ts'
@@ -30,7 +30,7 @@ describe('slices of any size lead to the same verdict', () => {
       const model = objectModels[name]
       fc.assert(
         fc.property(randomHistory(name, 4, 4), slice, (history, size) => {
-          const work = checkLinearizableInSlices(history, model, { slice: size })
+          const work = checkLinearizableInSlices(history, model, { yieldEvery: size })
           expect(told(runToCompletion(work))).toEqual(told(checkLinearizable(history, model)))
         }),
         { numRuns: 300, seed: 300 + at },
@@ -41,7 +41,7 @@ describe('slices of any size lead to the same verdict', () => {
   test('on sequential consistency', () => {
     fc.assert(
       fc.property(randomHistory('register', 3, 4, 1), slice, (history, size) => {
-        const work = checkSequentialInSlices(history, objectModels.register, { slice: size })
+        const work = checkSequentialInSlices(history, objectModels.register, { yieldEvery: size })
         expect(told(runToCompletion(work))).toEqual(told(checkSequential(history, objectModels.register)))
       }),
       { numRuns: 300, seed: 310 },
@@ -56,7 +56,7 @@ describe('whoever is stopped early', () => {
       .map(([x, y]): History => [...x, ...y.map(one => ({ ...one, id: `y-${one.id}` as typeof one.id, key: 'y' }))])
     fc.assert(
       fc.property(several, history => {
-        const verdicts = course(checkLinearizableInSlices(history, objectModels.register, { slice: 1 }))
+        const verdicts = course(checkLinearizableInSlices(history, objectModels.register, { yieldEvery: 1 }))
         const final = verdicts.at(-1) as Verdict
         for (const verdict of verdicts) {
           if (verdict.answer !== 'unknown') {
@@ -78,7 +78,7 @@ describe('whoever is stopped early', () => {
           for (const { key, untilUs } of undecided) {
             const until = untilUs ?? -1
             const begun = history.filter(one => one.key === key && one.invokedUs <= until)
-            const explained = begun.map(one => ((one.returnedUs ?? 0) > until ? withoutAnswer(one) : one))
+            const explained = begun.map(one => ((one.returnedUs ?? 0) > until ? withoutResponse(one) : one))
             expect(checkLinearizable(explained, objectModels.register).answer).toBe('holds')
           }
         }
@@ -90,7 +90,7 @@ describe('whoever is stopped early', () => {
   test('has proved a violation before its evidence is complete', () => {
     const noise = Array.from({ length: 30 }, (_, at) => op(`n${at % 3}`, 'write', at % 5, [at * 10, at * 10 + 25]))
     const history = [...noise, op('a', 'cas', { from: 1, to: 9 }, [400, 410]), op('b', 'read', 3, [420, 430])]
-    const verdicts = course(checkLinearizableInSlices(history, objectModels.register, { slice: 1 }))
+    const verdicts = course(checkLinearizableInSlices(history, objectModels.register, { yieldEvery: 1 }))
     const first = verdicts.find(verdict => verdict.answer === 'violated')
     expect(first).toMatchObject({ evidence: { explanation: expect.stringContaining('time is up') } })
     expect(verdicts.at(-1)).toMatchObject({ evidence: { clash: expect.arrayContaining(['a#400']) } })
@@ -111,7 +111,7 @@ describe('whoever is stopped early', () => {
 test('a search that fills its memory says so', () => {
   const adds = Array.from({ length: 40 }, (_, at) => op(`c${at}`, 'add', 2 ** (at % 30) + at, [at, 1000 + at]))
   const history = [...adds, op('r', 'read', 123_456_789, [500, 600])]
-  expect(checkLinearizable(history, objectModels.counter, { bytes: 2 ** 20 })).toMatchObject({
+  expect(checkLinearizable(history, objectModels.counter, { maxBytes: 2 ** 20 })).toMatchObject({
     answer: 'unknown',
     why: expect.stringContaining('memory limit of 1 MB'),
   })

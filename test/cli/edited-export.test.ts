@@ -18,12 +18,12 @@ it.each([
   '2026-01-01T14:30:00.000+05:30',
   '2026-01-01T04:00:00.000-0500',
 ])('an export with the time %s is read as the same instant', async at => {
-  expect(parseProgressFile(JSON.stringify({ ...event, at })).lines).toEqual([event])
+  expect(parseProgressFile(JSON.stringify({ ...event, at })).records).toEqual([event])
   expect(await report({ ...event, at })).toEqual(await report(event))
 })
 
 it.each(['2026-01-01T09:00:00.000', '2026-13-01T09:00:00Z'])('the time %s is not guessed at', at => {
-  expect(parseProgressFile(JSON.stringify({ ...event, at })).lines).toEqual([{ ...event, at }])
+  expect(parseProgressFile(JSON.stringify({ ...event, at })).records).toEqual([{ ...event, at }])
 })
 
 it.each([{ kind: 'Lesson-Finished' }, { v: '1' }, { v: 2 }])('an event with %j is reported', async change => {

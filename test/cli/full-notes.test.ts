@@ -46,10 +46,10 @@ describe.each(['start/one-click', 'challenges/debugging'])('the full notes of %s
       if (item.kind === 'estimate') return { ...item, answer: -1, why: 'changed', low: 'changed', high: 'changed' }
       return { ...item, options: item.options.map(one => ({ ...one, right: !one.right, why: 'changed' })) }
     })
-    const { tips, why, say } = labOf(lesson.puzzle!).puzzle!
+    const { tips, why, description } = labOf(lesson.puzzle!).puzzle!
     expect(notesOf({ ...lesson, quiz } as Lesson)).toBe(notes)
     for (const item of lesson.quiz) if (item.kind !== 'run') expect(notes).toContain(printed(item.stem))
-    expect(notes).toContain(printed(say))
+    expect(notes).toContain(printed(description))
     for (const secret of [...tips, why!.works, why!.tempting]) expect(notes).not.toContain(printed(secret))
   })
 })
@@ -81,9 +81,14 @@ test('a solution that begins at time 0 reaches its goal', () => {
   const lesson = builtCourse.lesson('fallacies/latency')
   const lab = labOf(lesson.lab)
   const goal = lab.goals.find(({ id }) => id === 'one-fetch')!
-  const { running, steps } = runGoalSolution(goal, findPage(lesson, 'request-coalescing')!, lab, createRunningLab(lab))
+  const { running, actionPhrases } = runGoalSolution(
+    goal,
+    findPage(lesson, 'request-coalescing')!,
+    lab,
+    createRunningLab(lab),
+  )
   expect(isGoalReached(goal, running.session)).toBe(true)
-  expect(steps).toContain('press b (Alice loads) and d (Dave loads) at 0.00 s')
+  expect(actionPhrases).toContain('press b (Alice loads) and d (Dave loads) at 0.00 s')
 })
 
 test('the outcome of a prediction follows its options', () => {

@@ -155,17 +155,20 @@ it('--from and @ count the lessons of the plan', async () => {
 const ninety = role => participant(resolveChosenCourse(NINETY, bundledCourse), role)
 const endOfLatency = trial => trial.openPage('fallacies/latency', 'buy-a-faster-line').press('1 V 1 space').play()
 
-it.each(['participant', 'leader', 'alone'])('enter leads into the exercise, and from our solution on (%s)', role => {
-  const trial = endOfLatency(ninety(role))
-  expect(trial.text).toMatch(/enter (next: )?the exercise/)
-  expect(trial.press('enter').place).toBe('n-plus-one')
-  const { assignment } = trial.screen.state
-  const verdict = { status: 'passed', runs: 1, broken: {}, slip: null, replays: [] }
-  trial.send({ type: 'exercise-judged', assignment, attempt: { version: 1, text: '', isStarter: false, verdict } })
-  trial.press(`enter${' down'.repeat(60)}`)
-  expect(trial.text).toContain('enter next lesson')
-  expect(trial.press('enter').place).toBe('fallacies/bandwidth')
-})
+it.each(['participant', 'instructor', 'alone'])(
+  'enter leads into the exercise, and from our solution on (%s)',
+  role => {
+    const trial = endOfLatency(ninety(role))
+    expect(trial.text).toMatch(/enter (next: )?the exercise/)
+    expect(trial.press('enter').place).toBe('n-plus-one')
+    const { assignment } = trial.screen.state
+    const verdict = { status: 'passed', runs: 1, broken: {}, slip: null, replays: [] }
+    trial.send({ type: 'exercise-judged', assignment, attempt: { version: 1, text: '', isStarter: false, verdict } })
+    trial.press(`enter${' down'.repeat(60)}`)
+    expect(trial.text).toContain('enter next lesson')
+    expect(trial.press('enter').place).toBe('fallacies/bandwidth')
+  },
+)
 
 it('> moves on from an exercise that is not solved', () => {
   const trial = ninety().press('@ e 1 enter')

@@ -67,7 +67,7 @@ export const report: RunReport = {
   nowUs: 10_000_000,
   trace: [],
   story: [
-    { atUs: 500_000, index: 7, kind: 'you', text: 'You cut \u001b[2Jn1 | n2', arrows: [], cuts: new Set() },
+    { atUs: 500_000, index: 7, kind: 'action', text: 'You cut \u001b[2Jn1 | n2', arrows: [], cuts: new Set() },
     { atUs: 1_431_500, index: 42, kind: 'finding', text: 'Bob reads an old value', arrows: [], cuts: new Set() },
   ],
   history: [

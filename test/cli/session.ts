@@ -1,4 +1,4 @@
-import type { CliProgram } from '../../src/cli/context.ts'
+import type { CliDependencies } from '../../src/cli/context.ts'
 import type { Io } from '../../src/cli/io.ts'
 import { runCli } from '../../src/cli/run-cli.ts'
 import type { AppStart } from '../../src/tutor/start-app.ts'
@@ -12,7 +12,7 @@ export interface Setup {
   readonly unicode?: boolean
   readonly stdin?: Buffer
   readonly answer?: boolean
-  readonly openTutor?: CliProgram['openTutor']
+  readonly openTutor?: CliDependencies['openTutor']
   /** Stands still where nothing else is said. */
   readonly now?: Io['now']
   readonly onStderr?: (text: string) => void
@@ -55,7 +55,7 @@ export const netsplit = async (argv: readonly string[], setup: Setup = {}): Prom
     interactive: isTerminal && !setup.dumb,
     unicode: setup.unicode ?? true,
   }
-  const program: CliProgram = {
+  const program: CliDependencies = {
     version: '1.2.3',
     openTutor: setup.openTutor ?? (async (_course, _capabilities, start) => void opened.push(start)),
   }

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../src/cli/commands/learn.ts'
-import { describeAttempt, describeMistakes } from '../../src/cli/commands/teach/describe-attempt.ts'
+import { describeHowToReproduce, describeMistakes } from '../../src/cli/commands/teach/describe-attempt.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
@@ -77,14 +77,14 @@ describe('teach', () => {
     for (const text of [
       exercise.task,
       ...Object.values(exercise.rules),
-      puzzle.say,
-      ...puzzle.steps.map(({ say }) => say),
+      puzzle.description,
+      ...puzzle.steps.map(({ description }) => description),
     ])
       expect(handout).toContain(unwrapped(text))
     for (const text of [
       ...exercise.tips,
       ...puzzle.tips,
-      incidentOf('1').cause.say,
+      incidentOf('1').cause.label,
       ...mainPath(lesson.pages).map(({ id }) => `[${id}]`),
     ]) {
       expect(notes).toContain(text)
@@ -100,7 +100,7 @@ describe('teach', () => {
         const goals = lab.puzzle ? [lab.puzzle] : lab.goals.filter(({ id }) => page.task.goals?.includes(id))
         return goals.flatMap(goal =>
           describeMistakes(lab, page, goal).map(text =>
-            [text, `${describeAttempt(lab, page, goal.solution)}. `].map(untimed),
+            [text, `${describeHowToReproduce(lab, page, goal.solution)}. `].map(untimed),
           ),
         )
       }),
@@ -139,11 +139,11 @@ describe('class report', () => {
 
   it('shows puzzles and incidents', async () => {
     const incident = incidentOf('2')
-    const solved = (tips, ...attempts) => ({
+    const solved = (tipsShown, ...guessedCauses) => ({
       kind: 'incident-solved',
       lesson: 'incidents',
       incident: '2',
-      result: formatIncidentResult({ outage: { incident }, seenEvidence: [], tips, attempts }),
+      result: formatIncidentResult({ outage: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
     })
     const opened = { kind: 'position', lesson: lesson.id, page: mainPath(lesson.pages).at(-1).id }
     const files = [

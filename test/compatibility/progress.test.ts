@@ -50,7 +50,7 @@ describe.each([
 
   it('is understood, and its mistakes come back in the review', () => {
     const progress = foldProgress(events)
-    expect(progress.notUnderstood).toBe(0)
+    expect(progress.unsupportedEventCount).toBe(0)
     expect(reviewScheduleOf(builtCourse.index, progress).length).toBeGreaterThanOrEqual(inReview)
   })
 
@@ -73,7 +73,7 @@ describe.each(samplesOf('achievements'))('%s of %s', (file, release, before) => 
   it('keeps its finished lessons, goals, answers, puzzles and exercises', () => {
     const mapsAsObjects = (_, value) => (value instanceof Map ? Object.fromEntries(value) : value)
     const progress = JSON.parse(JSON.stringify(foldProgress(linesOf(text)), mapsAsObjects))
-    expect(progress).toMatchObject({ ...before, notUnderstood: 0 })
+    expect(progress).toMatchObject({ ...before, unsupportedEventCount: 0 })
   })
 
   it('is exported whole', () => {

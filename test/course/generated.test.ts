@@ -75,9 +75,9 @@ describe('the answers', () => {
   it('of who accepts agree with counting, over many clusters', () => {
     for (const seed of seeds(150)) {
       const situation = generatePartitionScenario(seed)
-      const { side, nodes, store } = situation
+      const { coordinatorSide, nodes, scheme } = situation
       const got = runPartitionScenario(situation, seed).history[0]?.outcome === 'ok'
-      expect({ seed, ok: got }).toEqual({ seed, ok: store.canAcceptWrite(side, nodes.length) })
+      expect({ seed, ok: got }).toEqual({ seed, ok: scheme.canAcceptWrite(coordinatorSide, nodes.length) })
     }
   })
 

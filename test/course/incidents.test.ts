@@ -4,7 +4,11 @@ import { INCIDENT_CAUSES } from '../../src/course/incidents/causes.ts'
 import { describeLastingDamage } from '../../src/course/incidents/debrief.ts'
 import { EVIDENCE_SOURCES } from '../../src/course/incidents/evidence.ts'
 import { type Incident, incidentOf } from '../../src/course/incidents/incident.ts'
-import { applyRemedy, hasRecovered, startOutage } from '../../src/course/incidents/outage.ts'
+import {
+  applyOrUndoRemedy,
+  hasRecovered,
+  startIncidentSimulation,
+} from '../../src/course/incidents/incident-simulation.ts'
 import type { RemedyName } from '../../src/course/incidents/shop.ts'
 import { netsplit } from '../cli/session.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -34,8 +38,8 @@ const DAMAGE: { readonly [cause: string]: RegExp } = {
 }
 
 describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))('incident $id', incident => {
-  const { cause, db, faultStartMs } = incident
-  const outage = startOutage(incident)
+  const { cause, affectedDb, faultStartMs } = incident
+  const outage = startIncidentSimulation(incident)
 
   it('hurts customers only once its cause has begun', () => {
     expect(outage.requests.filter(({ atMs, symptoms }) => atMs < faultStartMs && symptoms.length > 0)).toEqual([])
@@ -45,28 +49,28 @@ describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))(
   // The leader's sheet, below, tries every remedy on incident 3.
   if (incident.id !== '3')
     it('goes on after a wrong remedy, and ends after the right one', () => {
-      const wrong = applyRemedy(outage, CLUES[cause.say]?.[1] ?? cause.remedy, db)
+      const wrong = applyOrUndoRemedy(outage, CLUES[cause.label]?.[1] ?? cause.remedy, affectedDb)
       expect(hasRecovered(wrong)).toBe(false)
-      const right = applyRemedy(wrong, cause.remedy, db)
+      const right = applyOrUndoRemedy(wrong, cause.remedy, affectedDb)
       // Remedies add up, and keys are of no use until the retries are back on.
       const needsRetries = cause.remedy === 'keys'
       expect(hasRecovered(right)).toBe(!needsRetries)
-      if (needsRetries) expect(hasRecovered(applyRemedy(right, 'once', db))).toBe(true)
+      if (needsRetries) expect(hasRecovered(applyOrUndoRemedy(right, 'once', affectedDb))).toBe(true)
     })
 
   it('has evidence that fits no other cause, names none, and has room on the stage', () => {
-    const rows = EVIDENCE_SOURCES.map(({ of }) => of(outage, 0)).flatMap(one => [
+    const rows = EVIDENCE_SOURCES.map(({ build }) => build(outage, 0)).flatMap(one => [
       one.title,
       ...one.rows.map(row => row.text),
     ])
     const text = rows.join('\n')
-    expect(Object.keys(CLUES).filter(say => CLUES[say]?.[0].test(text))).toEqual([cause.say])
+    expect(Object.keys(CLUES).filter(say => CLUES[say]?.[0].test(text))).toEqual([cause.label])
     expect(text).not.toMatch(/crash|\bcut\b|partition|clock|lost|omi[st]|pause|address|overload|route/i)
     expect(rows.filter(row => row.length > 46)).toEqual([])
   })
 
   it('counts the damage that is left', () => {
-    expect(describeLastingDamage(outage)).toMatch(DAMAGE[cause.say] ?? /try again|Nothing|seemed to fail/)
+    expect(describeLastingDamage(outage)).toMatch(DAMAGE[cause.label] ?? /try again|Nothing|seemed to fail/)
   })
 
   it('points to a lesson of the course', () => {
@@ -87,21 +91,26 @@ describe('the incident of the day', () => {
     expect(
       repeats(
         31,
-        ({ cause, db, paymentIntervalMs }) => `${cause.say} ${cause.do.includes('$db') ? db : paymentIntervalMs}`,
+        ({ cause, affectedDb, paymentIntervalMs }) =>
+          `${cause.label} ${cause.faultScript.includes('$db') ? affectedDb : paymentIntervalMs}`,
       ),
     ).toEqual([])
   })
 
   it('has another cause than on the five days before', () => {
-    expect(repeats(5, ({ cause }) => cause.say)).toEqual([])
+    expect(repeats(5, ({ cause }) => cause.label)).toEqual([])
   })
 
   it('has no false lead on the db that is struck', () => {
-    expect(days.filter(({ db, falseLeads }) => falseLeads.some(({ say }) => say.includes(db)))).toEqual([])
+    expect(
+      days.filter(({ affectedDb, falseLeads }) =>
+        falseLeads.some(({ description }) => description.includes(affectedDb)),
+      ),
+    ).toEqual([])
   })
 
   it('is the same for everybody', () => {
-    const run = () => startOutage(incidentOf('2027-01-31')).requests
+    const run = () => startIncidentSimulation(incidentOf('2027-01-31')).requests
     expect(run()).toEqual(run())
   })
 })

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { listLessonChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { listCheckableParts } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
+import { labViewNames } from '../../src/course/lesson/lab-view.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { blockTexts } from '../../src/course/lesson/prose.ts'
 import { takesWholeWidth } from '../../src/course/lesson/takeaway.ts'
-import { chosenViewNames } from '../../src/course/lesson/view-choice.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
@@ -40,14 +40,14 @@ const missing = ({ track, lab, quiz, pages, puzzle }: Lesson): readonly string[]
   ]
 }
 
-it.each(listLessonChecks('lessons'))('$name is complete, and its runs prove it', part => {
+it.each(listCheckableParts('lessons'))('$name is complete, and its runs prove it', part => {
   const { lesson, errors, warnings } = part.check()
   expect([...errors, ...warnings].map(({ message }) => message)).toEqual([])
   expect(lesson === null ? [] : missing(lesson)).toEqual([])
 })
 
 it('the lesson that others begin with is proved by its runs, too', () => {
-  const checks = listLessonChecks('lessons/template', bundledCourse).map(part => part.check())
+  const checks = listCheckableParts('lessons/template', bundledCourse).map(part => part.check())
   expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [], warnings: [] }])
 })
 
@@ -73,7 +73,7 @@ describe('the course', () => {
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
     const drawn = lessons.filter(({ pages, lab }) =>
       mainPath(pages).some(({ views }) =>
-        chosenViewNames(views, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
+        labViewNames(views, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
       ),
     )
     expect(drawn.length).toBeGreaterThanOrEqual(35)

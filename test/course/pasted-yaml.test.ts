@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { readYaml, validateYaml } from '../../src/course/loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../../src/course/loading/yaml-file.ts'
 
 test('no-break spaces count as spaces in the syntax, and stay in the text', () => {
   const text = 'items:\n__-_say:_5_ms\n____id:_a\n'.replaceAll('_', '\u00a0')
-  expect(readYaml('quiz.yaml', text).value).toEqual({ items: [{ say: '5\u00a0ms', id: 'a' }] })
+  expect(parseYamlFile('quiz.yaml', text).value).toEqual({ items: [{ say: '5\u00a0ms', id: 'a' }] })
 })
 
 test.each([
   ['```yaml\ntitle: Monday\n```\n', 'remove the lines with ```'],
   ['# nothing yet\n', 'is empty'],
 ])('the refusal of %j names the cause', (text, cause) => {
-  expect(() => validateYaml(readYaml('quiz.yaml', text), z.object({}))).toThrow(cause)
+  expect(() => validateYaml(parseYamlFile('quiz.yaml', text), z.object({}))).toThrow(cause)
 })
 
 test.each([
@@ -19,5 +19,5 @@ test.each([
   ['minutes:\n', '1:1: minutes has no value; give it a number'],
   ['stops:\n\t- one\n', '2:1: YAML does not allow tabs as indentation; indent with spaces'],
 ])('the refusal of %j has the place and the remedy', (text, sentence) => {
-  expect(() => validateYaml(readYaml('route.yaml', text), z.object({ minutes: z.number() }))).toThrow(sentence)
+  expect(() => validateYaml(parseYamlFile('route.yaml', text), z.object({ minutes: z.number() }))).toThrow(sentence)
 })

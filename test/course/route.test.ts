@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { listLessonChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { listCheckableParts } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { minutesForWholeCourse, planWorkshop } from '../../src/course/workshop/plan.ts'
+import { planWorkshop, workshopMinutesForWholeCourse } from '../../src/course/workshop/plan.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { readCourse } from '../support/read-course.ts'
 import { editedCourse } from '../tui/lesson/edited-course.ts'
@@ -26,7 +26,7 @@ const troubles = (change: object, name = 'short'): string => {
   }
   mkdirSync(join(folder, 'routes'))
   writeFileSync(join(folder, 'routes', `${name}.yaml`), JSON.stringify(route, null, 2))
-  const part = listLessonChecks(folder).find(one => one.name === `routes/${name}`)
+  const part = listCheckableParts(folder).find(one => one.name === `routes/${name}`)
   return part!
     .check()
     .errors.map(({ message }) => message)
@@ -71,7 +71,7 @@ it('an excerpt brings the answer to a prediction, and puts a scene above the wor
 
 it.each(bundledCourse.index.routes)('a workshop on the route $id has all of its stops and nothing else', route => {
   const course = resolveChosenCourse(route.id, bundledCourse)
-  const { slots, leftOut } = planWorkshop(course, bundledCourse.index, minutesForWholeCourse(course, []), [])
+  const { slots, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesForWholeCourse(course, []), [])
   expect(leftOut).toEqual([])
   const taught = slots.flatMap(slot => (slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind))
   expect(taught).toEqual(route.stops.map(({ lesson }) => lesson))

@@ -31,7 +31,7 @@ interface Played {
 const play = (lab: Lab, script: string, played: Played = {}): RunView => {
   const { knobs = {}, seed = lab.seed, untilMs = 10_000, unjudged = false } = played
   const choice = { seed, settings: knobs, commands: parseScript(script, lab.names), untilUs: untilMs * 1000 }
-  return runLab(lab, choice, unjudged ? { findings: [], judging: false } : {})
+  return runLab(lab, choice, unjudged ? { findings: [], incrementalChecks: false } : {})
 }
 
 const seen = (run: RunView): readonly string[] => [...new Set(run.findings.map(({ name }) => name))].sort()
@@ -41,7 +41,7 @@ test('a run of each protocol is the same as before', async () => {
   const hashes = names.map(name => {
     const lab = open(name)
     const choice = { commands: parseScript('w@1000', lab.names), untilUs: 3_000_000 }
-    return `${name} ${traceHash(runLab(lab, choice, { trace: true, judging: false, findings: [] }).trace)}`
+    return `${name} ${traceHash(runLab(lab, choice, { trace: true, incrementalChecks: false, findings: [] }).trace)}`
   })
   await expect(`${hashes.join('\n')}\n`).toMatchFileSnapshot('golden/sandbox-runs.txt')
 })
@@ -60,8 +60,8 @@ describe.each(names)('the sandbox lab %s', name => {
     const idle = lab.keys.flatMap(({ letter }) => {
       // What undoes something (h, and capitals) comes after it.
       const before = letter === 'h' ? 'p@500' : letter === letter.toUpperCase() ? `${letter.toLowerCase()}@500` : ''
-      const { log } = play(lab, `${before} ${letter}@1000 w@1100`, { untilMs: 3000, unjudged: true })
-      return log.filter(({ state }) => state !== 'done').map(({ text, why }) => `${letter}: ${text}: ${why}`)
+      const { commandLog } = play(lab, `${before} ${letter}@1000 w@1100`, { untilMs: 3000, unjudged: true })
+      return commandLog.filter(({ state }) => state !== 'done').map(({ text, why }) => `${letter}: ${text}: ${why}`)
     })
     expect(idle).toEqual([])
   })

@@ -6,7 +6,7 @@ import { findPage } from '../../src/course/lesson/lesson.ts'
 import { createLabRunner } from '../../src/course/loading/lab-runner.ts'
 import { parseCourse } from '../../src/course/loading/parse-course.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { idFromWording, indexOfStoredId } from '../../src/kernel/stable-ids.ts'
+import { idFromText, indexOfStoredId } from '../../src/kernel/stable-ids.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { tinyLesson } from './tiny-lesson.ts'
@@ -48,7 +48,7 @@ describe('default ids', () => {
       ['+1', '-1', '👍'],
       ['+1', '-1', '👍'],
     ],
-  ])('of %j differ', (wordings, ids) => expect(wordings.map(one => idFromWording(one, wordings))).toEqual(ids))
+  ])('of %j differ', (wordings, ids) => expect(wordings.map(one => idFromText(one, wordings))).toEqual(ids))
 
   it('find an empty slug in older progress only where it is unambiguous', () => {
     expect(indexOfStoredId([{ id: 'a' }, { id: 'да' }], '')).toBe(1)

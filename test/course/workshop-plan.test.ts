@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { coreOf } from '../../src/course/lesson/core.ts'
+import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
 import { agendaOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { pageTimes } from '../../src/course/workshop/page-times.ts'
@@ -13,14 +13,14 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 20 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => pageTimes(shortenLesson(lesson, { number: 1, core: true }), [])
+const coreTimes = lesson => pageTimes(shortenLesson(lesson, { number: 1, includesCorePages: true }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)
   const plans = LENGTHS.map(minutes => plan(id, minutes))
 
   it('add up, have their break, and never part a vote from its answer', () => {
-    for (const { minutes, slots, spare } of plans) {
+    for (const { minutes, slots, spareMinutes } of plans) {
       let now = 5
       for (const slot of slots) {
         expect(slot.at).toBe(now)
@@ -31,37 +31,37 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
           if (kind === 'answer') expect(tasks[at - 1]).toEqual({ kind: 'predict', prediction })
         }
       }
-      expect(spare).toBeGreaterThanOrEqual(0)
-      expect(now + spare + 5).toBe(minutes)
+      expect(spareMinutes).toBeGreaterThanOrEqual(0)
+      expect(now + spareMinutes + 5).toBe(minutes)
       expect(ofKind(slots, 'break').length > 0).toBe(minutes >= 60)
     }
   })
 
   it('leave out nothing that fits the spare time', () => {
-    for (const { minutes, slots, leftOut, spare } of plans) {
+    for (const { minutes, slots, leftOut, spareMinutes } of plans) {
       // The problems of a lesson wait until the plan has the whole of it.
       const whole = slots.flatMap(({ lesson }) => (lesson && !lesson.isShortened ? lesson.id : []))
       const [first] = leftOut.filter(one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.after))
-      expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spare)
-      if (slots.some(({ lesson }) => lesson?.isShortened)) expect(spare, `${minutes} minutes`).toBeLessThan(10)
+      expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spareMinutes)
+      if (slots.some(({ lesson }) => lesson?.isShortened)) expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
     }
   })
 
   it('have every core before anything else, or say how long that takes', () => {
-    for (const { slots, minutesToCover } of plans) {
+    for (const { slots, minutesToCoverAllLessons } of plans) {
       const taken = ofKind(slots, 'lesson')
-      if (minutesToCover === undefined) {
+      if (minutesToCoverAllLessons === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
-            expect.arrayContaining(coreOf(lesson).map(({ page }) => page)),
+            expect.arrayContaining(corePagesOf(lesson).map(({ page }) => page)),
           )
         continue
       }
       expect(slots.filter(({ kind }) => kind !== 'break').map(({ pages }) => pages)).toEqual(
         main.slice(0, taken.length).map(coreTimes),
       )
-      expect(plan(id, minutesToCover).minutesToCover).toBeUndefined()
-      expect(plan(id, minutesToCover - 1).minutesToCover).toBe(minutesToCover)
+      expect(plan(id, minutesToCoverAllLessons).minutesToCoverAllLessons).toBeUndefined()
+      expect(plan(id, minutesToCoverAllLessons - 1).minutesToCoverAllLessons).toBe(minutesToCoverAllLessons)
     }
   })
 
@@ -115,7 +115,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
 
 it('a lesson without a list has a core up to its first task, and its takeaway', () => {
   const lesson = { ...bundledCourse.lesson('fallacies/reliable'), core: undefined }
-  expect(coreOf(lesson).map(({ page }) => page)).toEqual([
+  expect(corePagesOf(lesson).map(({ page }) => page)).toEqual([
     'one-click-three-machines',
     'the-bank-freezes',
     '27-calls-27-charges',
@@ -125,8 +125,8 @@ it('a lesson without a list has a core up to its first task, and its takeaway', 
 
 it('any track or lesson fills 90 minutes, with an exercise and no page of less than a minute', () => {
   for (const { id } of index.tracks.flatMap(track => [track, ...track.lessons])) {
-    const { slots, spare } = plan(id, 90)
-    expect(spare, id).toBeLessThan(10)
+    const { slots, spareMinutes } = plan(id, 90)
+    expect(spareMinutes, id).toBeLessThan(10)
     expect(
       slots.map(({ kind }) => kind),
       id,

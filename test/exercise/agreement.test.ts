@@ -31,7 +31,7 @@ const judged = async (runner, options) => {
 
 const firstFailure = async runner => {
   for (let index = 0; index < runner.exercise.runs; index++) {
-    const plan = runner.generatePlan(1, index)
+    const plan = runner.generateScenario(1, index)
     if ((await runner.run(plan)).breaches.size > 0) return plan
   }
 }
@@ -52,7 +52,7 @@ it.each(exerciseFolders('lessons'))('in %s, every wrong solution and typo has a 
   for (const mutant of TYPOS.map(typo => text.replace(...typo)).filter(mutant => mutant !== text)) {
     const { status, replays } = await judged(runnerOf(exercise, mutant, realm), { runs: 2 })
     if (status === 'failed')
-      expect(`${replays[0].swallowed?.text} ${replays[0].codeError?.text}`).toMatch(/undeclared|s is not/)
+      expect(`${replays[0].swallowedError?.text} ${replays[0].codeError?.text}`).toMatch(/undeclared|s is not/)
   }
 })
 
@@ -77,13 +77,13 @@ it.each([
   'try { product.a.b } catch {} await typo().catch(() => {})',
 ])('names the typo behind %s, which fails every run', async statement => {
   const { broken, codeError, replays } = await judged(runnerOf(breaker, shopWith(statement)), { runs: 5 })
-  expect([broken, codeError, replays[0].swallowed]).toEqual([{ stars: 5 }, null, FIALS])
+  expect([broken, codeError, replays[0].swallowedError]).toEqual([{ stars: 5 }, null, FIALS])
 })
 
 it('a swallowed error fails no run by itself, and one that is thrown again is named once', async () => {
   const verdictOn = statement => {
     const runner = runnerOf(breaker, shopWith(statement))
-    return judged(runner, { runs: 5, suspect: runner.generatePlan(1, 0) })
+    return judged(runner, { runs: 5, suspect: runner.generateScenario(1, 0) })
   }
   const harmless = await verdictOn('await Promise.allSettled([typo()]); works = true')
   expect(harmless).toMatchObject({ status: 'passed', replays: [{ swallowed: null }] })

@@ -10,8 +10,9 @@ const storyOf = async (id, name, rule) => {
   const source = { file: 'mine.ts', text: readFileSync(`${folder}/wrong/${name}.ts`, 'utf8') }
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), readExercise(folder), source)
   for (let index = 0; index < runner.exercise.runs; index++) {
-    const { breaches, plan } = await runner.run(runner.generatePlan(1, index))
-    if (breaches.has(rule)) return (await runner.reproduce(plan, rule)).steps.flatMap(({ folded }) => folded ?? [])
+    const { breaches, scenario } = await runner.run(runner.generateScenario(1, index))
+    if (breaches.has(rule))
+      return (await runner.reproduce(scenario, rule)).steps.flatMap(({ foldedText }) => foldedText ?? [])
   }
   return []
 }

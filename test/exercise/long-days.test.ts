@@ -9,7 +9,7 @@ import {
   mix,
 } from '../../lessons/exercises/netsplit-days.ts'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
-import { WATCHDOG_CELLS } from '../../src/exercise/code/meter.ts'
+import { WATCHDOG_CELLS } from '../../src/exercise/code/execution-monitor.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { validateJudge } from '../../src/exercise/judge/validate-judge.ts'
@@ -37,7 +37,7 @@ const exerciseWith = (day, seen) => {
 const outcome = (code, day, seen = 'false') => {
   const source = { file: 'mine.ts', text: `export default m => { ${code} }` }
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), exerciseWith(day, seen), source)
-  return runner.run(runner.generatePlan(1, 10))
+  return runner.run(runner.generateScenario(1, 10))
 }
 
 const observed = async (...args) => JSON.parse((await outcome(...args)).breaches.get('seen').text)
@@ -86,7 +86,7 @@ it('the watchdog sees a sign of life in every simulated second', async () => {
     text: `export default m => { ${chatty(500)} }`,
   })
   const before = pulse[WATCHDOG_CELLS.beat]
-  await runner.run(runner.generatePlan(1, 10))
+  await runner.run(runner.generateScenario(1, 10))
   expect(pulse[WATCHDOG_CELLS.beat] - before).toBeGreaterThanOrEqual(exercise.limitMs / 1000)
 })
 
@@ -97,7 +97,7 @@ it('with patienceMs, a run gives up on an unfinished request and skips the final
     file: 'mine.ts',
     text: 'export default () => {}',
   })
-  expect((await runner.run(runner.generatePlan(1, 10))).breaches.get('seen').text).toBe('[2500,1]')
+  expect((await runner.run(runner.generateScenario(1, 10))).breaches.get('seen').text).toBe('[2500,1]')
 })
 
 it('a proof can demand that a wrong solution fails in several runs', async () => {
@@ -105,7 +105,7 @@ it('a proof can demand that a wrong solution fails in several runs', async () =>
   const answering = value => ({ file: `${value}.ts`, text: `export default m => m.on('ask', () => ${value})` })
   const files = { ...exercise.files, starter: answering(1), solution: answering(0) }
   const rare = { ...exercise, files, runs: 30, starter: { breaks: 'seen', empty: true } }
-  const troubles = minFailures => validateJudge(new Realm(new Int32Array(2)), rare, [], { seed: 1, minFailures })
+  const troubles = minFailingRuns => validateJudge(new Realm(new Int32Array(2)), rare, [], { seed: 1, minFailingRuns })
   expect(await troubles(1)).toEqual([])
   expect((await troubles(20))[0].text).toMatch(/it must break "seen", but it does so in only \d of 30 runs/)
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { dayToRunPlan } from '../../src/exercise/run/run-plan.ts'
+import { toExerciseScenario } from '../../src/exercise/run/scenario.ts'
 
 const exercise = { ...readExercise('lessons/exercises/register'), settleMs: 2000, links: [], latencyMs: [10, 10] }
 
@@ -10,7 +10,7 @@ const exercise = { ...readExercise('lessons/exercises/register'), settleMs: 2000
 const printed = async (code, { everywhere = '', faults = [], seed = 1 } = {}) => {
   const text = `const { log } = console; export default async m => { ${everywhere}; if (m.id === 'n1') { ${code} } }`
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), exercise, { file: 'mine.ts', text })
-  const { steps, codeError } = await runner.record(dayToRunPlan({ requests: [], faults }, seed))
+  const { steps, codeError } = await runner.record(toExerciseScenario({ requests: [], faults }, seed))
   expect(codeError).toBeNull()
   return steps.flatMap(({ text }) => /^n1 prints: (.*)/.exec(text)?.[1] ?? [])
 }

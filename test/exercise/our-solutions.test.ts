@@ -19,7 +19,7 @@ const observe = async (id, day, seen, [type, guard] = ['', '']) => {
   }
   const exercise = { ...base, rules: { seen: 'Seen' }, files }
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), exercise, files.solution)
-  const { breaches, codeError } = await runner.run(runner.generatePlan(1, 10))
+  const { breaches, codeError } = await runner.run(runner.generateScenario(1, 10))
   expect(codeError).toBeNull()
   return JSON.parse(breaches.get('seen').text)
 }

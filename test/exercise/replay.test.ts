@@ -9,7 +9,7 @@ import {
   describeVariableChanges,
   formatSnapshot,
 } from '../../src/exercise/replay/format-snapshot.ts'
-import { dayToRunPlan, withKeyFault } from '../../src/exercise/run/run-plan.ts'
+import { toExerciseScenario, withKeyPressFault } from '../../src/exercise/run/scenario.ts'
 
 const register = readExercise('lessons/exercises/register')
 const exercise = { ...register, settleMs: 2000, links: [], latencyMs: [10, 10], story: {} }
@@ -18,7 +18,7 @@ const exercise = { ...register, settleMs: 2000, links: [], latencyMs: [10, 10], 
 const recorded = async (code, day = {}) => {
   const text = `export default async m => { const { id } = m; ${code} }`
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), exercise, { file: 'mine.ts', text })
-  const plain = await runner.record(dayToRunPlan({ requests: [], ...day }, 1))
+  const plain = await runner.record(toExerciseScenario({ requests: [], ...day }, 1))
   expect(plain.codeError).toBeNull()
   return { plain, replay: await runner.inspect(plain) }
 }
@@ -126,8 +126,8 @@ it("the run after a pass, and one with a key's fault, come from the judge's proc
     .replace('amount }) => {', '$& seen.set(order, 1n)')
   const job = { exercise: payOnce, source: { file: 'mine.ts', text } }
   const passed = await runJudgeJob({ ...job, kind: 'judge', seed: 1, runs: 1 })
-  const plan = withKeyFault(passed.replays[0].plan, payOnce.keys[0], 0)
-  for (const { status, replays } of [passed, await runJudgeJob({ ...job, kind: 'replay', plan })]) {
+  const scenario = withKeyPressFault(passed.replays[0].scenario, payOnce.keys[0], 0)
+  for (const { status, replays } of [passed, await runJudgeJob({ ...job, kind: 'replay', scenario })]) {
     expect(status).toBe('passed')
     expect([...stateAt(replays[0], 'shop: seen', 'shop').variables.seen.values()]).toEqual([1n])
   }
@@ -141,7 +141,7 @@ it('a disk shows its values, what is not synced, and what a crash has wiped', as
   expect(stateAt(replay, 'has synced').disk).toEqual([{ key: 'a', value: [1] }])
   expect(stateAt(replay, 'sets "b"').disk[0]).toEqual({ key: 'a', value: [2], unsynced: { durable: [1] } })
   expect(stateAt(replay, 'crashes')).toMatchObject({
-    isWiped: true,
+    hasLostVariables: true,
     variables: { n: 1 },
     disk: [
       { key: 'a', value: [1], lost: { value: [2] } },
@@ -195,8 +195,8 @@ describe('the folded story', () => {
     expect(storyOf(replay).slice(0, -1)).toEqual(['n1 calls n2: ping', '12 messages are lost', 'n2 answers n1'])
     const payOnce = readExercise('lessons/exercises/pay-once')
     const runner = new SolutionRunner(new Realm(new Int32Array(2)), payOnce, payOnce.files.solution)
-    const { requests } = runner.generatePlan(1, 0)
-    const day = { ...runner.generatePlan(1, 0), requests: requests.slice(0, 1), finalRequests: [] }
+    const { requests } = runner.generateScenario(1, 0)
+    const day = { ...runner.generateScenario(1, 0), requests: requests.slice(0, 1), finalRequests: [] }
     const faults = [{ kind: 'lose', type: 'charge', times: 5 }]
     const paid = await runner.record({ ...day, faults })
     const attempts = paid.steps.filter(({ text }) => text.includes('calls charge')).length

@@ -6,7 +6,7 @@ import { checkExercise } from '../../src/exercise/check-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { foldedStoryOf } from '../../src/exercise/replay/folded-story.ts'
-import { dayToRunPlan } from '../../src/exercise/run/run-plan.ts'
+import { toExerciseScenario } from '../../src/exercise/run/scenario.ts'
 import { prepareWorkspace, resetToStarter } from '../../src/exercise/workspace.ts'
 import { temporary } from '../e2e/tutor.ts'
 
@@ -105,7 +105,7 @@ describe('a watcher', () => {
   const storyOf = async (text, faults) => {
     const runner = runnerOf(text)
     const replay = await runner.inspect(
-      await runner.record(runner.validatePlan(dayToRunPlan({ requests: [], faults }, 1))),
+      await runner.record(runner.validateScenario(toExerciseScenario({ requests: [], faults }, 1))),
     )
     return foldedStoryOf(replay).map(({ atUs, text, line }) => [atUs / 1000, text, line])
   }

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { dayToRunPlan } from '../../src/exercise/run/run-plan.ts'
+import { toExerciseScenario } from '../../src/exercise/run/scenario.ts'
 import { prepareWorkspace } from '../../src/exercise/workspace.ts'
 import { temporary } from '../e2e/tutor.ts'
 
@@ -20,7 +20,7 @@ const printed = async (imports, code, seed = 1) => {
     file: 'mine.ts',
     text: fileWith(imports, code),
   })
-  const { steps, codeError } = await runner.record(dayToRunPlan({ requests: [] }, seed))
+  const { steps, codeError } = await runner.record(toExerciseScenario({ requests: [] }, seed))
   expect(codeError).toBeNull()
   return steps.flatMap(({ text }) => /^shop prints: (.*)/.exec(text)?.[1] ?? []).join('; ')
 }

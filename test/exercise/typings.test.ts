@@ -38,7 +38,7 @@ const folderWith = text => {
 
 const evaluate = text => {
   const realm = new Realm(new Int32Array(2))
-  realm.meter.startRun(false)
+  realm.monitor.startRun(false)
   return realm.load({ file: 'mine.ts', text }, true).evaluate()
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
-import { parseKnobs } from '../../src/lab/language/knob-text.ts'
+import { parseKnobSettings } from '../../src/lab/language/knob-text.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
@@ -31,7 +31,7 @@ describe.each(['constructor', 'toString', 'valueOf', '__proto__'])('the name %s'
     for (const text of [`${name}(n1)`, `crash(${name})`, `link(n1|n2 ${name}=1)`, `w@when(see ${name})`])
       expect(() => parseScript(text, raftLab.names)).toThrow(/^at character/)
     for (const text of [`${name}=local`, `reads=${name}`])
-      expect(() => parseKnobs(text, raftLab.names)).toThrow(`"${name}" is not a`)
+      expect(() => parseKnobSettings(text, raftLab.names)).toThrow(`"${name}" is not a`)
     expect(() => labWith({ roles: { store: { protocol: 'raft', config: { [name]: 1 } } } })).toThrow(`"${name}"`)
     expect(raftLab.words[name]).toBeUndefined()
   })

@@ -95,7 +95,7 @@ test('the same lines in any order, and more than once, say the same', () => {
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...lines], { minLength: 2 * lines.length })),
     )
   const saidBy = (lines: Parameters<typeof liveEvents>[0]): readonly string[] =>
-    liveEvents(parseJournal(formatJournal(lines)).lines)
+    liveEvents(parseJournal(formatJournal(lines)).records)
       .map(event => event.id)
       .sort()
   fc.assert(

@@ -51,7 +51,7 @@ describe('a disk that refuses', () => {
     // Another copy, which knows nothing of it, is none the worse.
     await new ProgressStore({ directory }).append([happened('two')])
     room = Number.POSITIVE_INFINITY
-    expect(await store.finish()).toEqual({ saved: true })
+    expect(await store.flush()).toEqual({ saved: true })
     expect(marksOnDisk(directory)).toEqual(['before', 'two', 'one'])
     // What was cut off is there again, so there is nothing to tell.
     expect(readProgress(directory).notice).toBeNull()

@@ -3,10 +3,10 @@ import { nodeId } from '../../src/kernel/ids.ts'
 import {
   booleanOption,
   defineOptions,
+  durationRangeOption,
   enumOption,
   numberOption,
   numberOrNullOption,
-  rangeOption,
   textListOption,
   textOption,
 } from '../../src/protocols/options.ts'
@@ -38,7 +38,7 @@ describe('a config with a mistake', () => {
     on: booleanOption({ default: false, doc: 'On.' }),
     to: textOption({ default: '', doc: 'To.' }),
     nodes: textListOption({ doc: 'Nodes.' }),
-    pauseMs: rangeOption({ min: 0, default: [1, 2], doc: 'Pause.' }),
+    pauseMs: durationRangeOption({ min: 0, default: [1, 2], doc: 'Pause.' }),
   })
 
   test.each([

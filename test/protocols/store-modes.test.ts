@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { causal } from '../../src/protocols/causal/causal.ts'
 import { crdt } from '../../src/protocols/crdt/crdt.ts'
 import { primaryBackup } from '../../src/protocols/primary-backup/primary-backup.ts'
-import { quorum } from '../../src/protocols/quorum/quorum.ts'
+import { quorumStore } from '../../src/protocols/quorum/quorum.ts'
 import { raft } from '../../src/protocols/raft/raft.ts'
 import { loadBalancer } from '../../src/protocols/services/balancer.ts'
 import { singleServer } from '../../src/protocols/services/server.ts'
-import { serviceLayer } from '../../src/protocols/services/service.ts'
+import { middleTierService } from '../../src/protocols/services/service.ts'
 import { tcpLikeConnection } from '../../src/protocols/transport/connection.ts'
 import { Laboratory, type Setup } from '../support/laboratory.ts'
 import { playStore, type StoreRun } from '../support/store-faults.ts'
@@ -41,7 +41,7 @@ const setups: { [name: string]: Omit<Setup, 'seed'> } = {
     },
   },
   service: {
-    protocol: serviceLayer,
+    protocol: middleTierService,
     servers: ['gateway', 'backend'],
     config: {
       downstream: ['backend'],
@@ -77,11 +77,11 @@ const setups: { [name: string]: Omit<Setup, 'seed'> } = {
     special: { s1: { protocol: singleServer, config: {} }, s2: { protocol: singleServer, config: {} } },
   },
   'quorum, last write wins': {
-    protocol: quorum,
+    protocol: quorumStore,
     config: { antiEntropyMs: 150, heartbeatMs: 50, minorityAnswer: 'error' },
   },
   'quorum, siblings, sloppy': {
-    protocol: quorum,
+    protocol: quorumStore,
     servers: 5,
     config: { antiEntropyMs: 150, conflict: 'siblings', sloppy: true, readRepair: 'before-return' },
   },

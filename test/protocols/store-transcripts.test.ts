@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { causal } from '../../src/protocols/causal/causal.ts'
-import { quorum } from '../../src/protocols/quorum/quorum.ts'
+import { quorumStore } from '../../src/protocols/quorum/quorum.ts'
 import { loadBalancer } from '../../src/protocols/services/balancer.ts'
 import { singleServer } from '../../src/protocols/services/server.ts'
-import { serviceLayer } from '../../src/protocols/services/service.ts'
+import { middleTierService } from '../../src/protocols/services/service.ts'
 import { tcpLikeConnection } from '../../src/protocols/transport/connection.ts'
 import { Laboratory } from '../support/laboratory.ts'
 
@@ -27,7 +27,7 @@ test('a lost answer, a retry, and what an idempotency key changes', async () => 
 
 test('three layers, two attempts each: eight calls for one click', async () => {
   const run = new Laboratory({
-    protocol: serviceLayer,
+    protocol: middleTierService,
     servers: ['gateway', 'service', 'backend'],
     config: { retries: 1, timeoutMs: 100 },
     special: {
@@ -60,7 +60,7 @@ test('a balancer loses a server, asks another, and takes the lost one out', asyn
 
 test('a hint for a replica that was away, handed over', async () => {
   const run = new Laboratory({
-    protocol: quorum,
+    protocol: quorumStore,
     config: { antiEntropyMs: 0, readRepair: 'off' },
     clients: ['alice'],
     clientConfig: { timeoutMs: 1000 },
@@ -73,7 +73,7 @@ test('a hint for a replica that was away, handed over', async () => {
 
 test('two siblings and the write that joins them', async () => {
   const run = new Laboratory({
-    protocol: quorum,
+    protocol: quorumStore,
     config: { antiEntropyMs: 0, conflict: 'siblings', r: 1, w: 1 },
     clients: ['alice', 'bob'],
     at: { alice: 'n1', bob: 'n2' },

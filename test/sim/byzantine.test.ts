@@ -84,8 +84,8 @@ describe('a Byzantine node', () => {
     const stage = new Theatre({ nodes: 4 }).act({ act: 'byzantine', node: n1, strategy: 'equivocate' })
     const letter = { text: 'order', value: 'attack' }
     stage.tell('n1', { send: ['n2', 'n3', 'n4', 'n2'].map(to => ({ to, letter })) })
-    const values = stage.world.queue.flatMap(({ due }) =>
-      due.type === 'deliver' ? [[due.node, (due.envelope.content as typeof letter).value]] : [],
+    const values = stage.world.queue.flatMap(({ event }) =>
+      event.type === 'deliver' ? [[event.node, (event.envelope.content as typeof letter).value]] : [],
     )
     expect(Object.fromEntries(values)).toEqual({ n2: 'attack', n3: 'retreat', n4: 'attack' })
     expect(values).toHaveLength(4)
@@ -97,8 +97,8 @@ describe('a Byzantine node', () => {
     const letter = { text: 'order', value: 1 }
     stage.tell('n1', { send: ['n3', 'n4'].map(to => ({ to, letter })) })
     stage.tell('n2', { send: ['n4', 'n3'].map(to => ({ to, letter })) })
-    const told = stage.world.queue.flatMap(({ due }) =>
-      due.type === 'deliver' ? [`${due.node} ${(due.envelope.content as typeof letter).value}`] : [],
+    const told = stage.world.queue.flatMap(({ event }) =>
+      event.type === 'deliver' ? [`${event.node} ${(event.envelope.content as typeof letter).value}`] : [],
     )
     expect(new Set(told)).toEqual(new Set(['n3 1', 'n4 2']))
   })
@@ -113,8 +113,8 @@ describe('a Byzantine node', () => {
       send: [{ to: 'n3', letter: { text: 'x', value: null, signed: signed ?? null } }],
     })
     stage.tell('n1', carrying(own)).tell('n1', carrying(others))
-    const contents = stage.world.queue.flatMap(({ due }) =>
-      due.type === 'deliver' ? [(due.envelope.content as { signed: never }).signed] : [],
+    const contents = stage.world.queue.flatMap(({ event }) =>
+      event.type === 'deliver' ? [(event.envelope.content as { signed: never }).signed] : [],
     )
     expect(contents).toEqual([signPayload(stage.spec.seed, n1, { value: 2 }), others])
     for (const signed of contents) expect(verifySignature(stage.spec.seed, signed)).toBe(true)
@@ -161,11 +161,13 @@ describe('a Byzantine node', () => {
 
   it('needs a strategy that there is', () => {
     const stage = new Theatre()
-    expect(stage.refusal({ act: 'byzantine', node: n1, strategy: 'polite' })).toBe(
+    expect(stage.refusedVote({ act: 'byzantine', node: n1, strategy: 'polite' })).toBe(
       'There is no strategy polite; there are silent, equivocate, corrupt-values, delay-replay, twins.',
     )
-    expect(stage.refusal({ act: 'byzantine', node: n4, strategy: 'silent' })).toBe('There is no node n4 in this run.')
-    expect(stage.refusal({ act: 'byzantine', node: n1, strategy: null })).toBe('n1 is honest already.')
+    expect(stage.refusedVote({ act: 'byzantine', node: n4, strategy: 'silent' })).toBe(
+      'There is no node n4 in this run.',
+    )
+    expect(stage.refusedVote({ act: 'byzantine', node: n1, strategy: null })).toBe('n1 is honest already.')
   })
 })
 
@@ -183,10 +185,10 @@ describe('a bit of memory', () => {
 
   it('has to be a bit of a whole number', () => {
     const stage = new Theatre().tell('n1', { write: { version: 35 } })
-    expect(stage.refusal({ ...flip, path: ['disk', 'written'] })).toBe(
+    expect(stage.refusedVote({ ...flip, path: ['disk', 'written'] })).toBe(
       'disk.written of n1 is no whole number with a bit 6.',
     )
-    expect(stage.refusal({ ...flip, bit: 52 })).toContain('no whole number with a bit 52')
-    expect(stage.refusal({ ...flip, path: ['disk', 'missing'] })).toContain('n1 has no disk.missing')
+    expect(stage.refusedVote({ ...flip, bit: 52 })).toContain('no whole number with a bit 52')
+    expect(stage.refusedVote({ ...flip, path: ['disk', 'missing'] })).toContain('n1 has no disk.missing')
   })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { percentileMs, quantileMs, sampleUs } from '../../src/sim/distribution.ts'
-import { RANDOM_STREAMS, randomSubjectOf, sampleUniform } from '../../src/sim/random.ts'
+import { distributionQuantileMs, sampleFromUniformMs, sampleUs } from '../../src/sim/distribution.ts'
+import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../src/sim/random.ts'
 import type { Distribution } from '../../src/sim/spec.ts'
 
 const samples = (distribution: Distribution, count = 40_000): number[] => {
-  const subject = randomSubjectOf('n1>n2')
+  const subject = randomSubstreamOf('n1>n2')
   const drawn: number[] = []
   for (let k = 1; k <= count; k++)
-    drawn.push(quantileMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))
+    drawn.push(sampleFromUniformMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))
   return drawn.sort((a, b) => a - b)
 }
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
@@ -94,5 +94,5 @@ it.each([
     50,
   ],
 ])('the 10th and 90th percentiles of %j are %i and %i ms', (distribution, low, high) => {
-  expect([0.1, 0.9].map(share => Math.round(percentileMs(distribution, share)))).toEqual([low, high])
+  expect([0.1, 0.9].map(share => Math.round(distributionQuantileMs(distribution, share)))).toEqual([low, high])
 })

@@ -48,7 +48,9 @@ const faultActs = (
       return [{ act: 'clock', node: one, stepUs: choices.below(400_000) - 200_000 }]
     case 'drop':
     case 'duplicate': {
-      const flying = run.world.queue.flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope.message.id] : []))
+      const flying = run.world.queue.flatMap(({ event }) =>
+        event.type === 'deliver' ? [event.envelope.message.id] : [],
+      )
       return flying.length === 0 ? [] : [{ act: 'message', message: choices.of(flying), do: kind }]
     }
   }

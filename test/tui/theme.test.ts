@@ -16,15 +16,15 @@ describe('in colour', () => {
   })
 
   it('joins meanings, and the later brightness counts', () => {
-    expect(colour.paint(['message', 'old'], 'm')).toBe('\x1b[94m\x1b[2mm\x1b[0m')
-    expect(colour.paint(['old', 'fresh'], 'm')).toBe('\x1b[1mm\x1b[0m')
+    expect(colour.paint(['message', 'dim'], 'm')).toBe('\x1b[94m\x1b[2mm\x1b[0m')
+    expect(colour.paint(['dim', 'fresh'], 'm')).toBe('\x1b[1mm\x1b[0m')
     expect(colour.paint(['message', 'bad'], 'm')).toBe('\x1b[31mm\x1b[0m')
   })
 })
 
 describe('without colour', () => {
   it('uses weight and underlines alone', () => {
-    const tones = ['ok', 'unknown', 'bad', 'fresh', 'old', 'accent', 'selected', 'message'] as const
+    const tones = ['ok', 'unknown', 'bad', 'fresh', 'dim', 'accent', 'selected', 'message'] as const
     const looks = tones.map(tone => plain.paint(tone, 'x')).join('')
     expect(looks).toContain('\x1b[4m')
     for (const code of [
@@ -57,16 +57,16 @@ describe('in ASCII', () => {
 })
 
 it('what is bright stands out over what is dim', () => {
-  const order = ['old', 'plain', 'message', 'fresh', 'selected'] as const
+  const order = ['dim', 'plain', 'message', 'fresh', 'selected'] as const
   expect(order.map(tone => prominenceOf(tone))).toEqual([0, 1, 2, 3, 4])
-  expect(prominenceOf(['message', 'old'])).toBe(0)
+  expect(prominenceOf(['message', 'dim'])).toBe(0)
 })
 
 describe('the tones of pictures', () => {
   it('lights a name in amber, in its own hue if it has one, and by underlining without colour', () => {
-    expect(colour.paint('lit', 'n1')).toBe('\x1b[1m\x1b[38;5;136mn1\x1b[0m')
-    expect(colour.paint(['lit', 'magenta'], 'n1')).toBe('\x1b[1m\x1b[35mn1\x1b[0m')
-    expect(plain.paint(['lit', 'magenta'], 'n1')).toBe('\x1b[1m\x1b[4mn1\x1b[0m')
+    expect(colour.paint('highlight', 'n1')).toBe('\x1b[1m\x1b[38;5;136mn1\x1b[0m')
+    expect(colour.paint(['highlight', 'magenta'], 'n1')).toBe('\x1b[1m\x1b[35mn1\x1b[0m')
+    expect(plain.paint(['highlight', 'magenta'], 'n1')).toBe('\x1b[1m\x1b[4mn1\x1b[0m')
   })
 
   it('fills with black on a bright colour, and inverts what has none', () => {

@@ -2,9 +2,9 @@ import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findLab } from '../../src/course/labs/labs.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
-import { quorumStoreOfProfile } from '../../src/lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../../src/lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../src/lab/staleness/trials.ts'
-import { findingShares, latencyPercentilesOf, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
+import { findingProportions, latencyPercentilesOf, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
 import { sweepRuns, sweepTrials, type WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 // The threads run what is in dist/.
@@ -21,7 +21,7 @@ const allOf = async <Result>(results: AsyncIterable<Result>): Promise<readonly R
 
 describe('a sweep', () => {
   it('has the same figures on one core and on three', async () => {
-    const store = quorumStoreOfProfile('lnkd-disk', 3, 1, 2)
+    const store = warsModelOfProfile('lnkd-disk', 3, 1, 2)
     const [one, three] = await Promise.all(
       [1, 3].map(cores => allOf(sweepTrials(store, { seed: 7, count: 420_000 }, never, crewOf(cores)))),
     )
@@ -33,7 +33,7 @@ describe('a sweep', () => {
 
   it('ends when it is told to', async () => {
     const stop = new AbortController()
-    const store = quorumStoreOfProfile('ymmr', 3, 1, 1)
+    const store = warsModelOfProfile('ymmr', 3, 1, 1)
     let told = 0
     for await (const { count } of sweepTrials(store, { seed: 1, count: 1e9 }, stop.signal, crewOf(2))) {
       told = count
@@ -44,14 +44,14 @@ describe('a sweep', () => {
 
   it('of a lab makes the runs that one would make by hand', async () => {
     const lab = findLab(bundledCourse, 'quorum')
-    const choice = {
+    const inputs = {
       seed: 3,
       settings: {},
       commands: parseScript('write(alice x)@1000 read(bob x)@when(alice ok)', lab.names),
     }
-    const sums = await allOf(sweepRuns({ lab, choice, count: 12 }, never, crewOf(2)))
-    const [last, byHand] = [sums.at(-1), runSeedBatch(lab, choice, 0, 12)]
-    expect(last && findingShares(last)).toEqual(findingShares(byHand))
+    const sums = await allOf(sweepRuns({ lab, inputs, count: 12 }, never, crewOf(2)))
+    const [last, byHand] = [sums.at(-1), runSeedBatch(lab, inputs, 0, 12)]
+    expect(last && findingProportions(last)).toEqual(findingProportions(byHand))
     expect(last && latencyPercentilesOf(last.writeMs)).toEqual(latencyPercentilesOf(byHand.writeMs))
   })
 })

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
-import { casInput, casMissed } from '../model.ts'
+import { casInput, isCasMismatch } from '../model.ts'
 import { programOrderOf } from '../program-order.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
@@ -13,8 +13,11 @@ export interface Access {
   readonly key: string
   /** The value as canonical JSON. */
   readonly value: string
-  /** The indexes, in the list from `accessesOf`, of the accesses that directly precede it in program order. */
-  readonly after: readonly number[]
+  /**
+   * The accesses that directly precede this one in program order, as indexes into the list from `accessesOf`. There can
+   * be several if the client's earlier operations overlapped.
+   */
+  readonly programPredecessors: readonly number[]
 }
 
 const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>[] => {
@@ -29,9 +32,9 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
     case 'put':
       return [part('write', op.input)]
     case 'cas': {
-      // A cas that missed shows only which value was absent, so it reads from no particular write. Leaving it out can
-      // only make the check more lenient.
-      if (casMissed(op)) return []
+      // A cas whose comparison failed shows only that the register held some other value, so it reads from no
+      // particular write. Leaving it out can only make the check more lenient.
+      if (isCasMismatch(op)) return []
       const { from, to } = casInput(op)
       return isOk ? [part('read', from), part('write', to)] : [part('write', to)]
     }
@@ -47,35 +50,36 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
 }
 
 /**
- * The reads and writes of a history, each client's in program order. An unanswered write follows earlier accesses but
- * precedes none.
+ * The reads and writes of a history, each client's in program order. A write without a response follows earlier
+ * accesses but precedes none.
  */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []
-  const add = (op: Operation, client: number, after: readonly number[]): readonly number[] => {
-    let last = after
+  const add = (op: Operation, client: number, predecessors: readonly number[]): readonly number[] => {
+    let last = predecessors
     for (const part of partsOf(op)) {
-      accesses.push({ op, client, ...part, after: last })
+      accesses.push({ op, client, ...part, programPredecessors: last })
       last = [accesses.length - 1]
     }
-    return last === after ? [] : last
+    return last === predecessors ? [] : last
   }
-  const { programs, unanswered } = programOrderOf(history)
+  const { programs, indeterminate } = programOrderOf(history)
   const ends = programs.map((program, client) => {
     let before: readonly number[] = []
-    return program.map(batch => {
-      const batchEnds: (readonly [Operation, readonly number[]])[] = []
-      for (const op of batch) {
-        const earlier = batchEnds
+    return program.map(overlapGroup => {
+      const groupEnds: (readonly [Operation, readonly number[]])[] = []
+      for (const op of overlapGroup) {
+        const earlier = groupEnds
           .filter(([other]) => (other.returnedUs ?? Infinity) <= op.invokedUs)
           .flatMap(([, last]) => last)
-        batchEnds.push([op, add(op, client, [...before, ...earlier])])
+        groupEnds.push([op, add(op, client, [...before, ...earlier])])
       }
-      const all = batchEnds.flatMap(([, last]) => last)
+      const all = groupEnds.flatMap(([, last]) => last)
       if (all.length > 0) before = all
       return before
     })
   })
-  for (const { op, client, after } of unanswered) add(op, client, ends[client]?.[after - 1] ?? [])
+  for (const { op, client, precedingGroups } of indeterminate)
+    add(op, client, ends[client]?.[precedingGroups - 1] ?? [])
   return accesses
 }

@@ -21,36 +21,35 @@ export interface BadPattern {
 }
 
 /**
- * A history's accesses (reads and writes), the write that each read saw (`sources`), and the causal order (`co`). That
- * order is the transitive closure of program order and reads-from. `preds` lists each access's direct predecessors in
- * it. All refer to accesses by their index.
+ * The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. `sources` has
+ * the write that each read saw. `causalOrder` is the transitive closure of program order and reads-from, and `preds`
+ * lists each access's direct predecessors in it.
  */
 export interface Causality {
   readonly accesses: readonly Access[]
   readonly sources: ReadsFrom
   readonly preds: readonly (readonly number[])[]
-  readonly co: TransitiveClosure
+  readonly causalOrder: TransitiveClosure
 }
 
 /** Builds the causal order from program order and from the write that each read saw. */
 export const causalityOf = (accesses: readonly Access[], sources: ReadsFrom): Causality => {
-  const preds = accesses.map(({ after }, at) => {
+  const preds = accesses.map(({ programPredecessors }, at) => {
     const source = sources[at]
-    return typeof source === 'number' ? [...after, source] : after
+    return typeof source === 'number' ? [...programPredecessors, source] : programPredecessors
   })
-  return { accesses, sources, preds, co: transitiveClosureOf(preds) }
+  return { accesses, sources, preds, causalOrder: transitiveClosureOf(preds) }
 }
 
 /**
- * A search for a bad pattern. It yields between slices, because it compares accesses in pairs, of which there may be
- * many.
+ * A search for reads and writes that violate causal consistency (a `BadPattern`). Comparing all pairs can take long, so
+ * it yields now and then to let the caller stop.
  */
 export type PatternSearch = Generator<void, BadPattern | undefined, void>
 
 const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number[]): readonly Access[] =>
   indexes.map(index => accesses[index] as Access)
 
-/** The indexes of each key's writes. */
 const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly number[]> =>
   groupBy(
     [...accesses.keys()].filter(at => accesses[at]!.type === 'write'),
@@ -58,18 +57,19 @@ const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly 
   )
 
 /** Finds a violation of causal consistency (CC). */
-export function* findCausalPattern({ accesses, sources, co }: Causality): PatternSearch {
+export function* findCausalPattern({ accesses, sources, causalOrder }: Causality): PatternSearch {
   const thinAirRead = sources.indexOf('nowhere')
   if (thinAirRead >= 0) return { name: 'ThinAirRead', accesses: selectAccesses(accesses, thinAirRead) }
-  if (co.cyclic !== undefined) return { name: 'CyclicCO', accesses: selectAccesses(accesses, co.cyclic) }
+  if (causalOrder.cyclic !== undefined)
+    return { name: 'CyclicCO', accesses: selectAccesses(accesses, causalOrder.cyclic) }
   const writes = writesByKey(accesses)
   for (const [read, source] of sources.entries()) {
     if (source === undefined || source === 'nowhere') continue
     yield
     for (const write of writes.get((accesses[read] as Access).key) ?? []) {
-      if (write === source || !co.before(write, read)) continue
+      if (write === source || !causalOrder.before(write, read)) continue
       if (source === 'initial') return { name: 'WriteCOInitRead', accesses: selectAccesses(accesses, read, write) }
-      if (co.before(source, write))
+      if (causalOrder.before(source, write))
         return { name: 'WriteCORead', accesses: selectAccesses(accesses, read, write, source) }
     }
   }
@@ -80,18 +80,19 @@ export function* findCausalPattern({ accesses, sources, co }: Causality): Patter
  * Finds a violation of causal convergence (CCv), in which the replicas could not agree on one order of conflicting
  * writes. It assumes that `findCausalPattern` has found nothing.
  */
-export function* findConvergencePattern({ accesses, sources, preds, co }: Causality): PatternSearch {
+export function* findConvergencePattern({ accesses, sources, preds, causalOrder }: Causality): PatternSearch {
   const writes = writesByKey(accesses)
   const edges = preds.map(before => [...before])
   for (const [read, source] of sources.entries()) {
     if (typeof source !== 'number') continue
     yield
-    // A write that causally precedes another of these writes needs no edge of its own. Without this there could be a
-    // hundred million edges.
+    // Each write of the key in the read's causal past must be ordered before the write that the read saw. Only the
+    // causally latest get an edge, because transitivity covers the rest. An edge for every pair of a read and a write
+    // could mean a hundred million edges.
     const latest: number[] = []
     for (const write of (writes.get((accesses[read] as Access).key) ?? []).toReversed()) {
-      if (write === source || !co.before(write, read)) continue
-      if (!latest.some(other => co.before(write, other))) latest.push(write)
+      if (write === source || !causalOrder.before(write, read)) continue
+      if (!latest.some(other => causalOrder.before(write, other))) latest.push(write)
     }
     edges[source]?.push(...latest)
   }
@@ -100,15 +101,15 @@ export function* findConvergencePattern({ accesses, sources, preds, co }: Causal
 }
 
 /**
- * Finds a bad pattern in one client's happened-before relation: its causal past, plus the order of writes that its own
- * reads force.
+ * Checks causal memory for one client. It builds the client's happened-before relation, which is its causal past plus
+ * the order of writes that its own reads force, and looks for a violation in it.
  */
-function* findClientMemoryPattern({ accesses, sources, preds, co }: Causality, client: number): PatternSearch {
+function* findClientMemoryPattern({ accesses, sources, preds, causalOrder }: Causality, client: number): PatternSearch {
   const clientAccesses = accesses.flatMap((access, at) =>
     access.client === client && access.op.outcome !== 'unknown' ? [at] : [],
   )
   const past = accesses.map(
-    (_, at) => clientAccesses.includes(at) || clientAccesses.some(clientAccess => co.before(at, clientAccess)),
+    (_, at) => clientAccesses.includes(at) || clientAccesses.some(clientAccess => causalOrder.before(at, clientAccess)),
   )
   const hb = preds.map((before, at) => (past[at] ? before.filter(pred => past[pred]) : []))
   const writes = writesByKey(accesses)

@@ -1,6 +1,9 @@
 /** The transitive closure of a directed graph. Each node's ancestors are stored as a bit set, 32 to a word. */
 export interface TransitiveClosure {
-  /** Whether a path leads from `a` to `b`. It is false if `b` is on a cycle or downstream of one. */
+  /**
+   * Whether a path leads from `a` to `b`. Ancestors are computed only for the acyclic part of the graph, so this is
+   * always false if `b` is on a cycle or downstream of one.
+   */
   before(a: number, b: number): boolean
   /** A node on a cycle, if there is one. */
   readonly cyclic: number | undefined

@@ -20,8 +20,8 @@ const comparableValueOf = (copy: KeyCopy): string => {
   return values.map(canonicalJson).sort().join(' | ')
 }
 
-/** The copies of `key` on servers that are up, except for those that may still be rolled back. */
-export const liveCopiesOf = (key: string, context: RunContext): readonly ServerCopy[] =>
+/** The copies of `key` on servers that are up. A copy that may still be rolled back is left out. */
+export const committedLiveCopiesOf = (key: string, context: RunContext): readonly ServerCopy[] =>
   context.servers.flatMap(node => {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
     if (copy === undefined || copy.tentative) return []
@@ -39,7 +39,7 @@ export const keysOnLiveServers = (context: RunContext): readonly string[] => [
   ),
 ]
 
-/** Whether the replicas currently agree, according to their views. */
+/** Whether the replicas currently hold the same data. */
 export interface Convergence {
   /**
    * Whether the copies of every key are equal on all servers that are up, and no message between servers is in flight,
@@ -50,15 +50,18 @@ export interface Convergence {
   readonly differing: readonly string[]
 }
 
-/** Compares the copies of every key on the servers that are up. */
+/**
+ * Checks whether the servers that are up have converged: their copies of every key are equal, and no message in flight
+ * could still change a copy.
+ */
 export const convergenceOf = (context: RunContext): Convergence => {
-  const differing = keysOnLiveServers(context).filter(key => !copiesAgree(liveCopiesOf(key, context)))
+  const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
   return { converged: differing.length === 0 && context.inFlight === 0, differing }
 }
 
 /**
- * The keys whose copies the event may have changed: those that its `applied` notes name. After a node's start or an
- * action, such as a fault, it is every key on a server that is up.
+ * The keys whose copies the event may have changed. Normally these are the keys to which a replica applied a write. A
+ * node's start or an outside action, such as a fault, may change any key.
  */
 export const touchedKeys = (event: TraceEvent, context: RunContext): readonly string[] => {
   const { type } = event.cause

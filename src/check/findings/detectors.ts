@@ -4,43 +4,43 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
+import { type DetectorWithSkipHint, withEventSkipping } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
 import { newThenOldDetector } from './new-then-old.ts'
 import { outOfOrderDetector } from './out-of-order.ts'
 import { refusedAtLiveNodeDetector } from './refused-at-live-node.ts'
-import { type SkippingDetector, skipRoutineEvents } from './routine.ts'
 import { splitBrainDetector } from './split-brain.ts'
 import { staleReadDetector } from './stale-read.ts'
 import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /**
- * The detector of each kind of finding. Their definitions also make up the glossary of findings. `skipRoutineEvents`
- * spares a detector the events in which a node only sent messages and set timers.
+ * The detector for each kind of finding. Those that read only operations, faults and notes in the trace are wrapped in
+ * `withEventSkipping`, for speed. The others decide for themselves which events they need.
  */
-const table: { readonly [name in FindingName]: SkippingDetector } = {
-  'stale-read': skipRoutineEvents(staleReadDetector),
-  'new-then-old': skipRoutineEvents(newThenOldDetector),
+const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
+  'stale-read': withEventSkipping(staleReadDetector),
+  'new-then-old': withEventSkipping(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': skipRoutineEvents(lostUpdateDetector),
-  'invariant-broken': skipRoutineEvents(invariantBrokenDetector),
+  'lost-update': withEventSkipping(lostUpdateDetector),
+  'invariant-broken': withEventSkipping(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': skipRoutineEvents(duplicateAppliedDetector),
-  'out-of-order': skipRoutineEvents(outOfOrderDetector),
-  'false-suspicion': skipRoutineEvents(falseSuspicionDetector),
-  disagreement: skipRoutineEvents(disagreementDetector),
+  'duplicate-applied': withEventSkipping(duplicateAppliedDetector),
+  'out-of-order': withEventSkipping(outOfOrderDetector),
+  'false-suspicion': withEventSkipping(falseSuspicionDetector),
+  disagreement: withEventSkipping(disagreementDetector),
 }
 
 /**
- * All detectors, in the order of the glossary. Their state types are erased, so each must be given only states that it
- * made itself.
+ * All detectors, in the order in which findings and their definitions are listed to the user. Their state types are
+ * erased, so each must be given only states that it made itself.
  */
-export const findingDetectors: readonly SkippingDetector[] = Object.values(table)
+export const findingDetectors: readonly DetectorWithSkipHint[] = Object.values(detectorsByName)

@@ -2,10 +2,10 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Detector } from '../finding.ts'
-import { formatName, formatValue, timeInSeconds, toShortText } from '../format.ts'
+import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 
-/** The first decision on a question, and who made it. */
+/** The first decision in a consensus instance, and the node that made it. */
 interface Decision {
   readonly node: NodeId
   readonly value: Json
@@ -13,52 +13,56 @@ interface Decision {
 }
 
 interface Decisions {
-  readonly first: ReadonlyMap<string, Decision>
+  readonly firstByInstance: ReadonlyMap<string, Decision>
   /** Nodes that have been Byzantine or had their memory corrupted at any time. Their decisions do not count. */
   readonly faulty: ReadonlySet<NodeId>
   readonly findings: FindingList
 }
 
 /**
- * Only the decisions on this many of the latest questions are kept, which bounds the state. A disagreement on an older
- * question goes unnoticed.
+ * Only the latest consensus instances are remembered, which bounds the state. A disagreement in an older instance goes
+ * unnoticed.
  */
-const MAX_DECISIONS = 256
+const MAX_CONSENSUS_INSTANCES = 256
 
 const withFaulty = (faulty: ReadonlySet<NodeId>, { cause }: TraceEvent): ReadonlySet<NodeId> => {
   if (cause.type !== 'act' || (cause.kind !== 'byzantine' && cause.kind !== 'corrupt')) return faulty
   return cause.nodes.every(node => faulty.has(node)) ? faulty : new Set([...faulty, ...cause.nodes])
 }
 
-const withDecision = (first: Decisions['first'], about: string, decision: Decision): Decisions['first'] => {
-  const next = new Map(first).set(about, decision)
+const withDecision = (
+  firstByInstance: Decisions['firstByInstance'],
+  instance: string,
+  decision: Decision,
+): Decisions['firstByInstance'] => {
+  const next = new Map(firstByInstance).set(instance, decision)
   for (const oldest of next.keys()) {
-    if (next.size <= MAX_DECISIONS) break
+    if (next.size <= MAX_CONSENSUS_INSTANCES) break
     next.delete(oldest)
   }
   return next
 }
 
 /**
- * Detects two correct nodes whose `decided` notes give different values for the same question. A node is correct if it
- * has never been Byzantine or had its state corrupted.
+ * Detects two correct nodes that decided different values in the same consensus instance. Protocols report decisions
+ * with `out.note('decided', …)`. A node is correct if it has never been Byzantine or had its state corrupted.
  */
 export const disagreementDetector: Detector<Decisions> = {
   name: 'disagreement',
   definition:
     'Two correct nodes decided different values for the same question, such as whether to attack, or which request has a sequence number. Decisions of Byzantine nodes and of nodes with corrupted memory do not count.',
-  initial: { first: new Map(), faulty: new Set(), findings: NO_FINDINGS },
+  initial: { firstByInstance: new Map(), faulty: new Set(), findings: NO_FINDINGS },
   observe(state, event) {
     const faulty = withFaulty(state.faulty, event)
-    let { first, findings } = state
+    let { firstByInstance, findings } = state
     for (const effect of event.effects) {
       if (effect.type !== 'note' || effect.text !== 'decided' || faulty.has(effect.node)) continue
       const data = effect.data as { readonly about?: Json; readonly value?: Json } | null
       if (typeof data?.about !== 'string') continue
       const { about, value = null } = data
-      const before = first.get(about)
+      const before = firstByInstance.get(about)
       if (before === undefined || faulty.has(before.node)) {
-        first = withDecision(first, about, { node: effect.node, value, atUs: event.atUs })
+        firstByInstance = withDecision(firstByInstance, about, { node: effect.node, value, atUs: event.atUs })
         continue
       }
       if (isSameJson(before.value, value)) continue
@@ -69,11 +73,11 @@ export const disagreementDetector: Detector<Decisions> = {
         nodes: [before.node, effect.node],
         ops: [],
         final: true,
-        evidence: `${formatName(before.node)} decided ${formatValue(before.value)} for ${toShortText(about)} ${timeInSeconds.at(before.atUs)}, and ${effect.node} decided ${formatValue(value)} ${timeInSeconds.at(event.atUs)}. Both followed the protocol.`,
+        evidence: `${toDisplayName(before.node)} decided ${formatValue(before.value)} for ${toShortText(about)} ${timeInSeconds.at(before.atUs)}, and ${effect.node} decided ${formatValue(value)} ${timeInSeconds.at(event.atUs)}. Both followed the protocol.`,
       })
     }
-    const same = faulty === state.faulty && first === state.first && findings === state.findings
-    return same ? state : { first, faulty, findings }
+    const same = faulty === state.faulty && firstByInstance === state.firstByInstance && findings === state.findings
+    return same ? state : { firstByInstance, faulty, findings }
   },
   report: state => findingsToArray(state.findings),
 }

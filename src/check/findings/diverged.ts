@@ -3,69 +3,78 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { FindingName } from '../finding.ts'
 import { timeInSeconds, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
-import { copiesAgree, liveCopiesOf, type ServerCopy, touchedKeys } from './agreement.ts'
+import { committedLiveCopiesOf, copiesAgree, type ServerCopy, touchedKeys } from './agreement.ts'
+import type { DetectorWithSkipHint } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import type { SkippingDetector } from './routine.ts'
 import { appliedNotesOf } from './run-notes.ts'
 
 /**
- * How the copies of a key differ: some are merely `behind`, or they have `diverged`. `quietUs` is the time since which
- * they have differed with no fault active and no message in flight; null while there is either. `writes` records which
- * writes the copies held when they were last compared.
+ * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
+ * hold concurrent writes, or have lagged for too long.
+ *
+ * `quietSinceUs` is the start of the current period without faults or messages in flight, and null outside such a
+ * period. `heldWrites` records which writes the copies held at the last comparison.
  */
 type Difference =
-  | { readonly how: 'behind'; readonly quietUs: number | null; readonly writes: string }
-  | { readonly how: 'diverged' }
+  | { readonly kind: 'lagging'; readonly quietSinceUs: number | null; readonly heldWrites: string }
+  | { readonly kind: 'diverged' }
 
-/** For each write, the writes on top of which it was applied. The newest writes come last. */
-type Links = ReadonlyMap<RequestId, readonly RequestId[]>
+/**
+ * Maps each write to its predecessors: the writes on top of which some replica applied it. The map's newest entries
+ * come last.
+ */
+type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
-/** The state that `divergedDetector` and `convergedDetector` share, so that the work is done once. */
-interface Agreement {
+/** `divergedDetector` and `convergedDetector` share this state, so that the copies are compared only once per event. */
+interface DivergenceState {
   /** The keys whose copies currently differ. */
   readonly differing: ReadonlyMap<string, Difference>
-  /** For each key, the links between its recent writes. */
-  readonly links: ReadonlyMap<string, Links>
+  /** For each key, which of its recent writes were applied on top of which. */
+  readonly predecessorsByKey: ReadonlyMap<string, WritePredecessors>
   readonly diverged: FindingList
   readonly converged: FindingList
 }
 
 /**
- * Only the links of this many of each key's latest writes are kept. The limit is a heuristic that keeps the state
+ * How many of a key's latest writes have their predecessors remembered. The limit is a heuristic that keeps the state
  * small.
  */
-const MAX_LINKS = 48
+const MAX_WRITES_PER_KEY = 48
 
-/** Adds the link from `op` to `over`. Returns the same map if the link is already known. */
-const withLink = (links: Links, op: RequestId, over: RequestId): Links => {
-  const known = links.get(op) ?? []
-  if (known.includes(over)) return links
-  const next = new Map(links).set(op, [...known, over])
+/**
+ * Records that the write `op` was applied on top of the write `predecessor`. Returns the same map if that is already
+ * known.
+ */
+const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predecessor: RequestId): WritePredecessors => {
+  const known = predecessors.get(op) ?? []
+  if (known.includes(predecessor)) return predecessors
+  const next = new Map(predecessors).set(op, [...known, predecessor])
   for (const oldest of next.keys()) {
-    if (next.size <= MAX_LINKS) break
+    if (next.size <= MAX_WRITES_PER_KEY) break
     next.delete(oldest)
   }
   return next
 }
 
-/** Whether `from` is `to`, or was built on it through a chain of links. */
-const reaches = (links: Links, from: RequestId, to: RequestId): boolean => {
-  const known = new Set([from])
+/** Whether `write` is `ancestor`, or was applied on top of `ancestor`, directly or through other writes. */
+const descendsFrom = (predecessors: WritePredecessors, write: RequestId, ancestor: RequestId): boolean => {
+  const known = new Set([write])
   for (const op of known) {
-    if (op === to) return true
-    for (const earlier of links.get(op) ?? []) known.add(earlier)
+    if (op === ancestor) return true
+    for (const earlier of predecessors.get(op) ?? []) known.add(earlier)
   }
   return false
 }
 
 /** Whether two of the copies hold concurrent writes, of which neither was applied on top of the other. */
-const hasConflict = (copies: readonly ServerCopy[], links: Links): boolean =>
+const hasConflict = (copies: readonly ServerCopy[], predecessors: WritePredecessors): boolean =>
   copies.some((a, at) =>
     copies.slice(at + 1).some(b => {
       if (a.value === b.value) return false
-      const builds = (x: ServerCopy, y: ServerCopy) => y.ops.every(old => x.ops.some(op => reaches(links, op, old)))
-      return !builds(a, b) && !builds(b, a)
+      const supersedes = (x: ServerCopy, y: ServerCopy) =>
+        y.ops.every(old => x.ops.some(op => descendsFrom(predecessors, op, old)))
+      return !supersedes(a, b) && !supersedes(b, a)
     }),
   )
 
@@ -96,74 +105,82 @@ const createFinding = (
 })
 
 /**
- * Classifies a difference between copies. A lagging copy gets the settling time to catch up, because an update may be
- * waiting for a timer (a commit index travels with the next heartbeat). Concurrent writes count as a divergence at
- * once.
+ * Decides whether differing copies are merely lagging or have diverged. Concurrent writes are a divergence at once. A
+ * lagging copy gets `context.settlingUs` to catch up, because an update may be waiting for a timer (a commit index
+ * travels with the next heartbeat).
  */
 const differenceOf = (
   before: Difference | undefined,
   copies: readonly ServerCopy[],
-  links: Links,
+  predecessors: WritePredecessors,
   context: RunContext,
 ): Difference => {
-  if (before?.how === 'diverged') return before
-  const writes = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
-  // Look for a conflict only if these copies hold other writes than last time: a write elsewhere cannot cause one.
-  if (before?.writes !== writes && hasConflict(copies, links)) return { how: 'diverged' }
+  if (before?.kind === 'diverged') return before
+  const heldWrites = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
+  // A new conflict can appear only if the writes that these copies hold have changed since the last comparison.
+  if (before?.heldWrites !== heldWrites && hasConflict(copies, predecessors)) return { kind: 'diverged' }
   const quiet = context.inFlight === 0 && !context.faulty
-  const quietUs = quiet ? (before?.quietUs ?? context.nowUs) : null
-  if (quietUs !== null && context.nowUs - quietUs >= context.settlingUs) return { how: 'diverged' }
-  return before?.quietUs === quietUs && before.writes === writes ? before : { how: 'behind', quietUs, writes }
+  const quietSinceUs = quiet ? (before?.quietSinceUs ?? context.nowUs) : null
+  if (quietSinceUs !== null && context.nowUs - quietSinceUs >= context.settlingUs) return { kind: 'diverged' }
+  return before?.quietSinceUs === quietSinceUs && before.heldWrites === heldWrites
+    ? before
+    : { kind: 'lagging', quietSinceUs, heldWrites }
 }
 
-const noLinks: Links = new Map()
+const noPredecessors: WritePredecessors = new Map()
 
 /**
- * The keys that the event may have changed, the keys with a copy that is behind (its settling time may be up), and,
- * while there is no fault and no message in flight, the diverged keys (they may now count as converged).
+ * The keys whose copies must be compared after this event:
+ * - keys that the event may have changed;
+ * - keys with a lagging copy, whose time to catch up may have run out;
+ * - diverged keys, but only without faults or messages in flight, since either could hide a copy that still differs.
  */
-const keysToCheck = (state: Agreement, event: TraceEvent, context: RunContext): Iterable<string> => {
+const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
   const touched = touchedKeys(event, context)
   if (state.differing.size === 0) return touched
   const keys = new Set(touched)
   const quiet = context.inFlight === 0 && !context.faulty
-  for (const [key, { how }] of state.differing) if (how === 'behind' || quiet) keys.add(key)
+  for (const [key, { kind }] of state.differing) if (kind === 'lagging' || quiet) keys.add(key)
   return keys
 }
 
-const withLinks = (links: Agreement['links'], event: TraceEvent): Agreement['links'] => {
-  let next = links
-  for (const { key, op, over } of appliedNotesOf(event)) {
-    if (over === null) continue
-    const known = next.get(key) ?? noLinks
-    const longer = withLink(known, op, over)
+const withAppliedWrites = (
+  predecessorsByKey: DivergenceState['predecessorsByKey'],
+  event: TraceEvent,
+): DivergenceState['predecessorsByKey'] => {
+  let next = predecessorsByKey
+  for (const { key, op, predecessor } of appliedNotesOf(event)) {
+    if (predecessor === null) continue
+    const known = next.get(key) ?? noPredecessors
+    const longer = withPredecessor(known, op, predecessor)
     if (longer !== known) next = new Map(next).set(key, longer)
   }
   return next
 }
 
-const observe = memoizeFold<Agreement>((state, event, context) => {
-  const links = withLinks(state.links, event)
-  let next = links === state.links ? state : { ...state, links }
+const observe = memoizeFold<DivergenceState>((state, event, context) => {
+  const predecessorsByKey = withAppliedWrites(state.predecessorsByKey, event)
+  let next = predecessorsByKey === state.predecessorsByKey ? state : { ...state, predecessorsByKey }
   for (const key of keysToCheck(state, event, context)) {
-    const copies = liveCopiesOf(key, context)
+    const copies = committedLiveCopiesOf(key, context)
     const before = next.differing.get(key)
     if (copiesAgree(copies)) {
       if (before === undefined) continue
-      // A copy that cannot be seen (on a node that is down, or in a message in flight) may still differ.
-      if (before.how === 'diverged' && (context.inFlight > 0 || context.faulty)) continue
+      // The visible copies agree, but the key stays diverged for now: a crashed node or a message in flight may still
+      // carry another value.
+      if (before.kind === 'diverged' && (context.inFlight > 0 || context.faulty)) continue
       const differing = new Map(next.differing)
       differing.delete(key)
       next = { ...next, differing }
-      if (before.how === 'behind') continue
+      if (before.kind === 'lagging') continue
       const finding = createFinding('converged', key, copies, context, event.index)
       next = { ...next, converged: appendFinding(next.converged, finding) }
       continue
     }
-    const difference = differenceOf(before, copies, links.get(key) ?? noLinks, context)
+    const difference = differenceOf(before, copies, predecessorsByKey.get(key) ?? noPredecessors, context)
     if (difference === before) continue
     next = { ...next, differing: new Map(next.differing).set(key, difference) }
-    if (difference.how === 'behind') continue
+    if (difference.kind === 'lagging') continue
     const finding = createFinding('diverged', key, copies, context, event.index)
     next = { ...next, diverged: appendFinding(next.diverged, finding) }
   }
@@ -171,36 +188,37 @@ const observe = memoizeFold<Agreement>((state, event, context) => {
 })
 
 /**
- * While copies differ, any event may settle the difference, so even one that only sends messages or sets timers must
- * not be skipped.
+ * While all copies agree, the detectors never need the events in which a node only sends messages or sets timers
+ * (Infinity). While copies differ, they need every event (0), because the passing of time can turn a lag into a
+ * divergence.
  */
-const skipsRoutineUntilUs = ({ differing }: Agreement): number => (differing.size === 0 ? Infinity : 0)
+const canSkipEventsUntilUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
-const initial: Agreement = {
+const initial: DivergenceState = {
   differing: new Map(),
-  links: new Map(),
+  predecessorsByKey: new Map(),
   diverged: NO_FINDINGS,
   converged: NO_FINDINGS,
 }
 
 /** Detects live copies of a key that differ, other than because an update is still in flight. */
-export const divergedDetector: SkippingDetector<Agreement> = {
+export const divergedDetector: DetectorWithSkipHint<DivergenceState> = {
   name: 'diverged',
   definition:
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  skipsRoutineUntilUs,
+  canSkipEventsUntilUs,
   report: state => findingsToArray(state.diverged),
 }
 
 /** Detects that all live copies are equal again after a divergence, and that nothing in flight could change them. */
-export const convergedDetector: SkippingDetector<Agreement> = {
+export const convergedDetector: DetectorWithSkipHint<DivergenceState> = {
   name: 'converged',
   definition:
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  skipsRoutineUntilUs,
+  canSkipEventsUntilUs,
   report: state => findingsToArray(state.converged),
 }

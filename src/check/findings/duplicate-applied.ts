@@ -1,14 +1,17 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import type { Detector } from '../finding.ts'
-import { formatName, timeInSeconds, toShortText } from '../format.ts'
+import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedNote, appliedNotesOf, rolledBackNotesOf } from './run-notes.ts'
 
 interface AppliedWrite {
   readonly key: string
   readonly op: RequestId
-  /** The log index, as text; null if the node has no log. */
+  /**
+   * The write's index in the node's log, as canonical JSON so that it can be compared with `===`. Null if the node has
+   * no log.
+   */
   readonly index: string | null
 }
 
@@ -17,7 +20,8 @@ interface Duplicates {
   readonly findings: FindingList
 }
 
-// A retry comes within moments, so only this many of each node's latest writes are kept.
+// Only each node's latest writes are remembered, since a retry follows soon after the original. The limit trades the
+// size of the state against missing a very late duplicate.
 const MAX_WRITES_PER_NODE = 96
 
 const appliedWriteOf = ({ key, op, index }: AppliedNote): AppliedWrite => ({
@@ -65,7 +69,7 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
         key: current.key,
         ops: [current.op],
         final: true,
-        evidence: `${formatName(note.node)} carried out ${toShortText(current.op)} on ${toShortText(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${timeInSeconds.at(event.atUs)}.`,
+        evidence: `${toDisplayName(note.node)} carried out ${toShortText(current.op)} on ${toShortText(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${timeInSeconds.at(event.atUs)}.`,
       })
     }
     return applied === state.applied && findings === state.findings ? state : { applied, findings }

@@ -1,27 +1,27 @@
 import type { Finding } from '../finding.ts'
 
 /**
- * An immutable list of findings, oldest first, stored as linked pages. Appending copies only one short page, so earlier
- * states of a run are cheap to keep.
+ * An immutable list of findings, oldest first, stored as a linked list of chunks. Appending copies only the last chunk,
+ * so earlier states of a run are cheap to keep.
  */
 export interface FindingList {
-  readonly earlier: FindingList | null
-  readonly page: readonly Finding[]
+  readonly earlierChunks: FindingList | null
+  readonly lastChunk: readonly Finding[]
 }
 
-const PAGE_LENGTH = 64
+const CHUNK_LENGTH = 64
 
-export const NO_FINDINGS: FindingList = { earlier: null, page: [] }
+export const NO_FINDINGS: FindingList = { earlierChunks: null, lastChunk: [] }
 
 /** Returns a list with `finding` at its end, and leaves `list` unchanged. */
 export const appendFinding = (list: FindingList, finding: Finding): FindingList =>
-  list.page.length < PAGE_LENGTH
-    ? { earlier: list.earlier, page: [...list.page, finding] }
-    : { earlier: list, page: [finding] }
+  list.lastChunk.length < CHUNK_LENGTH
+    ? { earlierChunks: list.earlierChunks, lastChunk: [...list.lastChunk, finding] }
+    : { earlierChunks: list, lastChunk: [finding] }
 
 /** All findings of the list, earliest first. */
 export const findingsToArray = (list: FindingList): readonly Finding[] => {
-  const pages: (readonly Finding[])[] = []
-  for (let at: FindingList | null = list; at !== null; at = at.earlier) pages.push(at.page)
-  return pages.length === 1 ? list.page : pages.reverse().flat()
+  const chunks: (readonly Finding[])[] = []
+  for (let at: FindingList | null = list; at !== null; at = at.earlierChunks) chunks.push(at.lastChunk)
+  return chunks.length === 1 ? list.lastChunk : chunks.reverse().flat()
 }

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatName, formatValue, timeInSeconds, toShortText } from '../format.ts'
-import type { Invariant, RunContext } from '../run-context.ts'
+import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import type { MinimumSumInvariant, RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedNote, appliedNotesOf, rolledBackNotesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
   /** For each invariant, the servers whose data currently breaks it. */
-  readonly violators: ReadonlyMap<Invariant, readonly NodeId[]>
+  readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
   readonly findings: FindingList
 }
 
@@ -15,7 +15,7 @@ interface BrokenInvariants {
  * The sum of an invariant's keys on a server; null if one of them is missing, not a number, or may still be rolled
  * back.
  */
-const sumOn = (node: NodeId, { keys }: Invariant, context: RunContext): number | null => {
+const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: RunContext): number | null => {
   const { values } = context.view(node)
   let sum = 0
   for (const key of keys) {
@@ -27,7 +27,7 @@ const sumOn = (node: NodeId, { keys }: Invariant, context: RunContext): number |
 }
 
 const createFinding = (
-  rule: Invariant,
+  rule: MinimumSumInvariant,
   sum: number,
   change: Pick<AppliedNote, 'node' | 'op'>,
   context: RunContext,
@@ -44,15 +44,16 @@ const createFinding = (
     ops: [change.op],
     final: true,
     evidence:
-      `${formatName(change.node)} had ${rule.keys.map(toShortText).join(' + ')} = ${formatValue(sum)} ${timeInSeconds.at(context.nowUs)}, ` +
+      `${toDisplayName(change.node)} had ${rule.keys.map(toShortText).join(' + ')} = ${formatValue(sum)} ${timeInSeconds.at(context.nowUs)}, ` +
       `but it must be at least ${formatValue(rule.atLeast)}.`,
   }
   return finding
 }
 
 /**
- * Detects a server whose data breaks an invariant of the lab, which is a minimum for the sum of some keys. It reports
- * once, however many replicas follow, and again only after a moment at which none of them broke the invariant.
+ * Detects a server whose data breaks one of the lab's invariants, such as `x + y >= 0`. A violation is reported once,
+ * even if it spreads to other replicas. The invariant must hold on all servers again before another violation is
+ * reported.
  */
 export const invariantBrokenDetector: Detector<BrokenInvariants> = {
   name: 'invariant-broken',

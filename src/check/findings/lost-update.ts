@@ -2,8 +2,8 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatName, formatValue, timeInSeconds, toShortText } from '../format.ts'
-import { casInput, casMissed } from '../model.ts'
+import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -12,7 +12,7 @@ import { completedOperationsOf, valueWrittenBy, writersOf } from './run-notes.ts
 /** A read-modify-write of one key. */
 interface Update {
   readonly key: string
-  /** The value that was read, as canonical JSON. */
+  /** The value that the update read and was based on, as canonical JSON. */
   readonly base: string
   readonly op: Operation
 }
@@ -33,7 +33,7 @@ const MAX_UPDATES = 64
  */
 const updatesOf = (op: Operation, lastRead: string | undefined): readonly Update[] => {
   if (op.outcome !== 'ok') return []
-  if (op.kind === 'cas') return casMissed(op) ? [] : [{ key: op.key, base: canonicalJson(casInput(op).from), op }]
+  if (op.kind === 'cas') return isCasMismatch(op) ? [] : [{ key: op.key, base: canonicalJson(casInput(op).from), op }]
   if (op.kind !== 'txn')
     return valueWrittenBy(op) === undefined || lastRead === undefined ? [] : [{ key: op.key, base: lastRead, op }]
   const accesses = transactionAccessesOf(op)
@@ -51,13 +51,13 @@ const detect = (
   atIndex: number,
 ): Finding | undefined => {
   const { key, base, op } = update
-  const rival = earlier.find(
+  const conflicting = earlier.find(
     candidate => candidate.key === key && candidate.base === base && candidate.op.client !== op.client,
   )
-  if (rival === undefined) return undefined
-  // Transactions on different servers do not count, because the servers may add up their changes when they sync. If
-  // they do not, the finding is `acked-write-lost`.
-  if (op.kind === 'txn' && op.servedBy !== rival.op.servedBy) return undefined
+  if (conflicting === undefined) return undefined
+  // Transactions on different servers do not count, because replication may still merge both changes. If it discards
+  // one, that is reported as `acked-write-lost`.
+  if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
   // A value that was written more than once may rightly be the base of more than one update. The initial value counts
   // as written once already.
   if (writersOf(context.history, key, base).length > (base === canonicalJson(context.initial) ? 0 : 1)) return undefined
@@ -65,14 +65,14 @@ const detect = (
     name: 'lost-update',
     atUs: context.nowUs,
     atIndex,
-    by: rival.op.client,
+    by: conflicting.op.client,
     nodes: [],
     key,
-    ops: [rival.op.id, op.id],
+    ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${formatName(rival.op.client)} and ${formatName(op.client)} both built on ${toShortText(key)}=${formatValue(JSON.parse(base))}, and both had their update confirmed ` +
-      `(${timeInSeconds.at(rival.op.returnedUs ?? 0)} and ${timeInSeconds.at(op.returnedUs ?? 0)}): one of the two is lost.`,
+      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${toShortText(key)}=${formatValue(JSON.parse(base))}, and both had their update confirmed ` +
+      `(${timeInSeconds.at(conflicting.op.returnedUs ?? 0)} and ${timeInSeconds.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }
 

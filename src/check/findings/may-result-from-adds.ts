@@ -2,7 +2,10 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { precedes, valueWrittenBy } from './run-notes.ts'
 
-/** The amounts that an operation adds to a key without reporting the result. */
+/**
+ * The amounts by which an operation increments `key`, where the history does not show the resulting value. A plain
+ * `add` never shows it, and a transaction's `add` step shows it only if the transaction got a response.
+ */
 const amountsOf = (op: Operation, key: string): readonly number[] => {
   if (op.kind === 'txn')
     return transactionAccessesOf(op).flatMap(access => (access.key === key ? (access.adds ?? []) : []))

@@ -2,7 +2,7 @@ import type { RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatName, formatValue, timeInSeconds, toShortText } from '../format.ts'
+import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
@@ -22,10 +22,10 @@ interface SeenValue {
   readonly latest: Operation
 }
 
-/** Some replica applied the write `op` on top of the write `over`. */
-interface Link {
+/** Records that some replica applied the write `op` on top of the write `predecessor`. */
+interface PredecessorEdge {
   readonly op: RequestId
-  readonly over: RequestId
+  readonly predecessor: RequestId
 }
 
 interface InvokedWrite {
@@ -33,24 +33,27 @@ interface InvokedWrite {
   readonly id: RequestId
 }
 
-/** For each key: the latest writes that were invoked, the values that were read, and the links between writes. */
-interface ReadOrder {
-  readonly writes: ReadonlyMap<string, readonly InvokedWrite[]>
-  readonly seen: ReadonlyMap<string, readonly SeenValue[]>
-  readonly links: ReadonlyMap<string, readonly Link[]>
+/**
+ * For each key: the latest writes that were invoked, the values that reads returned, and which writes were applied on
+ * top of which.
+ */
+interface NewThenOldState {
+  readonly invokedWrites: ReadonlyMap<string, readonly InvokedWrite[]>
+  readonly seenValues: ReadonlyMap<string, readonly SeenValue[]>
+  readonly predecessorEdges: ReadonlyMap<string, readonly PredecessorEdge[]>
   readonly findings: FindingList
 }
 
-// For each key, only the latest entries are kept: this many in `seen`, and `MAX_LINKS_PER_KEY` in `links` and in
-// `writes`. The limits are heuristics that keep the state small, at the cost of missing older cases.
-const MAX_VALUES_PER_KEY = 24
-const MAX_LINKS_PER_KEY = 48
+// Only the latest entries of each key are remembered. These limits are heuristics that keep the state small, at the
+// cost of missing older cases.
+const MAX_SEEN_VALUES_PER_KEY = 24
+const MAX_WRITE_ENTRIES_PER_KEY = 48
 
 /** Whether some replica applied `later` on top of `earlier`, and none did the reverse. */
-const isBuiltOn = (links: readonly Link[], later: RequestId, earlier: RequestId): boolean => {
+const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
   const reaches = (from: RequestId, to: RequestId): boolean => {
     const known = new Set([from])
-    for (const op of known) for (const link of links) if (link.op === op) known.add(link.over)
+    for (const op of known) for (const edge of edges) if (edge.op === op) known.add(edge.predecessor)
     return known.has(to)
   }
   return reaches(later, earlier) && !reaches(earlier, later)
@@ -61,50 +64,60 @@ const witnessOf = ({ first, latest }: SeenValue, read: Operation): Operation =>
   precedes(latest, read) ? latest : first
 
 /**
- * Whether `old`, the value that `read` returned (as canonical JSON), is older than `fresh`. The order of the writes
- * decides; if that is unknown, the order of the reads does. False if either value was written more than once, because
- * it is then unclear which write a read saw.
+ * Whether `value`, which `read` returned, is older than `seenBefore`, which an earlier read returned. `value` is
+ * canonical JSON. The order of the two writes decides or, if that is unknown, the order of the reads. The result is
+ * false if either value was written more than once, because it is then unclear which write a read saw.
  */
-const isOlder = (read: Operation, old: string, fresh: SeenValue, state: ReadOrder, context: RunContext): boolean => {
+const isOlder = (
+  read: Operation,
+  value: string,
+  seenBefore: SeenValue,
+  state: NewThenOldState,
+  context: RunContext,
+): boolean => {
   const { key } = read
-  const writes = state.writes.get(key) ?? []
-  const oldWrites = writes.filter(write => write.value === old)
-  const freshWrites = writes.filter(write => write.value === fresh.value)
-  if (oldWrites.length > 1 || freshWrites.length !== 1) return false
-  const [source, overwriting] = [oldWrites[0], freshWrites[0]].map(write =>
+  const writes = state.invokedWrites.get(key) ?? []
+  const writesOfValue = writes.filter(write => write.value === value)
+  const writesOfSeenBefore = writes.filter(write => write.value === seenBefore.value)
+  if (writesOfValue.length > 1 || writesOfSeenBefore.length !== 1) return false
+  const [writeOfValue, writeOfSeenBefore] = [writesOfValue[0], writesOfSeenBefore[0]].map(write =>
     context.history.findLast(op => op.id === write?.id),
   )
-  if (overwriting === undefined) return false
-  const isInitial = (value: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(value)
+  if (writeOfSeenBefore === undefined) return false
+  const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
-  const cameFirst = (write: Operation): boolean => {
-    // If the fresh value equals the initial one, its reader may have seen the initial state and not `overwriting`. That
-    // is ruled out only if `write` had finished before that read began.
-    if (isInitial(fresh.value) && !precedes(write, witnessOf(fresh, read))) return false
-    if (precedes(write, overwriting)) return true
-    const links = state.links.get(key) ?? []
-    if (precedes(overwriting, write) || isBuiltOn(links, write.id, overwriting.id)) return false
-    if (isBuiltOn(links, overwriting.id, write.id)) return true
-    // Readers went from one value to the other and back. The one that they saw first counts as the older.
-    const earlier = state.seen.get(key)?.find(entry => entry.value === old)?.first
-    if (earlier === undefined || isInitial(old)) return false
-    return precedes(earlier, fresh.latest) && (earlier.returnedUs ?? 0) <= (fresh.first.returnedUs ?? 0)
+  const isOlderWrite = (write: Operation): boolean => {
+    // If the earlier read returned the initial value, it may have seen the initial state and no write at all. That is
+    // impossible only if `write` had already replaced the initial state when that read began.
+    if (isInitial(seenBefore.value) && !precedes(write, witnessOf(seenBefore, read))) return false
+    if (precedes(write, writeOfSeenBefore)) return true
+    const edges = state.predecessorEdges.get(key) ?? []
+    if (precedes(writeOfSeenBefore, write) || isBuiltOn(edges, write.id, writeOfSeenBefore.id)) return false
+    if (isBuiltOn(edges, writeOfSeenBefore.id, write.id)) return true
+    // Nothing orders the two writes, so go by the reads: `value` counts as older if readers also saw it before they saw
+    // `seenBefore`.
+    const earlier = state.seenValues.get(key)?.find(entry => entry.value === value)?.first
+    if (earlier === undefined || isInitial(value)) return false
+    return precedes(earlier, seenBefore.latest) && (earlier.returnedUs ?? 0) <= (seenBefore.first.returnedUs ?? 0)
   }
-  if (!(source === undefined ? isInitial(old) : cameFirst(source))) return false
+  if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 
-  // `writes` holds neither transactions nor adds, which can bring a value back.
-  const isRestored = writersOf(context.history, key, old).some(op => op !== source && !precedes(op, overwriting))
-  return !isRestored && !mayResultFromAdds(read, overwriting, context.history)
+  // The value is not old if another operation, such as a transaction or an add, may have produced it again after it was
+  // overwritten.
+  const isRestored = writersOf(context.history, key, value).some(
+    op => op !== writeOfValue && !precedes(op, writeOfSeenBefore),
+  )
+  return !isRestored && !mayResultFromAdds(read, writeOfSeenBefore, context.history)
 }
 
-const detect = (state: ReadOrder, read: Operation, context: RunContext, atIndex: number): Finding | undefined => {
+const detect = (state: NewThenOldState, read: Operation, context: RunContext, atIndex: number): Finding | undefined => {
   const value = canonicalJson(read.output)
-  const fresh = (state.seen.get(read.key) ?? []).findLast(
+  const seenBefore = (state.seenValues.get(read.key) ?? []).findLast(
     candidate =>
       candidate.value !== value && precedes(candidate.first, read) && isOlder(read, value, candidate, state, context),
   )
-  if (fresh === undefined) return undefined
-  const first = witnessOf(fresh, read)
+  if (seenBefore === undefined) return undefined
+  const first = witnessOf(seenBefore, read)
   const servers = [first.servedBy, read.servedBy].filter(node => node !== undefined)
   return {
     name: 'new-then-old',
@@ -116,8 +129,8 @@ const detect = (state: ReadOrder, read: Operation, context: RunContext, atIndex:
     ops: [first.id, read.id],
     final: true,
     evidence:
-      `${formatName(first.client)} read ${toShortText(read.key)}=${formatValue(first.output)} ${timeInSeconds.at(first.returnedUs ?? 0)}. ` +
-      `${formatName(read.client)} asked after that, ${timeInSeconds.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}.`,
+      `${toDisplayName(first.client)} read ${toShortText(read.key)}=${formatValue(first.output)} ${timeInSeconds.at(first.returnedUs ?? 0)}. ` +
+      `${toDisplayName(read.client)} asked after that, ${timeInSeconds.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}.`,
   }
 }
 
@@ -126,14 +139,14 @@ const withRead = (seen: readonly SeenValue[], read: Operation): readonly SeenVal
   const known = seen.find(candidate => candidate.value === value)
   const latest = known !== undefined && known.latest.invokedUs > read.invokedUs ? known.latest : read
   const entry = { value, first: known?.first ?? read, latest }
-  return [...seen.filter(candidate => candidate !== known), entry].slice(-MAX_VALUES_PER_KEY)
+  return [...seen.filter(candidate => candidate !== known), entry].slice(-MAX_SEEN_VALUES_PER_KEY)
 }
 
 /** Detects a read that saw an older value than a read that had already finished, by the same client or another. */
-export const newThenOldDetector: Detector<ReadOrder> = {
+export const newThenOldDetector: Detector<NewThenOldState> = {
   name: 'new-then-old',
   definition: 'Two reads, one after the other: the first saw the new value, the second saw the old one again.',
-  initial: { writes: new Map(), seen: new Map(), links: new Map(), findings: NO_FINDINGS },
+  initial: { invokedWrites: new Map(), seenValues: new Map(), predecessorEdges: new Map(), findings: NO_FINDINGS },
   observe(state, event, context) {
     let next = state
     const called = invokedRequestOf(event)
@@ -142,20 +155,30 @@ export const newThenOldDetector: Detector<ReadOrder> = {
       const op = context.history.findLast(candidate => candidate.id === id)
       const value = op === undefined ? undefined : valueWrittenBy(op)
       if (value !== undefined) {
-        const writes = [...(next.writes.get(key) ?? []), { value, id }].slice(-MAX_LINKS_PER_KEY)
-        next = { ...next, writes: new Map(next.writes).set(key, writes) }
+        const writes = [...(next.invokedWrites.get(key) ?? []), { value, id }].slice(-MAX_WRITE_ENTRIES_PER_KEY)
+        next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
-    for (const { key, op, over } of appliedNotesOf(event)) {
-      const links = next.links.get(key) ?? []
-      if (over === null || links.some(link => link.op === op && link.over === over)) continue
-      next = { ...next, links: new Map(next.links).set(key, [...links, { op, over }].slice(-MAX_LINKS_PER_KEY)) }
+    for (const { key, op, predecessor } of appliedNotesOf(event)) {
+      const edges = next.predecessorEdges.get(key) ?? []
+      if (predecessor === null || edges.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
+      next = {
+        ...next,
+        predecessorEdges: new Map(next.predecessorEdges).set(
+          key,
+          [...edges, { op, predecessor }].slice(-MAX_WRITE_ENTRIES_PER_KEY),
+        ),
+      }
     }
     for (const op of completedOperationsOf(event, context)) {
       if (op.outcome !== 'ok' || !isRead(op)) continue
       const finding = detect(next, op, context, event.index)
-      const seen = new Map(next.seen).set(op.key, withRead(next.seen.get(op.key) ?? [], op))
-      next = { ...next, seen, findings: finding === undefined ? next.findings : appendFinding(next.findings, finding) }
+      const seenValues = new Map(next.seenValues).set(op.key, withRead(next.seenValues.get(op.key) ?? [], op))
+      next = {
+        ...next,
+        seenValues,
+        findings: finding === undefined ? next.findings : appendFinding(next.findings, finding),
+      }
     }
     return next
   },

@@ -1,26 +1,29 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Detector } from '../finding.ts'
-import { formatName, timeInSeconds, toShortText } from '../format.ts'
+import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedNotesOf } from './run-notes.ts'
 
 /**
- * What one server has applied from one client: the newest operation with its ordinal (the 3 in `alice#3`), and the
- * ordinals that it applied most recently.
+ * What one server has applied from one client. An ordinal is the client's sequence number for an operation: the 3 in
+ * `alice#3`.
  */
-interface Progress {
-  readonly newest: number
-  readonly op: RequestId
-  readonly recent: readonly number[]
+interface AppliedFromClient {
+  readonly highestOrdinal: number
+  readonly highestOp: RequestId
+  readonly recentOrdinals: readonly number[]
 }
 
-interface Orders {
-  /** Keyed by server and client, like `n1 alice`. */
-  readonly progress: ReadonlyMap<string, Progress>
+interface OutOfOrderState {
+  /** Keyed like `n1 alice`. */
+  readonly appliedByServerAndClient: ReadonlyMap<string, AppliedFromClient>
   readonly findings: FindingList
 }
 
-/** Only this many of the latest ordinals are kept, to tell a repeated operation from one that was overtaken. */
+/**
+ * How many of a client's sequence numbers are remembered for each server. An operation whose number is among them is a
+ * duplicate, and is not reported as out of order.
+ */
 const MAX_RECENT_ORDINALS = 64
 
 /** Splits an id like `alice#3` into client and ordinal. */
@@ -34,27 +37,28 @@ const parseRequestId = (op: RequestId): readonly [client: string, ordinal: numbe
  * Detects a server that applied a client's operations in a different order from the one in which the client invoked
  * them.
  */
-export const outOfOrderDetector: Detector<Orders> = {
+export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
     "A server applied one client's operations in a different order from the one in which the client sent them.",
-  initial: { progress: new Map(), findings: NO_FINDINGS },
+  initial: { appliedByServerAndClient: new Map(), findings: NO_FINDINGS },
   observe(state, event) {
-    let { progress, findings } = state
-    for (const { node, op, key } of appliedNotesOf(event)) {
-      const [client, ordinal] = parseRequestId(op) ?? []
+    let { appliedByServerAndClient, findings } = state
+    for (const { node, op: highestOp, key } of appliedNotesOf(event)) {
+      const [client, ordinal] = parseRequestId(highestOp) ?? []
       if (client === undefined || ordinal === undefined) continue
       const serverClient = `${node} ${client}`
-      const before = progress.get(serverClient)
-      if (before?.recent.includes(ordinal)) continue
-      const recent = [...(before?.recent ?? []), ordinal].slice(-MAX_RECENT_ORDINALS)
-      const isOvertaken = before !== undefined && before.newest > ordinal
-      progress = new Map(progress).set(
+      const before = appliedByServerAndClient.get(serverClient)
+      if (before?.recentOrdinals.includes(ordinal)) continue
+      const recentOrdinals = [...(before?.recentOrdinals ?? []), ordinal].slice(-MAX_RECENT_ORDINALS)
+      const isOvertaken = before !== undefined && before.highestOrdinal > ordinal
+      appliedByServerAndClient = new Map(appliedByServerAndClient).set(
         serverClient,
-        isOvertaken ? { ...before, recent } : { newest: ordinal, op, recent },
+        isOvertaken ? { ...before, recentOrdinals } : { highestOrdinal: ordinal, highestOp, recentOrdinals },
       )
-      // An ordinal far below the remembered ones may be a repeat that has been forgotten, so it is not reported.
-      if (!isOvertaken || ordinal < (before.recent[0] ?? 0) - MAX_RECENT_ORDINALS) continue
+      // If the client's sequence number is far below those in `recentOrdinals`, the operation may be a duplicate of a
+      // forgotten one, so it is not reported.
+      if (!isOvertaken || ordinal < (before.recentOrdinals[0] ?? 0) - MAX_RECENT_ORDINALS) continue
       findings = appendFinding(findings, {
         name: 'out-of-order',
         atUs: event.atUs,
@@ -62,12 +66,14 @@ export const outOfOrderDetector: Detector<Orders> = {
         by: client as NodeId,
         nodes: [node],
         key,
-        ops: [before.op, op],
+        ops: [before.highestOp, highestOp],
         final: true,
-        evidence: `${formatName(node)} carried out ${toShortText(op)} ${timeInSeconds.at(event.atUs)}, after ${toShortText(before.op)}, which ${formatName(client)} had sent later.`,
+        evidence: `${toDisplayName(node)} carried out ${toShortText(highestOp)} ${timeInSeconds.at(event.atUs)}, after ${toShortText(before.highestOp)}, which ${toDisplayName(client)} had sent later.`,
       })
     }
-    return progress === state.progress && findings === state.findings ? state : { progress, findings }
+    return appliedByServerAndClient === state.appliedByServerAndClient && findings === state.findings
+      ? state
+      : { appliedByServerAndClient, findings }
   },
   report: state => findingsToArray(state.findings),
 }

@@ -2,72 +2,80 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Finding } from '../finding.ts'
-import { formatName, timeInSeconds, toShortText } from '../format.ts'
-import { casMissed } from '../model.ts'
+import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
+import type { DetectorWithSkipHint } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import type { SkippingDetector } from './routine.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 
-/**
- * How far an open operation has got with one server: the request was sent ('asked'), it arrived ('received'), a reply
- * was sent ('answered'), and the reply arrived ('heard').
- */
-type Contact = 'asked' | 'received' | 'answered' | 'heard'
+/** How far the exchange between a client and one server has got, for one operation. */
+type ExchangePhase = 'request-sent' | 'request-arrived' | 'reply-sent' | 'reply-arrived'
 
 interface OpenRequest {
   readonly client: NodeId
   readonly invokedUs: number
-  readonly contacts: ReadonlyMap<NodeId, Contact>
+  readonly phaseByServer: ReadonlyMap<NodeId, ExchangePhase>
 }
 
-interface Refusals {
-  readonly open: ReadonlyMap<RequestId, OpenRequest>
+interface AvailabilityState {
+  readonly openRequests: ReadonlyMap<RequestId, OpenRequest>
   /** For each server, when its status last changed. */
   readonly statusChangedUs: ReadonlyMap<NodeId, number>
-  /** Whether the requests still open at the end of the run have been checked. */
-  readonly closed: boolean
+  /** Whether the end of the run has been handled, at which requests that are still open count as unserved. */
+  readonly hasSeenEndOfRun: boolean
   readonly findings: FindingList
 }
 
-const withContact = (open: Refusals['open'], op: RequestId | undefined, node: NodeId, contact: Contact) => {
-  const request = op === undefined ? undefined : open.get(op)
-  if (op === undefined || request === undefined || request.contacts.get(node) === contact) return open
-  return new Map(open).set(op, { ...request, contacts: new Map(request.contacts).set(node, contact) })
+const withPhase = (
+  openRequests: AvailabilityState['openRequests'],
+  op: RequestId | undefined,
+  node: NodeId,
+  phase: ExchangePhase,
+) => {
+  const request = op === undefined ? undefined : openRequests.get(op)
+  if (op === undefined || request === undefined || request.phaseByServer.get(node) === phase) return openRequests
+  return new Map(openRequests).set(op, { ...request, phaseByServer: new Map(request.phaseByServer).set(node, phase) })
 }
 
-/** Tracks the requests from clients to servers, and the replies back. */
-const trackContacts = (open: Refusals['open'], event: TraceEvent, context: RunContext): Refusals['open'] => {
+/** Updates how far each open request has got with each server, from the messages that this event sent or delivered. */
+const trackExchanges = (
+  openRequests: AvailabilityState['openRequests'],
+  event: TraceEvent,
+  context: RunContext,
+): AvailabilityState['openRequests'] => {
   const { cause } = event
-  let next = open
-  // A message that waits in the inbox of a busy node has reached it too.
+  let next = openRequests
+  // An 'arrive' event is a message that was not handled at once. Unless it was lost, it waits in the node's inbox, and
+  // so has reached the node.
   const reached = cause.type === 'arrive' && event.effects.every(effect => effect.type !== 'lost')
   if (cause.type === 'deliver' || (cause.type === 'arrive' && reached)) {
     const { from, to, info } = cause.message
-    const request = info.op === undefined ? undefined : open.get(info.op)
-    if (request?.client === from && context.servers.includes(to)) next = withContact(next, info.op, to, 'received')
-    if (request?.client === to && request.contacts.has(from)) next = withContact(next, info.op, from, 'heard')
+    const request = info.op === undefined ? undefined : openRequests.get(info.op)
+    if (request?.client === from && context.servers.includes(to)) next = withPhase(next, info.op, to, 'request-arrived')
+    if (request?.client === to && request.phaseByServer.has(from))
+      next = withPhase(next, info.op, from, 'reply-arrived')
   }
   for (const effect of event.effects) {
     if (effect.type !== 'sent' && effect.type !== 'lost') continue
     const { from, to, info } = effect.message
     const request = info.op === undefined ? undefined : next.get(info.op)
     if (request === undefined) continue
-    if (request.client === from && context.servers.includes(to) && !request.contacts.has(to)) {
-      next = withContact(next, info.op, to, 'asked')
+    if (request.client === from && context.servers.includes(to) && !request.phaseByServer.has(to)) {
+      next = withPhase(next, info.op, to, 'request-sent')
     }
-    if (request.client === to && request.contacts.get(from) === 'received')
-      next = withContact(next, info.op, from, 'answered')
+    if (request.client === to && request.phaseByServer.get(from) === 'request-arrived')
+      next = withPhase(next, info.op, from, 'reply-sent')
   }
   return next
 }
 
 /**
- * The server that a client's view says it is talking to. This is the fallback for when no message to a server has named
- * the operation, so that the request has no `contacts`.
+ * The server that a client says it is talking to. This is the fallback for protocols whose messages do not say which
+ * operation they serve (`MessageInfo.op`).
  */
 const currentServerOf = (client: NodeId, context: RunContext): NodeId | undefined => {
-  const target = context.view(client).asks
+  const target = context.view(client).currentServer
   return context.servers.find(server => server === target)
 }
 
@@ -75,13 +83,14 @@ const describeRequest = (op: Operation): string =>
   `${op.kind === 'txn' ? 'transaction' : op.kind} of ${toShortText(op.key)}`
 
 /**
- * The servers that have been up since the call and could have served it, but did not. If one replied with a failure,
- * only that one counts.
+ * The servers to blame for an operation that failed or got no response. A server is to blame if it has been up since
+ * the invocation and received the request, even if it then stayed silent. If a server replied with a failure, only that
+ * server counts.
  */
-const findRefusingServers = (
+const findUnavailableServers = (
   op: Operation,
   open: OpenRequest,
-  state: Refusals,
+  state: AvailabilityState,
   context: RunContext,
 ): readonly NodeId[] => {
   // A client that failed the operation by its own decision was not refused by a server.
@@ -91,11 +100,12 @@ const findRefusingServers = (
   if (op.outcome === 'fail' && op.servedBy !== undefined && context.servers.includes(op.servedBy)) {
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
-  const contacts = [...open.contacts]
-  // A reply that has not arrived ('answered') is the network's fault, and a request that has not arrived ('asked') was
-  // not refused by anyone.
-  const reached = contacts.filter(([, contact]) => contact === 'received' || contact === 'heard').map(([node]) => node)
-  if (contacts.length > 0) return reached.filter(wasUpThroughout)
+  const phases = [...open.phaseByServer]
+  // A server is not to blame if the network has yet to deliver the request, or the server's reply.
+  const reached = phases
+    .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
+    .map(([node]) => node)
+  if (phases.length > 0) return reached.filter(wasUpThroughout)
   const server = currentServerOf(op.client, context)
   return server !== undefined && wasUpThroughout(server) ? [server] : []
 }
@@ -103,18 +113,18 @@ const findRefusingServers = (
 const detect = (
   op: Operation,
   open: OpenRequest,
-  state: Refusals,
+  state: AvailabilityState,
   context: RunContext,
   atIndex: number,
 ): Finding | undefined => {
-  const [node] = findRefusingServers(op, open, state, context)
+  const [node] = findUnavailableServers(op, open, state, context)
   if (node === undefined) return undefined
   const gaveUpUs = op.gaveUpUs ?? null
   const how =
     op.outcome === 'fail'
       ? `was refused ${timeInSeconds.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${toShortText(op.reason)})`}`
       : gaveUpUs !== null || !context.ended
-        ? `got no answer before ${formatName(op.client)} gave up ${timeInSeconds.at(gaveUpUs ?? context.nowUs)}`
+        ? `got no answer before ${toDisplayName(op.client)} gave up ${timeInSeconds.at(gaveUpUs ?? context.nowUs)}`
         : `had no answer at the end of the run, ${timeInSeconds.at(context.nowUs)}`
   return {
     name: 'refused-at-live-node',
@@ -125,12 +135,12 @@ const detect = (
     key: op.key,
     ops: [op.id],
     final: true,
-    evidence: `${formatName(op.client)}'s ${describeRequest(op)}, asked ${timeInSeconds.at(op.invokedUs)}, ${how}. ${formatName(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
+    evidence: `${toDisplayName(op.client)}'s ${describeRequest(op)}, asked ${timeInSeconds.at(op.invokedUs)}, ${how}. ${toDisplayName(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
   }
 }
 
-const without = (open: Refusals['open'], id: RequestId): Refusals['open'] => {
-  const rest = new Map(open)
+const without = (openRequests: AvailabilityState['openRequests'], id: RequestId): AvailabilityState['openRequests'] => {
+  const rest = new Map(openRequests)
   rest.delete(id)
   return rest
 }
@@ -139,46 +149,46 @@ const without = (open: Refusals['open'], id: RequestId): Refusals['open'] => {
  * Detects a request left unserved by a server that was up throughout, which violates availability in the sense of the
  * CAP theorem.
  */
-export const refusedAtLiveNodeDetector: SkippingDetector<Refusals> = {
+export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
     'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up or the run ended.',
-  initial: { open: new Map(), statusChangedUs: new Map(), closed: false, findings: NO_FINDINGS },
+  initial: { openRequests: new Map(), statusChangedUs: new Map(), hasSeenEndOfRun: false, findings: NO_FINDINGS },
   observe(state, event, context) {
-    let { open, statusChangedUs, closed, findings } = state
+    let { openRequests, statusChangedUs, hasSeenEndOfRun, findings } = state
     const called = invokedRequestOf(event)
     if (called !== undefined && event.cause.type === 'invoke' && context.clients.includes(event.cause.node)) {
-      const request = { client: event.cause.node, invokedUs: event.atUs, contacts: new Map() }
-      open = new Map(open).set(called.id, request)
+      const request = { client: event.cause.node, invokedUs: event.atUs, phaseByServer: new Map() }
+      openRequests = new Map(openRequests).set(called.id, request)
     }
     for (const effect of event.effects) {
       if (effect.type === 'status') statusChangedUs = new Map(statusChangedUs).set(effect.node, event.atUs)
     }
-    open = trackContacts(open, event, context)
-    const current = { open, statusChangedUs, closed, findings }
+    openRequests = trackExchanges(openRequests, event, context)
+    const current = { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
     for (const op of completedOperationsOf(event, context)) {
-      const request = open.get(op.id)
+      const request = openRequests.get(op.id)
       if (request === undefined) continue
-      open = without(open, op.id)
-      if (op.outcome === 'ok' || casMissed(op)) continue
+      openRequests = without(openRequests, op.id)
+      if (op.outcome === 'ok' || isCasMismatch(op)) continue
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    if (context.ended && !closed) {
-      closed = true
-      for (const [id, request] of open) {
+    if (context.ended && !hasSeenEndOfRun) {
+      hasSeenEndOfRun = true
+      for (const [id, request] of openRequests) {
         const op = context.history.findLast(candidate => candidate.id === id)
         const finding = op === undefined ? undefined : detect(op, request, current, context, event.index)
         if (finding !== undefined) findings = appendFinding(findings, finding)
       }
     }
     const same =
-      open === state.open &&
+      openRequests === state.openRequests &&
       statusChangedUs === state.statusChangedUs &&
-      closed === state.closed &&
+      hasSeenEndOfRun === state.hasSeenEndOfRun &&
       findings === state.findings
-    return same ? state : { open, statusChangedUs, closed, findings }
+    return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
-  skipsRoutineUntilUs: ({ open }) => (open.size === 0 ? Infinity : 0),
+  canSkipEventsUntilUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

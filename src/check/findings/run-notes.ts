@@ -2,40 +2,52 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { ClientRequest, History, Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { casInput, casMissed } from '../model.ts'
+import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
 /**
- * The data of an `applied` note (see kernel/protocol.ts): the replica `node` applied the write `op` on top of the write
- * `over`, which is null for the initial value.
+ * A replica's report, made with `out.note('applied', …)`, that it applied the write `op` on top of the write
+ * `predecessor`. The predecessor is null if `op` replaced the initial value.
  */
 export interface AppliedNote {
   readonly node: NodeId
   readonly key: string
   readonly op: RequestId
-  readonly over: RequestId | null
-  /** The index in the node's log, if it has one. A second note with the same index is a replay. */
-  readonly index: Json | undefined
+  readonly predecessor: RequestId | null
   /**
-   * Whether the write was added to the old value, which the replica still holds, as when a record is appended to a log.
+   * The write's position in the node's log; undefined if the node has no log. A node that applies the same position
+   * again is replaying its log, as after a restart.
    */
-  readonly keeps: boolean
-  /** The node on whose authority the write was applied, such as a lease holder, if that is not the replica itself. */
-  readonly by: NodeId | null
+  readonly index: Json | undefined
+  /** Whether the replica still holds the old value as well, as when a record is appended to a log. */
+  readonly keepsOldValue: boolean
+  /**
+   * The node that told the replica to apply the write, such as a lease holder writing to storage. Null if the replica
+   * acted on its own.
+   */
+  readonly orderedBy: NodeId | null
 }
 
-/** The `applied` notes of an event, in order. */
+/** The writes that replicas applied during an event, in order, as they reported them with `out.note('applied', …)`. */
 export const appliedNotesOf = (event: TraceEvent): readonly AppliedNote[] => {
   const notes: AppliedNote[] = []
   for (const effect of event.effects) {
     if (effect.type !== 'note' || effect.text !== 'applied') continue
     const data = effect.data as { readonly [name in 'key' | 'op' | 'over' | 'index' | 'keeps' | 'by']?: Json }
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') continue
-    const over = typeof data.over === 'string' ? (data.over as RequestId) : null
-    const by = typeof data.by === 'string' ? (data.by as NodeId) : null
+    const predecessor = typeof data.over === 'string' ? (data.over as RequestId) : null
+    const orderedBy = typeof data.by === 'string' ? (data.by as NodeId) : null
     const { key, index } = data
-    notes.push({ node: effect.node, key, op: data.op as RequestId, over, index, keeps: data.keeps === true, by })
+    notes.push({
+      node: effect.node,
+      key,
+      op: data.op as RequestId,
+      predecessor,
+      index,
+      keepsOldValue: data.keeps === true,
+      orderedBy,
+    })
   }
   return notes
 }
@@ -81,10 +93,10 @@ export const valueWrittenBy = (op: Operation, key = op.key): string | undefined 
   }
   if (op.key !== key) return undefined
   if (op.kind === 'write' || op.kind === 'put') return canonicalJson(op.input)
-  return op.kind === 'cas' && !casMissed(op) ? canonicalJson(casInput(op).to) : undefined
+  return op.kind === 'cas' && !isCasMismatch(op) ? canonicalJson(casInput(op).to) : undefined
 }
 
-/** The operations that may have written `value` (canonical JSON) to `key`, including those without an answer. */
+/** The operations that may have written `value` (canonical JSON) to `key`, including those without a response. */
 export const writersOf = (history: History, key: string, value: string): History =>
   history.filter(op => valueWrittenBy(op, key) === value)
 

@@ -2,59 +2,67 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { describeOperation, formatName, timeInSeconds } from '../format.ts'
+import { describeOperation, timeInSeconds, toDisplayName } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
-import { type Authorities, NO_AUTHORITIES, type Rivalry, trackAuthority } from './authority.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { type Leadership, NO_LEADERS, type TwoLeaderPeriod, trackLeadership } from './leadership.ts'
 import { appliedNotesOf, completedOperationsOf } from './run-notes.ts'
 
-/** A reply that a node gave while it had a rival: another node that believed it was in charge of the same thing. */
-interface RivalReply {
-  readonly rivalry: Rivalry
+/** A reply that `node` sent while it and another node both believed they were the leader. */
+interface LeaderReply {
+  readonly period: TwoLeaderPeriod
   readonly node: NodeId
 }
 
-/** An operation that a node carried out while it had a rival. */
-interface RivalOperation extends RivalReply {
+/** An operation that `node` carried out while it and another node both believed they were the leader. */
+interface LeaderOperation extends LeaderReply {
   readonly op: Operation
 }
 
-interface SplitBrain {
-  readonly authorities: Authorities
+interface SplitBrainState {
+  readonly leadership: Leadership
   /**
-   * The most recent rivalries that are over. They are kept because a write can arrive late: a store may apply one
-   * that a node sent under a lease that has since expired.
+   * The latest periods with two leaders that have ended. They are kept because a write can arrive late: a storage node
+   * may apply a write that was sent under a lease that has since expired.
    */
-  readonly past: readonly Rivalry[]
+  readonly endedPeriods: readonly TwoLeaderPeriod[]
   /**
-   * The rivals' replies to the most recent open operations, whether sent to the client or to a node that forwards them.
+   * For each operation that its client has not completed yet, the replies that competing leaders have already sent. A
+   * reply may go to the client, or to a node that forwards it.
    */
-  readonly replied: ReadonlyMap<RequestId, readonly RivalReply[]>
-  /** The first operation that each side of a rivalry carried out. Only the most recent entries are kept. */
-  readonly acted: readonly RivalOperation[]
+  readonly repliesInTransit: ReadonlyMap<RequestId, readonly LeaderReply[]>
+  /** For each recent period with two leaders, the first operation that each of the two carried out. */
+  readonly firstOperations: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
-/** Only this many of the latest entries of `replied` and of `acted` are kept. */
+/**
+ * How many operations the detector remembers, both for replies in transit and for leaders' first operations. The limit
+ * keeps the state small, at the cost of missing older cases.
+ */
 const MAX_TRACKED_OPERATIONS = 64
 
-const concerns = (rivalry: Rivalry, op: Operation): boolean => rivalry.over === '*' || rivalry.over === op.key
+const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
 
-const noReplies: SplitBrain['replied'] = new Map()
+const noReplies: SplitBrainState['repliesInTransit'] = new Map()
 
 /**
- * Records the replies that rivals send. A node has acted as soon as it replies, because it may have stepped down by the
- * time the reply reaches the client.
+ * Records the replies that a node sends while there is a second leader. Replies are recorded as they are sent, because
+ * the node may have stepped down by the time they reach the client.
  */
-const withReplies = (replied: SplitBrain['replied'], event: TraceEvent, rivalries: readonly Rivalry[]) => {
-  let next = replied
-  for (const effect of rivalries.length === 0 ? [] : event.effects) {
+const withReplies = (
+  repliesInTransit: SplitBrainState['repliesInTransit'],
+  event: TraceEvent,
+  periods: readonly TwoLeaderPeriod[],
+) => {
+  let next = repliesInTransit
+  for (const effect of periods.length === 0 ? [] : event.effects) {
     if (effect.type !== 'sent') continue
     const { from: node, info } = effect.message
-    const nodeRivalries = rivalries.filter(({ a, b }) => a === node || b === node)
-    if (info.op === undefined || info.purpose !== 'reply' || nodeRivalries.length === 0) continue
+    const periodsOfNode = periods.filter(({ a, b }) => a === node || b === node)
+    if (info.op === undefined || info.purpose !== 'reply' || periodsOfNode.length === 0) continue
     const before = (next.get(info.op) ?? []).filter(reply => reply.node !== node)
-    const longer = new Map(next).set(info.op, [...before, ...nodeRivalries.map(rivalry => ({ rivalry, node }))])
+    const longer = new Map(next).set(info.op, [...before, ...periodsOfNode.map(period => ({ period, node }))])
     const [oldest] = longer.keys()
     if (longer.size > MAX_TRACKED_OPERATIONS && oldest !== undefined) longer.delete(oldest)
     next = longer
@@ -63,63 +71,76 @@ const withReplies = (replied: SplitBrain['replied'], event: TraceEvent, rivalrie
 }
 
 /**
- * The replies to `op` that count as a rival's acts: those of the node that answered the client or, if that node only
- * forwarded a reply, of the last rival that replied. An operation invoked before the rivalry started does not count,
- * because it may have been agreed on earlier, and then either node may answer it.
+ * Finds which of two competing leaders served `op`, and returns that leader's replies. Normally this is the node that
+ * replied to the client. If that node only forwarded the reply, it is the leader that replied last.
+ *
+ * An operation invoked before there were two leaders does not count. It may have been committed earlier, and then
+ * either node may reply to it.
  */
 const repliesOf = (
   op: Operation,
-  replied: SplitBrain['replied'],
-  rivalries: readonly Rivalry[],
-): readonly RivalReply[] => {
-  const known = replied.get(op.id) ?? []
+  repliesInTransit: SplitBrainState['repliesInTransit'],
+  periods: readonly TwoLeaderPeriod[],
+): readonly LeaderReply[] => {
+  const known = repliesInTransit.get(op.id) ?? []
   const node = known.length === 0 || known.some(reply => reply.node === op.servedBy) ? op.servedBy : known.at(-1)?.node
   if (node === undefined) return []
-  // If messages do not name their operation, all that is known is who answered.
+  // Some protocols do not tag messages with an operation id, so no replies were recorded. The operation is then
+  // attributed to `op.servedBy`.
   const replies =
-    known.length === 0 ? rivalries.map(rivalry => ({ rivalry, node })) : known.filter(reply => reply.node === node)
+    known.length === 0 ? periods.map(period => ({ period, node })) : known.filter(reply => reply.node === node)
   return replies.filter(
-    reply => (reply.rivalry.a === node || reply.rivalry.b === node) && op.invokedUs >= reply.rivalry.sinceUs,
+    reply => (reply.period.a === node || reply.period.b === node) && op.invokedUs >= reply.period.sinceUs,
   )
 }
 
-const withoutOp = (replied: SplitBrain['replied'], op: RequestId): SplitBrain['replied'] => {
-  if (!replied.has(op)) return replied
-  const rest = new Map(replied)
+const withoutOp = (
+  repliesInTransit: SplitBrainState['repliesInTransit'],
+  op: RequestId,
+): SplitBrainState['repliesInTransit'] => {
+  if (!repliesInTransit.has(op)) return repliesInTransit
+  const rest = new Map(repliesInTransit)
   rest.delete(op)
   return rest
 }
 
-const MAX_PAST_RIVALRIES = 16
+const MAX_ENDED_PERIODS = 16
 
-/** Whether a node is still in the term in which it was part of the rivalry. */
-const isStillInTerm = ({ holders }: Authorities, { a, terms }: Rivalry, node: NodeId): boolean =>
-  holders.get(node)?.term === (node === a ? terms[0] : terms[1])
+/** Whether a node still claims to lead in the term that it had during a period with two leaders. */
+const isStillInTerm = ({ leaders }: Leadership, { a, terms }: TwoLeaderPeriod, node: NodeId): boolean =>
+  leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The operations that a store carried out in this event on a rival's authority (`AppliedNote.by`). They count as that
- * rival's acts at this moment, whenever they were invoked. A node of a past rivalry still counts, for as long as it
- * claims authority in the same term.
+ * The writes that a storage node applied in this event on the orders of one of two competing leaders, such as two lease
+ * holders. A write counts as that leader's operation at this moment, whenever it was invoked. It counts even after the
+ * period with two leaders has ended, as long as the sender claims to lead in the same term.
  */
-const operationsOnAuthority = (
+const writesOrderedByLeaders = (
   event: TraceEvent,
-  state: Pick<SplitBrain, 'authorities' | 'past'>,
+  state: Pick<SplitBrainState, 'leadership' | 'endedPeriods'>,
   context: RunContext,
-): RivalOperation[] => {
-  const { authorities, past } = state
-  const { rivalries } = authorities
-  return (rivalries.length + past.length === 0 ? [] : appliedNotesOf(event)).flatMap(({ op: id, by }) => {
-    const op = by === null ? undefined : context.history.findLast(candidate => candidate.id === id)
-    if (by === null || op === undefined) return []
-    return [...rivalries, ...past.filter(rivalry => isStillInTerm(authorities, rivalry, by))]
-      .filter(rivalry => rivalry.a === by || rivalry.b === by)
-      .map(rivalry => ({ rivalry, node: by, op }))
-  })
+): LeaderOperation[] => {
+  const { leadership, endedPeriods } = state
+  const { twoLeaderPeriods } = leadership
+  return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedNotesOf(event)).flatMap(
+    ({ op: id, orderedBy }) => {
+      const op = orderedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
+      if (orderedBy === null || op === undefined) return []
+      return [...twoLeaderPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, orderedBy))]
+        .filter(period => period.a === orderedBy || period.b === orderedBy)
+        .map(period => ({ period, node: orderedBy, op }))
+    },
+  )
 }
 
-type NodeOperation = Omit<RivalOperation, 'rivalry'>
+type NodeOperation = Omit<LeaderOperation, 'period'>
 
-const createFinding = (rivalry: Rivalry, first: NodeOperation, second: NodeOperation, event: TraceEvent): Finding => ({
+const createFinding = (
+  period: TwoLeaderPeriod,
+  first: NodeOperation,
+  second: NodeOperation,
+  event: TraceEvent,
+): Finding => ({
   name: 'split-brain',
   atUs: event.atUs,
   atIndex: event.index,
@@ -128,48 +149,55 @@ const createFinding = (rivalry: Rivalry, first: NodeOperation, second: NodeOpera
   ops: [first.op.id, second.op.id],
   final: true,
   evidence:
-    `${formatName(first.node)} and ${second.node} were both in charge from ${timeInSeconds.at(rivalry.sinceUs).slice(3)} on, and both acted: ` +
-    `${formatName(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${formatName(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
+    `${toDisplayName(first.node)} and ${second.node} were both in charge from ${timeInSeconds.at(period.sinceUs).slice(3)} on, and both acted: ` +
+    `${toDisplayName(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${toDisplayName(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
 })
 
 /**
- * Detects two nodes that were in charge of the same thing at once, and that both completed operations in that time or
- * had a store carry them out.
+ * Detects two nodes that were the leader or lock holder for the same data at once, and that both acted as such. A node
+ * acts by completing a client operation, or by having a separate storage node apply a write.
  */
-export const splitBrainDetector: Detector<SplitBrain> = {
+export const splitBrainDetector: Detector<SplitBrainState> = {
   name: 'split-brain',
   definition:
     'Two live nodes were in charge of the same thing at the same time, and both acted on it: each completed client operations, or had a store apply them.',
-  initial: { authorities: NO_AUTHORITIES, past: [], replied: noReplies, acted: [], findings: NO_FINDINGS },
+  initial: {
+    leadership: NO_LEADERS,
+    endedPeriods: [],
+    repliesInTransit: noReplies,
+    firstOperations: [],
+    findings: NO_FINDINGS,
+  },
   observe(state, event, context) {
-    const authorities = trackAuthority(state.authorities, event, context)
-    const { rivalries: current } = authorities
-    const isUncontested = current.length + state.past.length + state.replied.size === 0
-    if (isUncontested && authorities === state.authorities) return state
-    let replied = withReplies(state.replied, event, current)
-    const ended = state.authorities.rivalries.filter(rivalry => !current.includes(rivalry))
-    const past = ended.length === 0 ? state.past : [...state.past, ...ended].slice(-MAX_PAST_RIVALRIES)
-    const done = operationsOnAuthority(event, { authorities, past }, context)
-    for (const op of current.length === 0 && replied.size === 0 ? [] : completedOperationsOf(event, context)) {
-      if (op.outcome === 'ok') done.push(...repliesOf(op, replied, current).map(reply => ({ ...reply, op })))
-      replied = withoutOp(replied, op.id)
+    const leadership = trackLeadership(state.leadership, event, context)
+    const { twoLeaderPeriods: current } = leadership
+    const isUncontested = current.length + state.endedPeriods.length + state.repliesInTransit.size === 0
+    if (isUncontested && leadership === state.leadership) return state
+    let repliesInTransit = withReplies(state.repliesInTransit, event, current)
+    const ended = state.leadership.twoLeaderPeriods.filter(period => !current.includes(period))
+    const endedPeriods =
+      ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
+    const done = writesOrderedByLeaders(event, { leadership, endedPeriods }, context)
+    for (const op of current.length === 0 && repliesInTransit.size === 0 ? [] : completedOperationsOf(event, context)) {
+      if (op.outcome === 'ok') done.push(...repliesOf(op, repliesInTransit, current).map(reply => ({ ...reply, op })))
+      repliesInTransit = withoutOp(repliesInTransit, op.id)
     }
-    let { findings, acted } = state
-    for (const { rivalry, node, op } of done) {
-      if (!concerns(rivalry, op) || acted.some(earlier => earlier.rivalry === rivalry && earlier.node === node))
+    let { findings, firstOperations } = state
+    for (const { period, node, op } of done) {
+      if (!concerns(period, op) || firstOperations.some(earlier => earlier.period === period && earlier.node === node))
         continue
-      const rivalOperation = acted.find(earlier => earlier.rivalry === rivalry)
-      acted = [...acted, { rivalry, node, op }].slice(-MAX_TRACKED_OPERATIONS)
-      if (rivalOperation !== undefined)
-        findings = appendFinding(findings, createFinding(rivalry, rivalOperation, { node, op }, event))
+      const otherLeaderOperation = firstOperations.find(earlier => earlier.period === period)
+      firstOperations = [...firstOperations, { period, node, op }].slice(-MAX_TRACKED_OPERATIONS)
+      if (otherLeaderOperation !== undefined)
+        findings = appendFinding(findings, createFinding(period, otherLeaderOperation, { node, op }, event))
     }
     const same =
-      authorities === state.authorities &&
-      past === state.past &&
-      acted === state.acted &&
-      replied === state.replied &&
+      leadership === state.leadership &&
+      endedPeriods === state.endedPeriods &&
+      firstOperations === state.firstOperations &&
+      repliesInTransit === state.repliesInTransit &&
       findings === state.findings
-    return same ? state : { authorities, past, acted, replied, findings }
+    return same ? state : { leadership, endedPeriods, firstOperations, repliesInTransit, findings }
   },
   report: state => findingsToArray(state.findings),
 }

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatName, formatValue, timeInSeconds, toShortText } from '../format.ts'
+import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
@@ -16,8 +16,11 @@ import {
 import { writtenKeys } from './written-keys.ts'
 
 interface StaleReads {
-  /** For each key, the two acknowledged overwrites that were invoked last, because they make the most values stale. */
-  readonly newest: ReadonlyMap<string, readonly Operation[]>
+  /**
+   * For each key, the two acknowledged writes with the latest invocations. A read must not return a value older than
+   * these. The second write is needed if the first returns at the very moment at which the read is invoked.
+   */
+  readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /** For each open read, by its id, the write that it must not miss. */
   readonly mustSee: ReadonlyMap<string, Operation>
   readonly findings: FindingList
@@ -25,12 +28,16 @@ interface StaleReads {
 
 /**
  * Adds a write, and keeps the two that were invoked last. The second is a fallback, because a write that returned at
- * the very moment of a read's call does not count for that read.
+ * the very moment of a read's invocation does not count for that read.
  */
-const withWrite = (newest: StaleReads['newest'], write: Operation, key: string): StaleReads['newest'] => {
-  const known = newest.get(key) ?? []
+const withWrite = (
+  latestWrites: StaleReads['latestWrites'],
+  write: Operation,
+  key: string,
+): StaleReads['latestWrites'] => {
+  const known = latestWrites.get(key) ?? []
   const sorted = [...known, write].sort((a, b) => b.invokedUs - a.invokedUs)
-  return new Map(newest).set(key, sorted.slice(0, 2))
+  return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 
 const detect = (read: Operation, overwriter: Operation, context: RunContext, atIndex: number): Finding | undefined => {
@@ -41,7 +48,8 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
   const sources = writersOf(context.history, read.key, value)
   // The read is stale only if every write that could be its source had finished before the overwrite started.
   if (sources.some(source => !precedes(source, overwriter))) return undefined
-  // A value that nobody wrote, and that is neither empty nor the initial one, is wrong but not stale.
+  // A value that nobody wrote is stale only if it is the initial value, which a key-value store returns as ''. Any
+  // other such value is wrong, but not stale.
   if (sources.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
   if (mayResultFromAdds(read, overwriter, context.history)) return undefined
   const source = sources.at(-1)
@@ -59,8 +67,8 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
     ops: [read.id, overwriter.id, ...(source === undefined ? [] : [source.id])],
     final: true,
     evidence:
-      `${formatName(read.client)} read ${toShortText(read.key)}=${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}, asked ${timeInSeconds.at(read.invokedUs)}. ` +
-      `${formatName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${timeInSeconds.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
+      `${toDisplayName(read.client)} read ${toShortText(read.key)}=${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}, asked ${timeInSeconds.at(read.invokedUs)}. ` +
+      `${toDisplayName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${timeInSeconds.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }
 
@@ -71,18 +79,18 @@ export const staleReadDetector: Detector<StaleReads> = {
   name: 'stale-read',
   definition:
     'A read returned a value that had already been overwritten: the newer write was acknowledged before the read began.',
-  initial: { newest: new Map(), mustSee: new Map(), findings: NO_FINDINGS },
+  initial: { latestWrites: new Map(), mustSee: new Map(), findings: NO_FINDINGS },
   observe(state, event, context) {
-    let { newest, mustSee, findings } = state
+    let { latestWrites, mustSee, findings } = state
     const called = invokedRequestOf(event)
     if (called !== undefined) {
       const { id, key, kind } = called
-      const overwriter = newest.get(key)?.find(write => (write.returnedUs ?? event.atUs) < event.atUs)
+      const overwriter = latestWrites.get(key)?.find(write => (write.returnedUs ?? event.atUs) < event.atUs)
       if (isRead({ kind }) && overwriter !== undefined) mustSee = new Map(mustSee).set(id, overwriter)
     }
     for (const op of completedOperationsOf(event, context)) {
       for (const key of op.outcome === 'ok' ? writtenKeys(op) : [])
-        if (valueWrittenBy(op, key) !== undefined) newest = withWrite(newest, op, key)
+        if (valueWrittenBy(op, key) !== undefined) latestWrites = withWrite(latestWrites, op, key)
       const overwriter = isRead(op) ? mustSee.get(op.id) : undefined
       if (overwriter === undefined) continue
       const rest = new Map(mustSee)
@@ -91,8 +99,8 @@ export const staleReadDetector: Detector<StaleReads> = {
       const finding = op.outcome === 'ok' ? detect(op, overwriter, context, event.index) : undefined
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    const same = newest === state.newest && mustSee === state.mustSee && findings === state.findings
-    return same ? state : { newest, mustSee, findings }
+    const same = latestWrites === state.latestWrites && mustSee === state.mustSee && findings === state.findings
+    return same ? state : { latestWrites, mustSee, findings }
   },
   report: state => findingsToArray(state.findings),
 }

@@ -1,10 +1,10 @@
 import type { Detector } from '../finding.ts'
-import { formatName, timeInSeconds } from '../format.ts'
-import { type Authorities, NO_AUTHORITIES, trackAuthority } from './authority.ts'
+import { timeInSeconds, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { type Leadership, NO_LEADERS, trackLeadership } from './leadership.ts'
 
 interface TwoLeaders {
-  readonly authorities: Authorities
+  readonly authorities: Leadership
   readonly findings: FindingList
 }
 
@@ -16,15 +16,15 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',
   definition:
     'Two nodes that have not crashed both believe that they are in charge of the same thing. This is harmless as long as only one of them can act on it.',
-  initial: { authorities: NO_AUTHORITIES, findings: NO_FINDINGS },
+  initial: { authorities: NO_LEADERS, findings: NO_FINDINGS },
   observe(state, event, context) {
-    const authorities = trackAuthority(state.authorities, event, context)
+    const authorities = trackLeadership(state.authorities, event, context)
     if (authorities === state.authorities) return state
     let { findings } = state
-    for (const rivalry of authorities.rivalries) {
-      if (state.authorities.rivalries.includes(rivalry)) continue
-      const { a, b, terms } = rivalry
-      const scope = rivalry.over === '*' ? '' : ` of ${rivalry.over}`
+    for (const period of authorities.twoLeaderPeriods) {
+      if (state.authorities.twoLeaderPeriods.includes(period)) continue
+      const { a, b, terms } = period
+      const scopeText = period.scope === '*' ? '' : ` of ${period.scope}`
       findings = appendFinding(findings, {
         name: 'two-leaders',
         atUs: event.atUs,
@@ -32,7 +32,7 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         nodes: [a, b],
         ops: [],
         final: true,
-        evidence: `${formatName(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scope} ${timeInSeconds.at(event.atUs)}.`,
+        evidence: `${toDisplayName(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${timeInSeconds.at(event.atUs)}.`,
       })
     }
     return { authorities, findings }

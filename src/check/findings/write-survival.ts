@@ -4,84 +4,94 @@ import type { RunContext } from '../run-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { appliedNotesOf } from './run-notes.ts'
 
-/** A link between two writes: a replica applied `op` on top of `over`, for the first time at `atUs`. */
-interface WriteLink {
+/** Records that a replica applied the write `op` on top of the write `predecessor`, for the first time at `atUs`. */
+interface PredecessorEdge {
   readonly op: RequestId
-  readonly over: RequestId | null
+  readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
-  /** The index in the node's log; null if it has no log. */
+  /** The position of `op` in the log of `node`; null if that node has no log. */
   readonly index: number | null
   /**
-   * Whether the node applied the write again, later in its log, because it took a retry for a new request. The write
-   * then builds on everything before it.
+   * Whether the node applied the write a second time, later in its log, because it mistook a retry for a new request.
+   * The write then legitimately supersedes everything before it in the log.
    */
   readonly isReapplied: boolean
   /**
-   * Whether the write had already been answered when it was applied, and replaced the old value rather than adding to
-   * it. Such a link does not keep `over` alive, unless `isReapplied` is set.
+   * Whether the write replaced its predecessor only after the write's response had reached the client. The write was
+   * then accepted without knowledge of the predecessor, so the predecessor was discarded rather than superseded (unless
+   * `isReapplied`).
    */
-  readonly isLate: boolean
+  readonly replacedAfterResponse: boolean
 }
 
 /**
- * Tracks which writes are still reflected in the copies on live servers. A write is reflected while some live copy
- * holds it, or was built on it through a chain of links. A link counts if a replica applied the later write on top of
- * the earlier one before the later write was answered. It counts at any time if the later write was never answered, was
- * applied there a second time, or was added to a value that the replica keeps.
+ * The state needed to tell whether a write has survived or was lost. A write survives if a live replica holds it, or if
+ * it was superseded by a write that survives.
  *
- * So a write is not lost if it was overwritten by one that was accepted on top of it. It is lost if it was discarded in
- * favour of one that was accepted elsewhere, without knowledge of it.
+ * A write B supersedes a write A if a replica applied B on top of A before B was acknowledged. If that happened only
+ * afterwards, B was accepted elsewhere without knowledge of A, and A is lost. The timing does not matter if B never got
+ * a response, if the replica applied B a second time, or if B was appended to A.
  */
 export interface WriteSurvival {
-  readonly linksByKey: ReadonlyMap<string, readonly WriteLink[]>
-  /** For each key, the time up to which links have been dropped. Writes that old are no longer judged. */
-  readonly forgottenUs: ReadonlyMap<string, number>
+  /** For each key, which writes the replicas applied on top of which, oldest first. */
+  readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
+  /**
+   * For each key, the time of the newest entry that was evicted from `predecessorsByKey`. The fate of writes up to that
+   * time is unknown.
+   */
+  readonly evictedUpToUs: ReadonlyMap<string, number>
   /** When the last fault ended; 0 if there has been none, and null while a fault is active. */
   readonly faultFreeSinceUs: number | null
 }
 
+/** The state at the start of a run, when no write has been applied and no fault has occurred. */
 export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
-  linksByKey: new Map(),
-  forgottenUs: new Map(),
+  predecessorsByKey: new Map(),
+  evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
 }
 
-/** Beyond this many, a key's oldest link is dropped, and `forgottenUs` records its time. */
-const MAX_LINKS_PER_KEY = 96
+/**
+ * Bounds the record of which writes were applied on top of which. A higher limit would let older writes be checked for
+ * loss, at the cost of a larger state.
+ */
+const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /**
- * Adds the links from the `applied` notes of one event, and records whether a fault is active. All detectors that need
- * this start from the same state, so it is computed once for all of them.
+ * Records which writes the replicas applied on top of which in this event, and whether a fault is active. Detectors
+ * later use this record to tell lost writes from superseded ones. They all start from the same state, so it is computed
+ * once for all of them.
  */
 export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, context) => {
-  let { linksByKey, forgottenUs } = state
-  for (const { key, op, over, node, index: logIndex, keeps } of appliedNotesOf(event)) {
-    const known = linksByKey.get(key) ?? []
+  let { predecessorsByKey, evictedUpToUs } = state
+  for (const { key, op, predecessor, node, index: logIndex, keepsOldValue } of appliedNotesOf(event)) {
+    const known = predecessorsByKey.get(key) ?? []
     const index = typeof logIndex === 'number' ? logIndex : null
     const isReapplied = known.some(
-      link => link.op === op && link.node === node && (link.index ?? index ?? 0) < (index ?? 0),
+      edge => edge.op === op && edge.node === node && (edge.index ?? index ?? 0) < (index ?? 0),
     )
-    // Unless the write was reapplied, only the first occurrence of a link is kept, because it is the least likely to be
-    // late.
-    if (!isReapplied && known.some(link => link.op === op && link.over === over)) continue
-    const answeredUs =
+    // Several replicas may apply the same pair of writes. Only the first is recorded, because the predecessor survives
+    // if any replica replaced it before the response to `op`.
+    if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
+    const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    const isLate = event.atUs > answeredUs && !keeps
-    const links = [...known, { op, over, atUs: event.atUs, node, index, isReapplied, isLate }]
-    if (links.length > MAX_LINKS_PER_KEY) forgottenUs = new Map(forgottenUs).set(key, links.shift()?.atUs ?? 0)
-    linksByKey = new Map(linksByKey).set(key, links)
+    const replacedAfterResponse = event.atUs > responseUs && !keepsOldValue
+    const edges = [...known, { op, predecessor, atUs: event.atUs, node, index, isReapplied, replacedAfterResponse }]
+    if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
+      evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
+    predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
   }
   const faultFreeSinceUs = context.faulty ? null : (state.faultFreeSinceUs ?? event.atUs)
-  return linksByKey === state.linksByKey && faultFreeSinceUs === state.faultFreeSinceUs
+  return predecessorsByKey === state.predecessorsByKey && faultFreeSinceUs === state.faultFreeSinceUs
     ? state
-    : { linksByKey, forgottenUs, faultFreeSinceUs }
+    : { predecessorsByKey, evictedUpToUs, faultFreeSinceUs }
 })
 
 /**
- * The time from which a write can be judged lost or kept, if its operation was answered or given up at `closedUs`: the
- * lab's settling time after both that and the end of the last fault, or at once if the run is over. Undefined while a
- * fault is active.
+ * The earliest time at which a write can be declared lost or kept. `closedUs` is when its operation returned or was
+ * given up. The replicas get `context.settlingUs` to repair themselves, counted from `closedUs` or from the end of the
+ * last fault, whichever is later. There is no wait once the run is over. Undefined while a fault is active.
  */
 export const settledAtUs = (state: WriteSurvival, closedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
@@ -90,7 +100,10 @@ export const settledAtUs = (state: WriteSurvival, closedUs: number, context: Run
     : Math.max(state.faultFreeSinceUs, closedUs) + context.settlingUs
 }
 
-/** The writes of `key` that live copies hold or were built on. */
+/**
+ * The writes of `key` that have survived: the writes held by servers that are up, and all earlier writes that those
+ * superseded, directly or indirectly.
+ */
 export const survivingWritesOf = (state: WriteSurvival, key: string, context: RunContext): ReadonlySet<RequestId> => {
   const surviving = new Set<RequestId>()
   for (const node of context.servers) {
@@ -99,23 +112,23 @@ export const survivingWritesOf = (state: WriteSurvival, key: string, context: Ru
       if (op !== null && op !== undefined) surviving.add(op)
     }
   }
-  const builtOn = new Map<RequestId, RequestId[]>()
-  for (const { op, over, isReapplied, isLate } of state.linksByKey.get(key) ?? []) {
-    if (over === null || (isLate && !isReapplied)) continue
-    const known = builtOn.get(op)
-    if (known === undefined) builtOn.set(op, [over])
-    else known.push(over)
+  const supersededByWrite = new Map<RequestId, RequestId[]>()
+  for (const { op, predecessor, isReapplied, replacedAfterResponse } of state.predecessorsByKey.get(key) ?? []) {
+    if (predecessor === null || (replacedAfterResponse && !isReapplied)) continue
+    const known = supersededByWrite.get(op)
+    if (known === undefined) supersededByWrite.set(op, [predecessor])
+    else known.push(predecessor)
   }
-  for (const op of surviving) for (const over of builtOn.get(op) ?? []) surviving.add(over)
+  for (const op of surviving) for (const over of supersededByWrite.get(op) ?? []) surviving.add(over)
   return surviving
 }
 
 /**
- * Whether the links show what became of a write of `key` that was invoked at `invokedUs`. They do not if no replica has
- * noted a write of that key, or if links from that time or later have been dropped.
+ * Whether enough is known to tell if a write of `key`, invoked at `invokedUs`, has survived. That requires replicas
+ * that report the writes they apply to this key, and a record of those reports that reaches back to `invokedUs`.
  */
 export const canTellSurvival = (state: WriteSurvival, key: string, invokedUs: number): boolean =>
-  state.linksByKey.has(key) && invokedUs > (state.forgottenUs.get(key) ?? -1)
+  state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
 /**
  * Whether all servers are up, no fault is active and no message is in flight, so that nothing unseen could bring a

@@ -1,10 +1,10 @@
 import type { Operation } from '../../kernel/operation.ts'
-import { casMissed } from '../model.ts'
+import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
 /**
- * The keys that an operation changes if it takes effect. A failed write has its key too; a cas that found another value
- * has none.
+ * The keys that an operation tries to change, whether or not it succeeds. A cas whose comparison failed has none,
+ * because it only observed the value.
  */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
@@ -12,7 +12,7 @@ export const writtenKeys = (op: Operation): readonly string[] => {
     case 'get':
       return []
     case 'cas':
-      return casMissed(op) ? [] : [op.key]
+      return isCasMismatch(op) ? [] : [op.key]
     case 'txn':
       return [...new Set(transactionAccessesOf(op).flatMap(access => (access.f === 'w' ? [access.key] : [])))]
     default:

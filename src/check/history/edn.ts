@@ -19,7 +19,6 @@ export type EdnSyntax = 'edn' | 'json'
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
 
-/** A value without its tags. */
 export const stripTags = (value: Edn): Edn => (value.is === 'tagged' ? stripTags(value.value) : value)
 
 const MAX_NESTING_DEPTH = 100

@@ -24,7 +24,6 @@ export const keywordNameOf = (value: Edn): string => ednToName(value).replace(/^
 /** Whether a Jepsen process is `:nemesis`, the one that injects faults. */
 export const isNemesis = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
-/** Whether a value is present and not nil. */
 export const isNonNil = (value: Edn | undefined): value is Edn => value !== undefined && value.is !== 'nil'
 
 /** The items of a list or vector; undefined for any other value. */

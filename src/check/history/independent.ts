@@ -25,8 +25,8 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
  */
 export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
   const call = splitTuple(pair.call, independent, file)
-  const answer = okCompletionOf(pair)
-  const end = answer && splitTuple(answer, independent, file)
+  const response = okCompletionOf(pair)
+  const end = response && splitTuple(response, independent, file)
   if (end?.key !== undefined && (call.key === undefined || ednText(end.key) !== ednText(call.key))) {
     const called = `process ${toShortText(ednText(call.process))} called ${call.f} at line ${call.line}`
     throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
@@ -35,9 +35,11 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
 }
 
 /**
- * Rejects independent tuples that are not marked as such, because they would be checked as the values of one register.
- * Two things give them away: a read that is called with `[key nil]`, and `[key [old new]]` in a history in which every
- * value starts with a key. @throws BadHistory
+ * Rejects a history that seems to consist of `jepsen.independent` tuples `[key value]`, but has neither their EDN tag
+ * nor the `--independent` option. The tuples would otherwise be checked as the values of one register. Two things give
+ * them away: a read that is invoked with `[key nil]`, and `[key [old new]]` in a history in which every value starts
+ * with a key.
+ * @throws BadHistory
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {
   const allKeyed = pairs.every(({ call }) => {

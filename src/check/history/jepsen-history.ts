@@ -1,13 +1,13 @@
 import { nodeId, requestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
-import { mutexInputs, withoutAnswer } from '../model.ts'
+import { mutexInputs, withoutResponse } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
-import { DistinctConverter } from './distinct-converter.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { ednToJson, ednToName, jsonToEdn } from './edn-json.ts'
 import { isNonNil, type JepsenEntry, listItemsOf } from './entry.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
+import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
 import { type EntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { ParsedHistory, ReadHistoryOptions } from './parsed-history.ts'
@@ -24,42 +24,53 @@ type Convention = 'knossos' | 'log'
 interface Context {
   readonly file: string
   readonly convention: Convention
-  readonly clients: DistinctConverter<string>
-  readonly keys: DistinctConverter<string>
-  readonly values: DistinctConverter<Json>
+  readonly clientConverter: InjectiveEdnConverter<string>
+  readonly keyConverter: InjectiveEdnConverter<string>
+  readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * Whether the history has only adds and reads. The items of a collection that is read are then converted one by one,
-   * so that they match what was added.
+   * If true, a read may return a collection of the values that were added. Its items are then converted to JSON one by
+   * one, so that each is spelled exactly as in its `add`.
    */
-  readonly hasElements: boolean
+  readonly hasOnlyAddsAndReads: boolean
   /**
-   * The `objectIdOf` of each object that is appended to. Appends join strings, so these objects' values bypass
-   * `values`, which might respell them.
+   * The objects (by `objectIdOf`) that are appended to. Their values bypass `valueConverter`, which may wrap a string
+   * in quotes to keep it distinct. Quoted parts would no longer concatenate to the string that is read.
    */
-  readonly appended: ReadonlySet<string>
+  readonly appendedObjects: ReadonlySet<string>
 }
 
-/** `nilSteps` counts the reads of nil that were left out of a transaction. */
+/**
+ * In Knossos, a read of nil has an unknown result, so such steps are left out of a transaction. `nilSteps` counts them,
+ * for the report of what was skipped.
+ */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: EntryPair): boolean => kind === 'acquire' || kind === 'release'
 
-const stateOf = (value: Edn, { values, hasElements }: Context): Json => {
+const stateOf = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
-  return hasElements && 'items' in bare ? ednToJson(bare, item => values.convert(item)) : values.convert(value)
+  return hasOnlyAddsAndReads && 'items' in bare
+    ? ednToJson(bare, item => valueConverter.convert(item))
+    : valueConverter.convert(value)
 }
 
-const transactionFieldsOf = (pair: EntryPair, { file, convention, keys, values }: Context): OperationFields => {
+const transactionFieldsOf = (
+  pair: EntryPair,
+  { file, convention, keyConverter, valueConverter }: Context,
+): OperationFields => {
   const allSteps = microOperationsOf(pair, file)
   const dropsNil = convention === 'knossos' && okCompletionOf(pair) !== undefined
-  const outer = pair.call.key
+  const independentKey = pair.call.key
   const steps = allSteps
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // Each independent key has registers of its own.
-      key: keys.convert(isNonNil(outer) ? { is: 'list', items: [outer, key], line: key.line } : key),
-      value: values.convert(value),
+      // With `jepsen.independent`, each key is a separate test with its own registers, so a register's name includes
+      // that key.
+      key: keyConverter.convert(
+        isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
+      ),
+      value: valueConverter.convert(value),
     }))
   return { kind: 'txn', input: steps, output: steps, nilSteps: allSteps.length - steps.length }
 }
@@ -67,22 +78,24 @@ const transactionFieldsOf = (pair: EntryPair, { file, convention, keys, values }
 /** An operation's kind and input, and its output if it succeeds. */
 const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields => {
   const { kind, call } = pair
-  const { values, appended, file } = context
+  const { valueConverter, appendedObjects, file } = context
   if (kind === 'txn') return transactionFieldsOf(pair, context)
   if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: mutexInputs[kind], output: true }
-  const answer = okCompletionOf(pair)
-  const isAppendedTo = appended.has(objectIdOf(pair))
+  const response = okCompletionOf(pair)
+  const isAppendedTo = appendedObjects.has(objectIdOf(pair))
   if (isRead({ kind })) {
-    const result = answer?.value ?? EDN_NIL
+    const result = response?.value ?? EDN_NIL
     return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
   }
-  // Some clients record what they wrote only in the completion (`complete` in knossos/history.clj).
-  const { value = EDN_NIL, line } = isNonNil(answer?.value) ? answer : call
-  if (kind !== 'cas') return { kind, input: isAppendedTo ? ednToJson(value) : values.convert(value), output: null }
+  // Some clients record what they wrote only in the completion, so its value takes precedence. Knossos does the same
+  // (`complete` in knossos/history.clj).
+  const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : call
+  if (kind !== 'cas')
+    return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }
   const [from, to, ...more] = listItemsOf(value) ?? []
   if (from === undefined || to === undefined || more.length > 0)
     throw new BadHistory(file, line, 'a cas needs a value of the form [old new]')
-  return { kind, input: { from: values.convert(from), to: values.convert(to) }, output: true }
+  return { kind, input: { from: valueConverter.convert(from), to: valueConverter.convert(to) }, output: true }
 }
 
 interface Converted {
@@ -97,7 +110,7 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
   const dropped = { nilReads: 0, nilSteps: 0 }
   const history = pairs.map((pair): Operation => {
     const { call, end, invoked, returned = null } = pair
-    const client = nodeId(context.clients.convert(call.process))
+    const client = nodeId(context.clientConverter.convert(call.process))
     const ordinal = (counts.get(client) ?? 0) + 1
     counts.set(client, ordinal)
     const { kind, input, output, nilSteps = 0 } = operationFieldsOf(pair, context)
@@ -107,7 +120,7 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
       id: requestId(client, ordinal),
       client,
       kind,
-      key: call.key === undefined ? '' : context.keys.convert(call.key),
+      key: call.key === undefined ? '' : context.keyConverter.convert(call.key),
       input,
       invokedUs: invoked,
       outcome,
@@ -118,7 +131,7 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
     if (outcome === 'fail' && (knossos || isMutex(pair))) return { ...op, reason: 'it did not take place' }
     if (!(knossos && outcome === 'ok' && isRead(op) && output === null)) return op
     dropped.nilReads += 1
-    return withoutAnswer(op)
+    return withoutResponse(op)
   })
   return { history, ...dropped }
 }
@@ -141,19 +154,19 @@ export const convertJepsenHistory = (
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
     throw new BadHistory(file, nonMutex.call.line, reason)
   }
-  const appended = new Set(pairs.filter(({ kind }) => kind === 'append').map(objectIdOf))
+  const appendedObjects = new Set(pairs.filter(({ kind }) => kind === 'append').map(objectIdOf))
   rejectUnmarkedTuples(pairs, file)
-  rejectUnclearValues(pairs, appended, file)
-  const spellings = {
-    clients: new DistinctConverter(ednToName),
-    keys: new DistinctConverter(ednToName),
-    values: new DistinctConverter(ednToJson),
+  rejectUnclearValues(pairs, appendedObjects, file)
+  const converters = {
+    clientConverter: new InjectiveEdnConverter(ednToName),
+    keyConverter: new InjectiveEdnConverter(ednToName),
+    valueConverter: new InjectiveEdnConverter(ednToJson),
   }
-  const hasElements = pairs.every(({ kind }) => kind === 'add' || kind === 'read')
-  const context = { file, convention, hasElements, appended, ...spellings }
+  const hasOnlyAddsAndReads = pairs.every(({ kind }) => kind === 'add' || kind === 'read')
+  const context = { file, convention, hasOnlyAddsAndReads, appendedObjects, ...converters }
   const first = convert(pairs, context)
-  const collided = Object.values(spellings)
-    .map(spelling => spelling.separate())
+  const collided = Object.values(converters)
+    .map(converter => converter.resolveCollisions())
     .includes(true)
   const { history, ...dropped } = collided ? convert(pairs, context) : first
   return {
@@ -161,7 +174,7 @@ export const convertJepsenHistory = (
     times,
     skipped: { ...dropped, nemesis, withoutCall },
     ...(mutex ? { model: 'mutex' } : {}),
-    ...(collided && initial !== undefined && appended.size === 0
+    ...(collided && initial !== undefined && appendedObjects.size === 0
       ? { initial: stateOf(jsonToEdn(initial), context) }
       : {}),
   }

@@ -18,18 +18,19 @@ const isWriteStep = (f: string): boolean => f === 'w' || f === 'write'
 const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean): boolean =>
   (listItemsOf(entry?.value) ?? []).some(step => {
     const [f, ...rest] = listItemsOf(step) ?? []
-    // A pair like ["r" 255] is ordinary data.
+    // A step has three items, as in [:r x nil], so a pair like ["r" 255] is ordinary data.
     return f !== undefined && rest.length >= 2 && matches(keywordNameOf(f))
   })
 
 /**
  * Gives the kind `txn` to the reads and writes whose values are lists of steps like `[:r x nil]` (Jepsen's
- * micro-operations). It changes nothing if the history has an add, or if such lists are just the data that the test
- * stores.
+ * micro-operations). Nothing changes if such lists are just the data that the test stores. That is assumed for any
+ * history with an `add`, which tests a set or a counter rather than registers.
  */
 export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
-  // If a plain read returns [[:w x 1]], then such lists are the data that this test stores.
+  // A plain read that returns [[:w x 1]] is no transaction, so in this test lists that look like micro-operations are
+  // just stored data.
   const areStepsData = pairs.some(
     pair => pair.kind === 'read' && !isNonNil(pair.call.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
@@ -70,14 +71,14 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
  */
 export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
   const { call, end } = pair
-  const answer = okCompletionOf(pair)
+  const response = okCompletionOf(pair)
   if (!isNonNil(call.value) && end?.type === 'fail') return []
-  if (answer === undefined) return stepsOf(call, file)
-  if (!isNonNil(call.value)) return stepsOf(answer, file)
+  if (response === undefined) return stepsOf(call, file)
+  if (!isNonNil(call.value)) return stepsOf(response, file)
   const callSteps = stepsOf(call, file)
-  if (!isNonNil(answer.value) && callSteps.every(({ f }) => isWriteStep(f))) return callSteps
-  const answerSteps = stepsOf(answer, file)
-  if (callSteps.length === 0 || signatureOf(callSteps) === signatureOf(answerSteps)) return answerSteps
+  if (!isNonNil(response.value) && callSteps.every(({ f }) => isWriteStep(f))) return callSteps
+  const responseSteps = stepsOf(response, file)
+  if (callSteps.length === 0 || signatureOf(callSteps) === signatureOf(responseSteps)) return responseSteps
   const reason = `this transaction differs from its call at line ${call.line}; both must read and write the same keys`
-  throw new BadHistory(file, answer.line, reason)
+  throw new BadHistory(file, response.line, reason)
 }

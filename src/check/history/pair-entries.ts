@@ -5,7 +5,10 @@ import { BadHistory } from './bad-history.ts'
 import { ednText, ednToName } from './edn-json.ts'
 import { isNemesis, type JepsenEntry } from './entry.ts'
 
-/** The kinds of operation in Jepsen's histories. Those of a mutex are converted to a cas; see `ModelName`. */
+/**
+ * The kinds of operation as a Jepsen file records them. A mutex's `acquire` and `release` are later converted to `cas`
+ * operations.
+ */
 type RecordedKind = OperationKind | 'acquire' | 'release'
 
 const recordedKinds: readonly RecordedKind[] = [...OPERATION_KINDS, 'acquire', 'release']
@@ -15,19 +18,25 @@ const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 export interface EntryPair {
   readonly kind: RecordedKind
   readonly call: JepsenEntry
-  /** When the call was made: its line number, or its position among the entries if a line holds several. */
+  /**
+   * The logical time of the invocation: its line number. If any line of the file holds several entries, positions among
+   * the entries are used throughout instead.
+   */
   readonly invoked: number
   /** The completion, of type `ok`, `fail` or `info`. */
   readonly end?: JepsenEntry | undefined
-  /** When `end` came, counted like `invoked`. */
+  /** The logical time of the completion: a line number or a position among the entries, like `invoked`. */
   readonly returned?: number
 }
 
 interface PairingResult {
   readonly pairs: readonly EntryPair[]
-  /** Times are line numbers, or positions among the entries if a line holds several. */
+  /**
+   * Only the order of the entries matters, so `invoked` and `returned` are line numbers ('lines') or positions among
+   * the entries ('records').
+   */
   readonly times: 'lines' | 'records'
-  /** The number of nemesis entries. */
+  /** How many entries of the nemesis, Jepsen's fault injector, were left out. */
   readonly nemesis: number
   /** The number of :info entries that complete no call. */
   readonly withoutCall: number
@@ -41,8 +50,9 @@ const injectsFault = (entry: JepsenEntry): boolean =>
 
 /**
  * Pairs each process's calls with their completions, and leaves out the entries of the nemesis, which injects faults.
- * The order of the entries is their order in time. An `:info` ends a call without an answer: the operation stays open
- * for good, and the process may call again. @throws BadHistory
+ * The order of the entries is their order in time. An `:info` ends a call without a response: the operation is
+ * indeterminate, and the process may call again.
+ * @throws BadHistory
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
   const entries = all.filter(entry => !injectsFault(entry))
@@ -84,5 +94,5 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
   return { pairs, times: byLine ? 'lines' : 'records', nemesis: all.length - entries.length, withoutCall }
 }
 
-/** The completion of an operation that succeeded. Any other completion's value says no more than the call's. */
+/** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */
 export const okCompletionOf = ({ end }: EntryPair): JepsenEntry | undefined => (end?.type === 'ok' ? end : undefined)

@@ -6,8 +6,8 @@ import { looksLikeHistoryTxt, looksLikeJepsenLog, readHistoryTxt, readJepsenLog 
 import { readNetsplitHistory } from './read-netsplit.ts'
 
 /**
- * The size limit of a history file, enough for about 300,000 operations. `readHistory`, which gets decoded text,
- * applies it to the number of characters.
+ * The size limit of a history file, enough for about 300,000 operations. `readHistory` gets text that is already
+ * decoded, so it uses the number of characters as an approximation of the size.
  */
 export const MAX_HISTORY_BYTES = 32 * 1024 * 1024
 
@@ -22,8 +22,8 @@ export const historySizeError = (bytes: number, file: string): BadHistory | unde
       )
 
 /**
- * Code fences and comment lines around a pasted history, unless they contain a double quote. They are blanked and not
- * removed, so that line numbers stay right.
+ * Matches code fences and comment lines around a pasted history. They are blanked and not removed, so that line numbers
+ * stay right. A line with a double quote is left alone, so that no string in the history loses a quote.
  */
 const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 

@@ -31,7 +31,10 @@ export const looksLikeJepsenLog = (text: string): boolean =>
 export const looksLikeHistoryTxt = (text: string): boolean =>
   /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
-/** Why an operation failed: the text after its value, or in place of the pair of a cas. Errors need not be EDN. */
+/**
+ * Extracts the error from the end of a `:fail` line. The error follows the operation's value, but a cas may have it
+ * instead of its `[old new]` pair. Errors need not be valid EDN.
+ */
 const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
     const [value, after, ...more] = new EdnReader(text, file).values()
@@ -72,7 +75,10 @@ const messageOf = (row: string): string => {
   return found === null ? '' : row.slice(found.index + found[0].length).trim()
 }
 
-/** Whether a line break has separated an operation from its logger, as in text that was copied from a terminal. */
+/**
+ * Whether a log line was wrapped between its `jepsen.util` prefix and its operation, as in text that was copied from a
+ * terminal.
+ */
 const isWrapped = (row: string, next = ''): boolean =>
   !logger.test(next) && ['', ' '].some(gap => operationStart.test(messageOf(row + gap + next)))
 

@@ -6,7 +6,6 @@ import { formatValue, toShortText } from '../format.ts'
 import { type ModelName, objectModels } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 
-/** The value of the `format` field in netsplit's own history files. */
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
 
 const lineAt = (text: string, position: number): number => text.slice(0, position).split('\n').length

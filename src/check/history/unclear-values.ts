@@ -18,12 +18,16 @@ const isAbridged = (value: Edn): boolean =>
 export const objectIdOf = ({ call }: EntryPair): string => (call.key === undefined ? '' : ednText(call.key))
 
 /**
- * Rejects values whose meaning the checker would have to guess, such as a write without a value, a collection that was
- * shortened with `...`, or a collection under a key that is appended to. `appended` holds the `objectIdOf` of each
- * object that is appended to.
+ * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, and a collection
+ * that was shortened with `...`. Appends are modelled as joining strings, so a key with appends must not hold a
+ * collection either. `appendedObjects` has the `objectIdOf` of each such key.
  * @throws BadHistory
  */
-export const rejectUnclearValues = (pairs: readonly EntryPair[], appended: ReadonlySet<string>, file: string): void => {
+export const rejectUnclearValues = (
+  pairs: readonly EntryPair[],
+  appendedObjects: ReadonlySet<string>,
+  file: string,
+): void => {
   const types = new Map<string, Edn['is']>()
   const kinds = new Set(pairs.map(({ kind }) => kind))
   const transactional = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
@@ -31,12 +35,12 @@ export const rejectUnclearValues = (pairs: readonly EntryPair[], appended: Reado
   for (const pair of pairs) {
     const { kind, call, end } = pair
     if (end?.type === 'fail') continue
-    const answer = okCompletionOf(pair)
+    const completion = okCompletionOf(pair)
     const isRead = kind === 'read' || kind === 'get'
-    const { value, line } = isNonNil(answer?.value) ? answer : call
+    const { value, line } = isNonNil(completion?.value) ? completion : call
     if (value === undefined && (kind === 'write' || kind === 'put' || kind === 'append'))
       throw new BadHistory(file, line, `this ${kind} has no :value; add the value that it writes`)
-    if (!isNonNil(value) || (isRead && answer === undefined)) continue
+    if (!isNonNil(value) || (isRead && completion === undefined)) continue
     if (isAbridged(value))
       throw new BadHistory(file, line, 'this value was shortened with "..."; print the history without *print-length*')
     // Knossos copies the result of a read into its call, which is harmless. Any other collection there selects what to
@@ -55,7 +59,7 @@ export const rejectUnclearValues = (pairs: readonly EntryPair[], appended: Reado
       throw new BadHistory(file, line, reason)
     }
     const object = objectIdOf(pair)
-    if (!appended.has(object)) continue
+    if (!appendedObjects.has(object)) continue
     if (kind !== 'append' && !types.has(object)) types.set(object, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(object) !== value.is)) {
       const reason = `append joins strings, but this key also holds other values (here ${toShortText(ednText(value))}); record them all as strings`

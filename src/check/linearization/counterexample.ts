@@ -1,106 +1,118 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { TimeFormat } from '../format.ts'
-import { type ObjectState, withoutAnswer } from '../model.ts'
-import type { HistoryPartition } from '../partition.ts'
+import { type ObjectState, withoutResponse } from '../model.ts'
+import type { Subhistory } from '../subhistory.ts'
 import type { ViolationEvidence } from '../verdict.ts'
-import { explainConflict, findSimpleConflict, intendedValueOf, isOverwrite, wroteResultOf } from './explain.ts'
+import { explainConflict, findSimpleConflict, intendedValueOf, isOverwrite, mayHaveReadFrom } from './explain.ts'
+import { indexHistory } from './indexed-history.ts'
 import { createLookahead } from './lookahead.ts'
-import type { PartitionChecker } from './partition-checker.ts'
-import { createSearchPlan } from './plan.ts'
-import { type SearchEntry, searchEntriesOf } from './search-entry.ts'
-import { SourceSearch } from './source-search.ts'
-import { StateSearch } from './state-search.ts'
+import { type RankedOperation, rankOperations } from './ranked-operation.ts'
+import { ReadsFromSearch } from './reads-from-search.ts'
+import type { SubhistoryChecker } from './subhistory-checker.ts'
+import { WingGongSearch } from './wing-gong-search.ts'
 
 /**
- * The budgets for shrinking, in search steps: for one variant of the history, for all variants, and between two pauses.
- * They are heuristics that give up a minimal counterexample for a quick one.
+ * The budgets for shrinking a counterexample, in search steps: for each attempt at a smaller history, and for all
+ * attempts together. They are heuristics that give up a minimal counterexample for a quick one.
  */
 const MAX_STEPS_PER_ATTEMPT = 3_000
 const MAX_TOTAL_STEPS = 60_000
-const STEPS_PER_SLICE = 250
+const STEPS_PER_YIELD = 250
 
-/** Work that yields between slices, without partial results. */
+/** Work that yields now and then, so that the caller can pause or stop it. It has no partial results. */
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
- * Tests variants of a failing history, within a budget of its own. Running out of budget can leave the counterexample
- * larger, but never changes the verdict.
+ * Tests whether smaller versions of a non-linearizable history are still non-linearizable, within a budget of its own.
+ * Running out of budget can leave the counterexample larger, but never changes the verdict.
  */
-class FailureTester {
+class ViolationTester {
   #stepsLeft = MAX_TOTAL_STEPS
-  readonly #partition: HistoryPartition
-  readonly #provedBy: PartitionChecker['provedBy']
-  constructor(partition: HistoryPartition, provedBy: PartitionChecker['provedBy']) {
-    this.#partition = partition
-    this.#provedBy = provedBy
+  readonly #subhistory: Subhistory
+  readonly #refutedBy: SubhistoryChecker['refutedBy']
+  constructor(subhistory: Subhistory, refutedBy: SubhistoryChecker['refutedBy']) {
+    this.#subhistory = subhistory
+    this.#refutedBy = refutedBy
   }
 
   get exhausted(): boolean {
     return this.#stepsLeft <= 0
   }
 
-  /**
-   * Whether `operations` have no linearization from any of the states in `from`. False if the budget runs out first.
-   */
-  *fails(operations: History, from: readonly ObjectState[] = [this.#partition.initial]): Pausable<boolean> {
+  /** Whether `operations` have no linearization from any of `startStates`. False if the budget runs out first. */
+  *isViolation(
+    operations: History,
+    startStates: readonly ObjectState[] = [this.#subhistory.initial],
+  ): Pausable<boolean> {
     if (this.#stepsLeft <= 0) return false
-    const search = this.#search(searchEntriesOf(operations, this.#partition.model), from)
+    const search = this.#search(rankOperations(operations, this.#subhistory.model), startStates)
     const maxSteps = Math.min(MAX_STEPS_PER_ATTEMPT, this.#stepsLeft)
-    let result = search.run(STEPS_PER_SLICE)
-    while (result === 'more' && search.steps < maxSteps) {
+    let result = search.run(STEPS_PER_YIELD)
+    while (result === 'unfinished' && search.steps < maxSteps) {
       yield
-      result = search.run(STEPS_PER_SLICE)
+      result = search.run(STEPS_PER_YIELD)
     }
-    // Looking ahead over states that grow by appends or adds (see `Lookahead`; only their models have `excludes`) costs
-    // far more than the steps of the search, so each operation is then charged at a heuristic five steps.
-    this.#stepsLeft -= search.steps + operations.length * (this.#partition.model.excludes === undefined ? 1 : 5)
+    // For an object that grows by appends or adds, building the `Lookahead` costs far more than the search itself. Each
+    // operation is then charged at a heuristic five steps.
+    this.#stepsLeft -= search.steps + operations.length * (this.#subhistory.model.cannotGrowInto === undefined ? 1 : 5)
     yield
     return result === 'none'
   }
 
-  /** Uses the kind of search that found the failure, because it is also the quicker one for parts of the history. */
-  #search(entries: readonly SearchEntry[], from: readonly ObjectState[]): StateSearch | SourceSearch {
-    const { model } = this.#partition
-    const sources = this.#provedBy === 'sources' ? SourceSearch.for(entries, from) : undefined
-    if (sources !== undefined) return sources
-    const plan = createSearchPlan(entries)
-    const starts = from.map(state => StateSearch.start(plan, model, state))
-    return new StateSearch(plan, starts, createLookahead(plan, entries, model))
+  /**
+   * Prefers the algorithm that refuted the whole history. Parts of a history resemble the whole, so the same algorithm
+   * is the quicker one for them too.
+   */
+  #search(
+    rankedOps: readonly RankedOperation[],
+    startStates: readonly ObjectState[],
+  ): WingGongSearch | ReadsFromSearch {
+    const { model } = this.#subhistory
+    const readsFromSearch = this.#refutedBy === 'reads-from' ? ReadsFromSearch.for(rankedOps, startStates) : undefined
+    if (readsFromSearch !== undefined) return readsFromSearch
+    const history = indexHistory(rankedOps)
+    const starts = startStates.map(state => WingGongSearch.start(history, model, state))
+    return new WingGongSearch(history, starts, createLookahead(history, rankedOps, model))
   }
-}
-
-/** The history as it was just after `answer`: without later calls, and with later answers still open. */
-const prefixUpTo = (operations: History, answer: Operation): History => {
-  const end = answer.returnedUs ?? Number.POSITIVE_INFINITY
-  return operations
-    .filter(op => op.invokedUs <= end)
-    .map(op => (op.outcome !== 'unknown' && (op.returnedUs ?? Number.POSITIVE_INFINITY) > end ? withoutAnswer(op) : op))
 }
 
 /**
- * The answer that ends the shortest failing prefix. Every longer prefix fails too, so a binary search finds it. If the
- * budget runs out, the prefix may be longer than necessary.
+ * The history as it was just after `lastOp` completed. Later invocations are removed, and operations still in progress
+ * lose their responses.
  */
-function* findFirstFailure(partition: HistoryPartition, tester: FailureTester): Pausable<Operation> {
-  const answers = searchEntriesOf(partition.operations, partition.model)
-    .filter(entry => entry.returned !== Number.POSITIVE_INFINITY)
-    .sort((a, b) => a.returned - b.returned)
-    .map(entry => entry.op)
+const prefixUpTo = (operations: History, lastOp: Operation): History => {
+  const end = lastOp.returnedUs ?? Number.POSITIVE_INFINITY
+  return operations
+    .filter(op => op.invokedUs <= end)
+    .map(op =>
+      op.outcome !== 'unknown' && (op.returnedUs ?? Number.POSITIVE_INFINITY) > end ? withoutResponse(op) : op,
+    )
+}
+
+/**
+ * Finds the operation whose response ends the shortest non-linearizable prefix of the history. Every longer prefix is
+ * non-linearizable too, so a binary search works. If the budget runs out, the prefix may be longer than necessary.
+ */
+function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): Pausable<Operation> {
+  const completed = rankOperations(subhistory.operations, subhistory.model)
+    .filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
+    .sort((a, b) => a.responseRank - b.responseRank)
+    .map(operation => operation.op)
   let low = 0
-  let high = answers.length - 1
+  let high = completed.length - 1
   while (low < high) {
     const middle = (low + high) >> 1
-    if (yield* tester.fails(prefixUpTo(partition.operations, answers[middle] as Operation))) high = middle
+    if (yield* tester.isViolation(prefixUpTo(subhistory.operations, completed[middle] as Operation))) high = middle
     else low = middle + 1
   }
-  return answers[low] as Operation
+  return completed[low] as Operation
 }
 
 /**
  * Every state that a register or a mutex may have been in; undefined for other objects, or if there are transactions.
  */
-const possibleStatesOf = ({ model, initial, operations }: HistoryPartition): readonly ObjectState[] | undefined => {
+const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly ObjectState[] | undefined => {
   if ((model.name !== 'register' && model.name !== 'mutex') || operations.some(op => op.kind === 'txn'))
     return undefined
   const written = operations.flatMap(op => (isOverwrite(op) ? [intendedValueOf(op)] : []))
@@ -108,55 +120,60 @@ const possibleStatesOf = ({ model, initial, operations }: HistoryPartition): rea
 }
 
 /**
- * The history from `cutUs` on. Operations that were open then lose their answers, because they may have taken effect
- * earlier.
+ * The history from `startUs` on. An operation in progress at `startUs` may have taken effect before the suffix begins.
+ * It loses its response, which makes it optional within the suffix.
  */
-const suffixFrom = (operations: History, cutUs: number): History =>
+const suffixFrom = (operations: History, startUs: number): History =>
   operations
-    .filter(op => op.outcome === 'unknown' || (op.returnedUs ?? Number.POSITIVE_INFINITY) >= cutUs)
-    .map(op => (op.invokedUs < cutUs ? withoutAnswer(op) : op))
+    .filter(op => op.outcome === 'unknown' || (op.returnedUs ?? Number.POSITIVE_INFINITY) >= startUs)
+    .map(op => (op.invokedUs < startUs ? withoutResponse(op) : op))
 
 /** A stretch of a history, with the states in which the object may be at its start. */
 interface Segment {
   readonly operations: History
-  readonly from: readonly ObjectState[]
+  readonly startStates: readonly ObjectState[]
 }
 
 /**
- * The shortest suffix of a failing prefix that fails by itself, whatever the register held before it. If the budget
- * runs out, it may be longer than necessary. If there is no such suffix, or the possible states cannot be listed, it is
- * the whole prefix, from the initial state.
+ * Drops the beginning of a non-linearizable history. Returns the shortest suffix that is non-linearizable whatever the
+ * register held before, or a longer suffix if the budget runs out. If there is no such suffix, or the object's possible
+ * states cannot be listed, nothing is dropped.
  */
-function* findFailingSuffix(prefix: History, partition: HistoryPartition, tester: FailureTester): Pausable<Segment> {
-  const entirePrefix = { operations: prefix, from: [partition.initial] }
-  const from = possibleStatesOf(partition)
-  if (from === undefined || !(yield* tester.fails(prefix, from))) return entirePrefix
-  const cuts = [...new Set(prefix.map(op => op.invokedUs))].sort((a, b) => a - b)
+function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
+  const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
+  const startStates = possibleStatesOf(subhistory)
+  if (startStates === undefined || !(yield* tester.isViolation(prefix, startStates))) return entirePrefix
+  const startTimes = [...new Set(prefix.map(op => op.invokedUs))].sort((a, b) => a - b)
   let low = 0
-  let high = cuts.length - 1
+  let high = startTimes.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
-    if (yield* tester.fails(suffixFrom(prefix, cuts[middle] as number), from)) low = middle
+    if (yield* tester.isViolation(suffixFrom(prefix, startTimes[middle] as number), startStates)) low = middle
     else high = middle - 1
   }
-  return low === 0 ? { operations: prefix, from } : { operations: suffixFrom(prefix, cuts[low] as number), from }
+  return low === 0
+    ? { operations: prefix, startStates }
+    : { operations: suffixFrom(prefix, startTimes[low] as number), startStates }
 }
 
 /**
- * Shrinks a failing history by dropping answers in ever smaller groups, and returns the operations whose answers are
- * needed. Dropping an answer can only allow more orders, so the operations that still fail are truly in conflict.
- * Dropping a whole operation would be unsound, because a read may need that write.
+ * Shrinks a counterexample. It makes the outcomes of operations unknown, in ever smaller groups, wherever the history
+ * stays non-linearizable. Returns the operations whose responses the violation needs.
+ *
+ * Removing a response can only allow more linearizations, so the remaining operations are truly in conflict. Removing a
+ * whole operation would be unsound, because a read may need that write.
  */
-function* shrink({ operations, from }: Segment, culprit: Operation, tester: FailureTester): Pausable<History> {
+function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
   let current = operations
-  // Other reads are dropped first and the culprit last, because a finished write is the clearer evidence.
+  // Operations tried later are likelier to stay in the counterexample. Reads go first, because a completed write is
+  // clearer evidence than a read. The culprit goes last, so that it stays if possible.
   const rank = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => rank(a) - rank(b))
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < needed.length && !tester.exhausted; ) {
       const group = new Set(needed.slice(at, at + size).map(op => op.id))
-      const attempt = current.map(op => (group.has(op.id) ? withoutAnswer(op) : op))
-      if (yield* tester.fails(attempt, from)) {
+      const attempt = current.map(op => (group.has(op.id) ? withoutResponse(op) : op))
+      if (yield* tester.isViolation(attempt, startStates)) {
         current = attempt
         needed = needed.filter(op => !group.has(op.id))
       } else {
@@ -167,54 +184,56 @@ function* shrink({ operations, from }: Segment, culprit: Operation, tester: Fail
   return needed
 }
 
-/** The evidence holds only this many of the latest operations of the failing prefix, plus the conflicting ones. */
+/**
+ * A counterexample shows at most this many operations leading up to the violation. Older operations are shown only if
+ * they are part of the conflict.
+ */
 const MAX_EVIDENCE_OPERATIONS = 2_000
 
 /**
- * Finds the evidence for one object's history (`partition`), which `checker` has found not to be linearizable: a
- * failing prefix, and the conflicting operations in it. Both are shrunk as far as the budget allows. It yields now and
- * then, so that the caller can pause.
+ * Finds a counterexample for an object's history that `checker` has found not to be linearizable: a non-linearizable
+ * prefix, and the conflicting operations in it. Both are shrunk as far as the budget allows.
  */
 export function* findCounterexample(
-  partition: HistoryPartition,
-  checker: PartitionChecker,
+  subhistory: Subhistory,
+  checker: SubhistoryChecker,
   timeFormat?: TimeFormat,
 ): Pausable<ViolationEvidence> {
-  const tester = new FailureTester(partition, checker.provedBy)
-  const last = checker.culprit ?? (yield* findFirstFailure(partition, tester))
-  const prefix = prefixUpTo(partition.operations, last)
+  const tester = new ViolationTester(subhistory, checker.refutedBy)
+  const last = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
+  const prefix = prefixUpTo(subhistory.operations, last)
   const needed =
-    findSimpleConflict(last, prefix, partition) ??
-    (yield* shrink(yield* findFailingSuffix(prefix, partition, tester), last, tester))
-  // If several answers came at the same moment, any of them may be the culprit, so take one that survived shrinking.
+    findSimpleConflict(last, prefix, subhistory) ??
+    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), last, tester))
+  // If several responses came at the same moment, any of them may be the culprit, so take one that survived shrinking.
   const culprit = needed.find(op => op.id === last.id) ?? needed.at(-1) ?? last
-  return createViolationEvidence(partition, culprit, needed, last, timeFormat)
+  return createViolationEvidence(subhistory, culprit, needed, last, timeFormat)
 }
 
 /**
- * The evidence that `culprit`, the operation whose answer cannot be explained, conflicts with those in `conflicting`.
- * It covers one object's history (`partition`) up to the answer to `last`. If the culprit is a read of a value that
- * only one operation wrote, that write joins the conflict.
+ * Builds the counterexample in which `culprit`, the operation with the illegal response, conflicts with those in
+ * `conflicting`. It shows the history up to the response to `lastShown`. If the culprit read a value that only one
+ * operation wrote, that write joins the conflict.
  */
 export const createViolationEvidence = (
-  partition: HistoryPartition,
+  subhistory: Subhistory,
   culprit: Operation,
   conflicting: History,
-  last: Operation,
+  lastShown: Operation,
   timeFormat?: TimeFormat,
 ): ViolationEvidence => {
-  const prefixIds = new Set(prefixUpTo(partition.operations, last).map(op => op.id))
-  const ops = partition.operations.filter(op => prefixIds.has(op.id))
-  const sources = isRead(culprit) ? ops.filter(op => wroteResultOf(culprit, op)) : []
-  const conflictIds = new Set([...conflicting, ...(sources.length === 1 ? sources : [])].map(op => op.id))
+  const prefixIds = new Set(prefixUpTo(subhistory.operations, lastShown).map(op => op.id))
+  const ops = subhistory.operations.filter(op => prefixIds.has(op.id))
+  const writers = isRead(culprit) ? ops.filter(op => mayHaveReadFrom(culprit, op)) : []
+  const conflictIds = new Set([...conflicting, ...(writers.length === 1 ? writers : [])].map(op => op.id))
   conflictIds.delete(culprit.id)
   const others = ops.filter(op => conflictIds.has(op.id))
   return {
     ops: ops.filter(
       (op, at) => at >= ops.length - MAX_EVIDENCE_OPERATIONS || conflictIds.has(op.id) || op.id === culprit.id,
     ),
-    key: partition.key,
+    key: subhistory.key,
     clash: [culprit.id, ...others.map(op => op.id)],
-    explanation: explainConflict(culprit, others, ops, partition, timeFormat),
+    explanation: explainConflict(culprit, others, ops, subhistory, timeFormat),
   }
 }

@@ -1,42 +1,52 @@
 import type { ObjectModel, ObjectState } from '../model.ts'
-import type { AnsweredEntry, SearchPlan } from './plan.ts'
-import type { SearchEntry } from './search-entry.ts'
+import type { CompletedOperation, IndexedHistory } from './indexed-history.ts'
+import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * Prunes the search using what later reads return. Without it, a search over appends or adds tries every order and
- * notices a mistake only at the next read. It rules out only what could not succeed, so it never changes a verdict.
- * `answerIndex` is where the search stands, as an index into `SearchPlan.answered`.
+ * Prunes the linearizability search of an object that grows (a string with appends, or a set), using what later reads
+ * return. Without it, the search tries every order of the appends and notices a mistake only at the next read. It rules
+ * out only what could not succeed, so it never changes a verdict.
+ *
+ * The search goes through the history's responses in order of time, and `responseIndex` is the response that it has
+ * reached.
  */
 export interface Lookahead {
   /**
-   * A placeholder for every state that no later read can match or build on. Such a state is bound to be overwritten
-   * unseen, so its exact value does not matter. No read ever saw the placeholder.
+   * A placeholder for all states that no later read can return, even after more appends. Such a state must be
+   * overwritten before anybody reads it, so the search treats them all as one. The placeholder differs from every value
+   * that was read.
    */
-  readonly unobservedState: ObjectState
-  /** Returns `unobservedState` if no read can observe `state` from this answer on, and otherwise `state`. */
-  normalize(answerIndex: number, state: ObjectState): ObjectState
+  readonly unreadableState: ObjectState
+  /** Replaces `state` with the placeholder `unreadableState` if no read from the current response on can observe it. */
+  normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
-   * Whether no order of the remaining operations can satisfy the reads still to be placed. `done` has the bits of the
-   * operations linearized at this answer.
+   * Whether some remaining read can no longer return its recorded value, in any order of the remaining operations.
+   * `linearizedMask` says which of the operations in progress have been linearized already.
    */
-  isDeadEnd(answerIndex: number, state: ObjectState, done: bigint): boolean
-  /** Whether `entry`, an add to a set, may be placed now: every read that did not see its element has been placed. */
-  canPlaceAdd(answerIndex: number, entry: SearchEntry, done: bigint): boolean
-  /** Whether some read saw the element that `entry` adds to a set. */
-  isEverRead(entry: SearchEntry): boolean
+  isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
+  /**
+   * Whether an add to a set may be linearized now, which requires that all reads that lack its element have been
+   * linearized.
+   */
+  canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
+  /** Whether some read returned the element that `operation` adds to a set. */
+  isEverRead(operation: RankedOperation): boolean
 }
 
-/** For each answer, the read that is answered first among those that are called after it. */
-const nextReads = (plan: SearchPlan): readonly (AnsweredEntry | undefined)[] => {
-  const next: (AnsweredEntry | undefined)[] = plan.answered.map(() => undefined)
-  const reads = plan.answered.filter(entry => entry.step.saw !== undefined)
+/**
+ * For each response in the history, the next read: the first to complete among the reads that are invoked after that
+ * response.
+ */
+const nextReads = (history: IndexedHistory): readonly (CompletedOperation | undefined)[] => {
+  const next: (CompletedOperation | undefined)[] = history.completed.map(() => undefined)
+  const reads = history.completed.filter(operation => operation.transition.observedState !== undefined)
   let at = 0
-  for (const [answerIndex, entry] of plan.answered.entries()) {
-    while (at < reads.length && (reads[at] as AnsweredEntry).returned < entry.returned) at += 1
+  for (const [responseIndex, operation] of history.completed.entries()) {
+    while (at < reads.length && (reads[at] as CompletedOperation).responseRank < operation.responseRank) at += 1
     for (let probe = at; probe < reads.length; probe += 1) {
-      const read = reads[probe] as AnsweredEntry
-      if (read.invoked > entry.returned) {
-        next[answerIndex] = read
+      const read = reads[probe] as CompletedOperation
+      if (read.invocationRank > operation.responseRank) {
+        next[responseIndex] = read
         break
       }
     }
@@ -45,66 +55,76 @@ const nextReads = (plan: SearchPlan): readonly (AnsweredEntry | undefined)[] => 
 }
 
 /**
- * For each read, the blind writes that could precede it and lead to what it saw. `task` is the write's entry, and `bit`
- * its bit in the plan, or 0 if it has no answer.
+ * For each read, the blind writes (writes that replace any state) that could lead to its result. Such a write was
+ * invoked before the read completed, and its value can grow into the value that was read. `bit` is the write's
+ * `CompletedOperation.bit`, or 0 for a write without a response.
  */
-const resetsOf = (
-  plan: SearchPlan,
-  entries: readonly SearchEntry[],
-  excludes: NonNullable<ObjectModel['excludes']>,
+const candidateWritesByRead = (
+  history: IndexedHistory,
+  operations: readonly RankedOperation[],
+  cannotGrowInto: NonNullable<ObjectModel['cannotGrowInto']>,
 ) => {
-  const writes = entries.filter(entry => entry.step.blindValue !== undefined)
-  const bits = new Map(plan.answered.map(entry => [entry.op, entry.bit]))
-  const resets = new Map<AnsweredEntry, readonly { readonly task: SearchEntry; readonly bit: bigint }[]>()
-  for (const read of plan.answered) {
-    const saw = read.step.saw
-    if (saw === undefined) continue
+  const writes = operations.filter(operation => operation.transition.overwritesWith !== undefined)
+  const bits = new Map(history.completed.map(operation => [operation.op, operation.bit]))
+  const writesByRead = new Map<
+    CompletedOperation,
+    readonly { readonly write: RankedOperation; readonly bit: bigint }[]
+  >()
+  for (const read of history.completed) {
+    const observedState = read.transition.observedState
+    if (observedState === undefined) continue
     const candidates = writes.filter(
-      entry => entry.invoked < read.returned && !excludes(entry.step.blindValue as ObjectState, saw),
+      operation =>
+        operation.invocationRank < read.responseRank &&
+        !cannotGrowInto(operation.transition.overwritesWith as ObjectState, observedState),
     )
-    resets.set(
+    writesByRead.set(
       read,
-      candidates.map(entry => ({ task: entry, bit: bits.get(entry.op) ?? 0n })),
+      candidates.map(operation => ({ write: operation, bit: bits.get(operation.op) ?? 0n })),
     )
   }
-  return resets
+  return writesByRead
 }
 
 /**
- * Returns a memoized function from a state to the `returned` of the last read that saw that state, or one that could
- * have grown from it; -1 if there is no such read.
+ * Returns a memoized lookup of how long a state stays useful. It gives the response rank of the last read that returned
+ * the state, or the state plus later appends or adds. It gives -1 if there is no such read.
  */
-const createLastUseLookup = (plan: SearchPlan, excludes: NonNullable<ObjectModel['excludes']>) => {
-  const reads = plan.answered.filter(entry => entry.step.saw !== undefined).reverse()
+const createLastUseLookup = (history: IndexedHistory, cannotGrowInto: NonNullable<ObjectModel['cannotGrowInto']>) => {
+  const reads = history.completed.filter(operation => operation.transition.observedState !== undefined).reverse()
   const cache = new Map<ObjectState, number>()
   return (state: ObjectState): number => {
     const cached = cache.get(state)
     if (cached !== undefined) return cached
-    const rank = reads.find(read => !excludes(state, read.step.saw as ObjectState))?.returned ?? -1
+    const rank =
+      reads.find(read => !cannotGrowInto(state, read.transition.observedState as ObjectState))?.responseRank ?? -1
     cache.set(state, rank)
     return rank
   }
 }
 
-/** A string that is not a prefix of anything that a read saw. */
-const unseenText = (plan: SearchPlan): ObjectState => {
+/**
+ * Creates the placeholder `Lookahead.unreadableState`: a string that is not a prefix of any value that was read. It is
+ * made of lone surrogates, which well-formed text does not contain.
+ */
+const createUnreadableState = (history: IndexedHistory): ObjectState => {
   let text = '\ud800'
-  while (plan.answered.some(entry => entry.step.saw?.startsWith(text))) text += '\ud800'
+  while (history.completed.some(operation => operation.transition.observedState?.startsWith(text))) text += '\ud800'
   return text
 }
 
 /**
- * For each element, the reads that did not see it, in order of their answers. Also returns the elements that some read
- * saw.
+ * For each element that is added to a set, the reads that lack it, in order of completion. Also returns the elements
+ * that some read contains.
  */
-const indexReadsByElement = (plan: SearchPlan, entries: readonly SearchEntry[]) => {
-  const elements = new Set(entries.flatMap(entry => entry.step.element ?? []))
-  const readsWithout = new Map<string, AnsweredEntry[]>([...elements].map(element => [element, []]))
+const indexReadsByElement = (history: IndexedHistory, operations: readonly RankedOperation[]) => {
+  const elements = new Set(operations.flatMap(operation => operation.transition.addedElement ?? []))
+  const readsWithout = new Map<string, CompletedOperation[]>([...elements].map(element => [element, []]))
   const seen = new Set<string>()
   if (elements.size === 0) return { readsWithout, seen }
-  for (const read of plan.answered) {
-    if (read.step.saw === undefined) continue
-    const held = new Set(read.step.saw.split('\n'))
+  for (const read of history.completed) {
+    if (read.transition.observedState === undefined) continue
+    const held = new Set(read.transition.observedState.split('\n'))
     for (const [element, reads] of readsWithout) {
       if (held.has(element)) seen.add(element)
       else reads.push(read)
@@ -114,61 +134,69 @@ const indexReadsByElement = (plan: SearchPlan, entries: readonly SearchEntry[]) 
 }
 
 /**
- * Creates the lookahead for one object's history, which must be complete, because it relies on knowing every later
- * read. Returns undefined unless the object grows by appends or adds, which is when its model has `excludes`.
+ * Creates the `Lookahead`, which prunes the search using later reads. It must know every later read, so the history
+ * must not be one that is still being recorded. Returns undefined unless the object grows by appends or adds.
  */
 export const createLookahead = (
-  plan: SearchPlan,
-  entries: readonly SearchEntry[],
+  history: IndexedHistory,
+  operations: readonly RankedOperation[],
   model: ObjectModel,
 ): Lookahead | undefined => {
-  const excludes = model.excludes
-  if (excludes === undefined) return undefined
-  const next = nextReads(plan)
-  const lastUse = createLastUseLookup(plan, excludes)
-  const unobservedState = unseenText(plan)
-  const hasBlindWrites = entries.some(entry => entry.step.blindValue !== undefined)
-  const resets = resetsOf(plan, entries, excludes)
-  const { readsWithout, seen } = indexReadsByElement(plan, entries)
-  const isUnsatisfiable = (answerIndex: number, read: AnsweredEntry, state: ObjectState, done: bigint): boolean => {
-    if (!excludes(state, read.step.saw as ObjectState)) return false
-    const now = (plan.answered[answerIndex] as AnsweredEntry).returned
-    // An unanswered write counts as available even if it has been used, because ruling out too little is safe.
-    const available = (entry: SearchEntry, bit: bigint) =>
-      entry.returned === Number.POSITIVE_INFINITY ||
-      entry.invoked > now ||
-      (entry.returned >= now && (done & bit) === 0n)
-    return !(resets.get(read) ?? []).some(({ task: entry, bit }) => available(entry, bit))
+  const cannotGrowInto = model.cannotGrowInto
+  if (cannotGrowInto === undefined) return undefined
+  const next = nextReads(history)
+  const lastUse = createLastUseLookup(history, cannotGrowInto)
+  const unreadableState = createUnreadableState(history)
+  const hasBlindWrites = operations.some(operation => operation.transition.overwritesWith !== undefined)
+  const writesByRead = candidateWritesByRead(history, operations, cannotGrowInto)
+  const { readsWithout, seen } = indexReadsByElement(history, operations)
+  const isUnsatisfiable = (
+    responseIndex: number,
+    read: CompletedOperation,
+    state: ObjectState,
+    linearizedMask: bigint,
+  ): boolean => {
+    if (!cannotGrowInto(state, read.transition.observedState as ObjectState)) return false
+    const now = (history.completed[responseIndex] as CompletedOperation).responseRank
+    // The read now depends on a blind write that has yet to be linearized. A write without a response is always assumed
+    // to be such a write, because pruning too little is safe.
+    const isStillToCome = (operation: RankedOperation, bit: bigint) =>
+      operation.responseRank === Number.POSITIVE_INFINITY ||
+      operation.invocationRank > now ||
+      (operation.responseRank >= now && (linearizedMask & bit) === 0n)
+    return !(writesByRead.get(read) ?? []).some(({ write: operation, bit }) => isStillToCome(operation, bit))
   }
   return {
-    unobservedState,
-    normalize(answerIndex, state) {
-      if (!hasBlindWrites || answerIndex >= plan.answered.length) return state
-      return lastUse(state) < (plan.answered[answerIndex] as AnsweredEntry).returned ? unobservedState : state
+    unreadableState,
+    normalize(responseIndex, state) {
+      if (!hasBlindWrites || responseIndex >= history.completed.length) return state
+      return lastUse(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
+        ? unreadableState
+        : state
     },
-    isDeadEnd(answerIndex, state, done) {
-      if (answerIndex >= plan.answered.length) return false
-      for (const entry of plan.open[answerIndex] as readonly AnsweredEntry[]) {
+    isDeadEnd(responseIndex, state, linearizedMask) {
+      if (responseIndex >= history.completed.length) return false
+      for (const operation of history.inProgressAt[responseIndex] as readonly CompletedOperation[]) {
         if (
-          entry.step.saw !== undefined &&
-          (done & entry.bit) === 0n &&
-          isUnsatisfiable(answerIndex, entry, state, done)
+          operation.transition.observedState !== undefined &&
+          (linearizedMask & operation.bit) === 0n &&
+          isUnsatisfiable(responseIndex, operation, state, linearizedMask)
         )
           return true
       }
-      const later = next[answerIndex]
-      return later !== undefined && isUnsatisfiable(answerIndex, later, state, done)
+      const later = next[responseIndex]
+      return later !== undefined && isUnsatisfiable(responseIndex, later, state, linearizedMask)
     },
-    canPlaceAdd(answerIndex, entry, done) {
-      const now = (plan.answered[answerIndex] as AnsweredEntry).returned
-      const reads = readsWithout.get(entry.step.element as string) ?? []
+    canLinearizeAdd(responseIndex, operation, linearizedMask) {
+      const now = (history.completed[responseIndex] as CompletedOperation).responseRank
+      const reads = readsWithout.get(operation.transition.addedElement as string) ?? []
       for (let at = reads.length - 1; at >= 0; at -= 1) {
-        const read = reads[at] as AnsweredEntry
-        if (read.returned < now) return true
-        if (read.invoked > now || (done & read.bit) === 0n) return false
+        const read = reads[at] as CompletedOperation
+        if (read.responseRank < now) return true
+        if (read.invocationRank > now || (linearizedMask & read.bit) === 0n) return false
       }
       return true
     },
-    isEverRead: entry => seen.has(entry.step.element as string),
+    isEverRead: operation => seen.has(operation.transition.addedElement as string),
   }
 }

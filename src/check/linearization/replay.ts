@@ -1,22 +1,22 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
-import { casMissed, type ObjectState, objectModels } from '../model.ts'
+import { isCasMismatch, type ObjectState, objectModels } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** What an operation does to one register. */
-interface Change {
+/** One read or write of a single register, made by a plain operation or as part of a transaction. */
+interface RegisterAccess {
   readonly key: string
   readonly isWrite: boolean
-  /** The state afterwards, or undefined if the answer is impossible in `state`. */
+  /** The register's state afterwards, or undefined if the operation's recorded result is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
 }
 
-const changesOf = (op: Operation): readonly Change[] => {
+const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
   if (op.kind !== 'txn') {
-    const step = objectModels.register.step(op)
-    return step === undefined ? [] : [{ key: op.key, isWrite: !step.isReadOnly, apply: step.apply }]
+    const transition = objectModels.register.transitionOf(op)
+    return transition === undefined ? [] : [{ key: op.key, isWrite: !transition.isReadOnly, apply: transition.apply }]
   }
-  return transactionAccessesOf(op).flatMap(({ f, key, value, adds }): readonly Change[] => {
+  return transactionAccessesOf(op).flatMap(({ f, key, value, adds }): readonly RegisterAccess[] => {
     const text = canonicalJson(value)
     if (adds !== undefined)
       return [{ key, isWrite: true, apply: state => canonicalJson(Number(JSON.parse(state)) + adds) }]
@@ -26,46 +26,52 @@ const changesOf = (op: Operation): readonly Change[] => {
 }
 
 /**
- * Replays a history with transactions in the order of its calls, on registers that each start in the state `start`. If
- * that explains every answer, it is a linearization. If it does not, and no operations overlap, there is no other order
- * to try. An unanswered write takes effect only when a read needs it.
+ * A shortcut for checking the linearizability of registers with transactions, on which the search is slow. It replays
+ * the operations in order of invocation, with every register starting in the state `start`. If every response is legal,
+ * that order is a linearization. If not, and no operations overlap, there is no other order to try. A write without a
+ * response takes effect only when a read needs it.
  *
- * Returns the operation whose answer is impossible, followed by the last writer of that register if there is one; an
- * empty list if the history is linearizable; or undefined if a search is needed.
+ * Returns one of:
+ * - an empty list, if the history is linearizable;
+ * - the operation with the illegal response, followed by the last writer of that register if there is one;
+ * - undefined, if only a search can tell.
  */
 export const findConflictByReplay = (operations: History, start: ObjectState): History | undefined => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
   const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? start
-  /** Applies an operation atomically. If it cannot, it returns the change that was impossible. */
-  const tryApply = (op: Operation): Change | undefined => {
+  /**
+   * Applies an operation atomically and returns undefined. If one of its accesses is impossible, it changes nothing and
+   * returns that access.
+   */
+  const tryApply = (op: Operation): RegisterAccess | undefined => {
     const written = new Map<string, ObjectState>()
-    for (const change of changesOf(op)) {
-      const after = change.apply(written.get(change.key) ?? stateOf(change.key))
-      if (after === undefined) return change
-      if (change.isWrite) written.set(change.key, after)
+    for (const access of registerAccessesOf(op)) {
+      const after = access.apply(written.get(access.key) ?? stateOf(access.key))
+      if (after === undefined) return access
+      if (access.isWrite) written.set(access.key, after)
     }
     for (const [key, state] of written) registers.set(key, { state, writer: op })
     return undefined
   }
-  const unanswered = new Map<string, Map<Operation, Change>>()
+  const indeterminateWrites = new Map<string, Map<Operation, RegisterAccess>>()
   const used = new Set<Operation>()
-  const writerFor = ({ key, apply }: Change): Operation | undefined =>
-    [...(unanswered.get(key) ?? [])].findLast(
+  const writerFor = ({ key, apply }: RegisterAccess): Operation | undefined =>
+    [...(indeterminateWrites.get(key) ?? [])].findLast(
       ([op, write]) => !used.has(op) && apply(write.apply(stateOf(key)) ?? stateOf(key)) !== undefined,
     )?.[0]
-  const relevant = operations.filter(op => op.outcome !== 'fail' || casMissed(op))
+  const relevant = operations.filter(op => op.outcome !== 'fail' || isCasMismatch(op))
   let overlapped = false
   for (const [at, op] of relevant.entries()) {
     if (op.outcome === 'unknown') {
-      for (const change of changesOf(op).filter(({ isWrite }) => isWrite))
-        unanswered.set(change.key, (unanswered.get(change.key) ?? new Map()).set(op, change))
+      for (const access of registerAccessesOf(op).filter(({ isWrite }) => isWrite))
+        indeterminateWrites.set(access.key, (indeterminateWrites.get(access.key) ?? new Map()).set(op, access))
       continue
     }
     const next = relevant[at + 1]
     overlapped ||= next !== undefined && next.invokedUs <= (op.returnedUs ?? Number.POSITIVE_INFINITY)
     for (let stuck = tryApply(op); stuck !== undefined; stuck = tryApply(op)) {
       const last = registers.get(stuck.key)?.writer
-      if (!overlapped && !unanswered.has(stuck.key)) return last === undefined ? [op] : [op, last]
+      if (!overlapped && !indeterminateWrites.has(stuck.key)) return last === undefined ? [op] : [op, last]
       const writer = writerFor(stuck)
       if (writer === undefined) return undefined
       used.add(writer)

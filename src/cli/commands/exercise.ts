@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Course } from '../../course/loading/load.ts'
-import { EXERCISE_FOLDER } from '../../exercise/assignment.ts'
+import { EXERCISE_FOLDER } from '../../exercise/judging-setup.ts'
 import { isGlobPattern } from '../../files/expand-path.ts'
 import { isFolder } from '../../files/list-files.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
@@ -38,8 +38,8 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
 }
 
 /**
- * Calls `check` with only the last `--check` file, as with any repeated option. If there were several, or the last is a
- * folder or a glob pattern, it warns, so that nobody mistakes the verdict for one on all the files.
+ * Calls `check` with the last value of `--check`, because the last value of any repeated option wins. Warns if the user
+ * seems to have meant several files, so that one verdict is not mistaken for a verdict on all of them.
  */
 const withLastFile = async (
   files: readonly string[],

@@ -35,25 +35,26 @@ export const exploreCommand = defineCommand({
   ],
   complete: loadLabNames,
   handler: async (args, context) => {
-    const request: ExploreCommandOptions = {
+    const options: ExploreCommandOptions = {
       finding: args.find,
-      shrinkOnly: isRunCode(args.what),
+      isRunCode: isRunCode(args.what),
       faults: (args.faults ?? '').split(/[\s,]+/).filter(fault => fault !== ''),
       maxFaults: parseCount(args['most-faults'], 'most-faults'),
-      depth: parseCount(args.depth, 'depth'),
-      prompt: args.prompt === true,
+      maxSteps: parseCount(args.depth, 'depth'),
+      deliversBeforeTimers: args.prompt === true,
       countOrders: args.count === true,
     }
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLab } = await import('./explore/explore-lab.ts')
-    // Unlike run and sweep, explore ignores --seed, --set and --do beside a run code.
-    const run = await resolveRunArguments(request.shrinkOnly ? { what: args.what } : args, context)
-    const report = await runWithTimeLimit(exploreLab(run, request), seconds, context)
-    if (args.format === 'json') context.stdout.write(formatExploreJson(report, request.countOrders))
+    // A run code has its own seed, knob settings and commands. Unlike `run` and `sweep`, which report an error,
+    // `explore` then ignores --seed, --set and --do.
+    const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
+    const report = await runWithTimeLimit(exploreLab(run, options), seconds, context)
+    if (args.format === 'json') context.stdout.write(formatExploreJson(report, options.countOrders))
     else
       context.stdout.write(
-        `${request.countOrders ? formatOrderCounts(report) : ''}${formatExploreReport(report, request, context.unicode)}`,
+        `${options.countOrders ? formatOrderCounts(report) : ''}${formatExploreReport(report, options, context.unicode)}`,
       )
     if (report.found !== null) context.exitCode = 1
     else if (!report.complete) context.exitCode = 3
@@ -65,57 +66,58 @@ const parseCount = (text: string, name: string): number => {
   throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
 }
 
-/** The JSON fields for a count that was abandoned because there were too many event orders. */
-const TOO_MANY_ORDERS = { orders: null, showing: null }
+/** The JSON fields when there are too many event orders to count: the total, and how many of them show the finding. */
+const UNKNOWN_ORDER_COUNTS = { orders: null, showing: null }
 
-const formatOrderCounts = ({ orders, finding, isOneRun }: ExploreReport): string => {
-  if (isOneRun)
+const formatOrderCounts = ({ orderCounts, finding, wasOnlyShrunk }: ExploreReport): string => {
+  if (wasOnlyShrunk)
     return 'This is a single run, so there are no orders to count. For --count, name a lab, and give --do only requests without times.\n\n'
-  if (orders === null) return 'There are too many orders to count.\n\n'
-  const verb = orders.showing === 1 ? 'shows' : 'show'
-  return `${formatCount(orders.orders, 'order')}, ${orders.showing} of which ${verb} ${finding}.\n\n`
+  if (orderCounts === null) return 'There are too many orders to count.\n\n'
+  const verb = orderCounts.showing === 1 ? 'shows' : 'show'
+  return `${formatCount(orderCounts.orders, 'order')}, ${orderCounts.showing} of which ${verb} ${finding}.\n\n`
 }
 
 /**
- * One line of JSON. `orders` (the number of possible event orders) and `showing` (how many of them show the finding)
- * appear only with `countOrders`, and are null for a single run or if there are too many to count.
+ * The output of `netsplit explore --format json`, on one line. `--count` adds the number of possible event orders
+ * (`orders`) and how many of them show the finding (`showing`).
  */
 const formatExploreJson = (
-  { states, depth, complete, found, orders, missing }: ExploreReport,
+  { exploredStates, depth, complete, found, orderCounts, whyImpossible }: ExploreReport,
   countOrders: boolean,
 ): string => {
   const { code = null, trace = [] } = found ?? {}
-  return `${JSON.stringify({ states, depth, complete, found: found !== null, code, trace, ...(countOrders ? (orders ?? TOO_MANY_ORDERS) : {}), ...(missing !== null && { missing }) })}\n`
+  return `${JSON.stringify({ states: exploredStates, depth, complete, found: found !== null, code, trace, ...(countOrders ? (orderCounts ?? UNKNOWN_ORDER_COUNTS) : {}), ...(whyImpossible !== null && { missing: whyImpossible }) })}\n`
 }
 
-const describeBounds = ({ faults, maxFaults, prompt }: ExploreCommandOptions): string =>
+const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreCommandOptions): string =>
   [
-    prompt ? 'messages arrive before any timer fires' : 'messages arrive in any order, however late',
+    deliversBeforeTimers ? 'messages arrive before any timer fires' : 'messages arrive in any order, however late',
     faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
 const formatNotFound = (
-  { finding, states, depth, complete, why }: ExploreReport,
-  request: ExploreCommandOptions,
+  { finding, exploredStates, depth, complete, why }: ExploreReport,
+  options: ExploreCommandOptions,
 ): string => {
-  const runs = depth < request.depth ? 'run' : `run of up to ${formatCount(depth, 'step')}`
-  const explored = `${formatWithCommas(states)} ${states === 1 ? 'state' : 'states'} explored`
+  const runs = depth < options.maxSteps ? 'run' : `run of up to ${formatCount(depth, 'step')}`
+  const explored = `${formatWithCommas(exploredStates)} ${exploredStates === 1 ? 'state' : 'states'} explored`
   return [
     complete
       ? `No ${runs} shows ${finding}.`
       : `Undecided: ${finding} was not found, but ${sanitizeLine(why ?? 'the search did not finish')}.`,
     `${explored}, to a depth of ${formatCount(depth, 'step')}.`,
-    `Bounds: ${describeBounds(request)}.`,
+    `Bounds: ${describeBounds(options)}.`,
     ...(complete ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),
     '',
   ].join('\n')
 }
 
-const formatExploreReport = (report: ExploreReport, request: ExploreCommandOptions, unicode: boolean): string => {
-  const { finding, depth, complete, found, missing } = report
-  if (missing !== null)
-    return `No run shows ${finding}, because ${missing}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
-  if (found === null) return report.isOneRun ? `This run does not show ${finding}.\n` : formatNotFound(report, request)
+const formatExploreReport = (report: ExploreReport, options: ExploreCommandOptions, unicode: boolean): string => {
+  const { finding, depth, complete, found, whyImpossible } = report
+  if (whyImpossible !== null)
+    return `No run shows ${finding}, because ${whyImpossible}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
+  if (found === null)
+    return report.wasOnlyShrunk ? `This run does not show ${finding}.\n` : formatNotFound(report, options)
   const steps =
     depth === 0 ? '' : ` It takes ${formatCount(depth, 'step')}${complete ? ', and no shorter run shows it' : ''}.`
   return [

@@ -1,24 +1,26 @@
 import { INCIDENT_CAUSES } from '../../course/incidents/causes.ts'
 import { incidentOf, isIncidentNumber } from '../../course/incidents/incident.ts'
-import { renderLeaderSheet } from '../../course/incidents/sheet.ts'
+import { renderInstructorSheet } from '../../course/incidents/sheet.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
 import { flagOption, requiredPositional } from '../options.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 
-/** The `--sheet` option of `netsplit incident` and `netsplit today`. */
-export const sheetOption = flagOption('Print a sheet for the group leader, with the cause, hints and questions')
+/** The `--sheet` option of `netsplit incident` and `netsplit today`, which prints the instructor's answer sheet. */
+export const instructorSheetOption = flagOption(
+  'Print a sheet for the group leader, with the cause, hints and questions',
+)
 
 export const incidentCommand = defineCommand({
   command: 'incident <number>',
   describe: 'Solve one of the game day incidents',
   positionals: { number: requiredPositional(`From 1 to ${INCIDENT_CAUSES.length}`) },
-  options: { sheet: sheetOption },
+  options: { sheet: instructorSheetOption },
   examples: [['$0 incident 3 --sheet', 'Prepare to lead a group through incident 3']],
   handler: async ({ number: id, sheet }, context) => {
     if (!isIncidentNumber(id))
       throw new UsageError(`there is no incident ${quoted(id)}; give a number from 1 to ${INCIDENT_CAUSES.length}`)
-    if (sheet) return context.stdout.write(renderLeaderSheet(incidentOf(id)))
+    if (sheet) return context.stdout.write(renderInstructorSheet(incidentOf(id)))
     requireTerminal('incident', context)
     await context.showTutor({ kind: 'incident', id })
   },

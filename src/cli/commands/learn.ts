@@ -8,7 +8,7 @@ import type { AppStart } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { notesCommandLine } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
-import { currentLessonId, requireLessonSource } from '../names.ts'
+import { redirectRetiredLessonId, requireLessonSource } from '../names.ts'
 import { flagOption, requiredPositional, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -34,15 +34,15 @@ export const learnCommand = defineCommand({
   complete: ({ index }) => [...allLessons(index), ...index.routes].map(({ id }) => id),
   handler: async ({ lesson, from, page, fresh, workshop, projector }, context) => {
     const course = await context.course()
-    const name = currentLessonId(lesson, course)
+    const name = redirectRetiredLessonId(lesson, course)
     requireLessonSource('lesson', name, course)
-    requireTerminal('learn', context, `read it with ${notesCommandLine(name, course, context.lessons)}`)
+    requireTerminal('learn', context, `read it with ${notesCommandLine(name, course, context.courseFolder)}`)
     const target = await resolveLearnTarget({ name, from, pageName: page, inGroup: workshop || projector }, course)
     const start: AppStart = {
       ...target.start,
       ...(fresh && { fresh }),
       ...(workshop && { role: 'participant' }),
-      ...(projector && { role: 'leader', fresh: true }),
+      ...(projector && { role: 'instructor', fresh: true }),
     }
     await context.showTutor(start, target)
   },
@@ -54,17 +54,19 @@ interface LearnRequest {
    * file.
    */
   readonly name: string
-  /** The values of `--from` and `--page`. */
+  /** The lesson (id or number) or exercise (id) to start at. */
   readonly from?: string | undefined
+  /** The id or number of the page to start at. */
   readonly pageName?: string | undefined
-  /** Whether `--workshop` or `--projector` was given. */
+  /** Whether the lessons are taken in a workshop (`--workshop` or `--projector`). */
   readonly inGroup?: boolean | undefined
 }
 
 /**
- * Resolves what `netsplit learn` opens: the course to show, and the screen to start on. A single lesson or a route
- * normally opens within the given course. Anything else, and everything in a workshop, opens as a course of its own.
- * The result then includes `follow`, which reloads that course when its files change.
+ * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
+ *
+ * Outside a workshop, the id of a lesson or route opens within `course`. A track, a path or a workshop opens as a
+ * separate course, which comes with a watcher that reloads it when its files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -79,7 +81,8 @@ export const resolveLearnTarget = async (
   const { resolveChosenCourse, contentPathOf } = await import('../../course/workshop/chosen-course.ts')
   const read = (): ChosenCourse => resolveChosenCourse(name, course)
   const chosen = read()
-  // In a workshop, a route opens as a plain list of lessons, so that the numbers match the leader's plan.
+  // Only a learner working alone gets the route's own screen. A workshop shows the route as a plain list of lessons, so
+  // that the lesson and page numbers match the instructor's printed plan.
   if (!inGroup && findRoute(course.index, name)) return { course, start: startOnRoute(chosen, request) }
   return {
     course: chosen,
@@ -99,10 +102,10 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
 }
 
 const startInCourse = (course: ChosenCourse, { from, pageName }: LearnRequest): AppStart => {
-  const { index, assigned = [] } = course
+  const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  // An exercise's `after` names the lesson before it, so an empty one means that it comes before the first lesson.
-  const openingExercise = assigned.find(({ after }) => after === '')
+  // `after` is the id of the preceding lesson, so it is empty for an exercise that comes before all lessons.
+  const openingExercise = prescribedExercises.find(({ after }) => after === '')
   const id = from ?? openingExercise?.id ?? '1'
   const lesson = lessons[Number(id) - 1] ?? id
   if (lessons.includes(lesson))
@@ -110,7 +113,7 @@ const startInCourse = (course: ChosenCourse, { from, pageName }: LearnRequest): 
   if (!index.exercises.some(exercise => exercise.id === id)) {
     const numbers = lessons.length > 0 ? `a number from 1 to ${lessons.length}, or ` : ''
     throw new UsageError(
-      `--from takes ${numbers}one of ${[...lessons, ...assigned.map(exercise => exercise.id)].join(', ')}`,
+      `--from takes ${numbers}one of ${[...lessons, ...prescribedExercises.map(exercise => exercise.id)].join(', ')}`,
     )
   }
   if (pageName !== undefined)

@@ -31,7 +31,7 @@ export const lessonCommand = defineCommand({
     ['$0 --lessons . learn my-track/first-steps', 'Open your lesson; it reloads whenever you save'],
   ],
   handler: async ({ action, target }, context) => {
-    const folder = context.lessons ?? '.'
+    const folder = context.courseFolder ?? '.'
     if (action === 'check') return checkFolder(target ?? folder, context)
     if (target === undefined)
       throw new UsageError('netsplit lesson new needs a name for the lesson, as in: netsplit lesson new first-steps')
@@ -104,8 +104,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { listLessonChecks } = await import('./lesson/check-lessons.ts')
-    return listLessonChecks(folder, openCompiledCourse(contentFolder))
+    const { listCheckableParts } = await import('./lesson/check-lessons.ts')
+    return listCheckableParts(folder, openCompiledCourse(contentFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

@@ -1,4 +1,4 @@
-import { coreOf } from '../../course/lesson/core.ts'
+import { corePagesOf } from '../../course/lesson/core-pages.ts'
 import { excerptOf } from '../../course/lesson/excerpt.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -27,11 +27,11 @@ export const listCommand = defineCommand({
 })
 
 /**
- * The pages in reading order, each with the id and the number that workshop files and `--page` accept. That number is
- * permanent, so it need not be the page's position. `core` says whether a short workshop shows the page.
+ * The lesson's pages in reading order, for `netsplit list --json`. A page keeps its `number` when other pages are added
+ * or moved, so the number can differ from its position. `core` says whether a short workshop shows the page.
  */
 const pageRows = (lesson: Lesson) => {
-  const { pages } = excerptOf(lesson, coreOf(lesson))
+  const { pages } = excerptOf(lesson, corePagesOf(lesson))
   return lesson.pages.map(({ id, number, title, task, optional = false }) => ({
     id,
     number,

@@ -20,7 +20,7 @@ export const notesCommand = defineCommand({
     rejectBrokenRoute(track, course)
     const route = findRoute(course.index, track)
     if (route !== undefined) {
-      const example = notesCommandLine(route.stops[0]?.lesson ?? '', course, context.lessons)
+      const example = notesCommandLine(route.stops[0]?.lesson ?? '', course, context.courseFolder)
       throw new UsageError(
         `"${route.id}" is a route, and notes are for tracks and lessons; read its first lesson with ${example}`,
       )
@@ -31,7 +31,7 @@ export const notesCommand = defineCommand({
       return context.stdout.write(renderCheatSheet(course, track))
     }
     const { renderFullNotes } = await import('./notes/full-notes.ts')
-    const options = { unicode: context.unicode, folder: context.lessons }
+    const options = { unicode: context.unicode, folder: context.courseFolder }
     for await (const part of renderFullNotes(course, track, options)) context.stdout.write(part)
   },
 })

@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
-import { currentLessonId, rejectBrokenRoute, requireKnownName, trackAndLessonIds } from '../names.ts'
+import { redirectRetiredLessonId, rejectBrokenRoute, requireKnownName, trackAndLessonIds } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 
 export const quizCommand = defineCommand({
@@ -16,7 +16,7 @@ export const quizCommand = defineCommand({
   complete: trackAndLessonIds,
   handler: async (args, context) => {
     const course = await context.course()
-    const topic = args.topic === undefined ? null : currentLessonId(args.topic, course)
+    const topic = args.topic === undefined ? null : redirectRetiredLessonId(args.topic, course)
     const { topicIds } = await import('../../course/quiz/quiz-topic.ts')
     rejectBrokenRoute(topic, course)
     if (topic !== null) requireKnownName('topic', topic, topicIds(course.index), 'netsplit list')

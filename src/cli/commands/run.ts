@@ -33,12 +33,12 @@ export const runCommand = defineCommand({
     const report = buildRunReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
-    // Commands that the run could not carry out have no place in the remaining formats, so they are reported on stderr.
+    // Only the text and JSON formats list the skipped commands. For every other format, they go to stderr.
     for (const { command, why } of report.skipped) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {
       const { formatNetsplitHistory } = await import('../../check/history/read-netsplit.ts')
-      const { inferModel } = await import('../../check/partition.ts')
+      const { inferModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferModel(report.history)?.name ?? 'register'))
     }
     const { exportRun } = await import('../../tui/share/share-run.ts')

@@ -27,33 +27,33 @@ export const teachCommand = defineCommand({
   complete: course => [...trackAndLessonIds(course), ...course.index.routes.map(({ id }) => id)],
   handler: async ({ track, times = [], only, ...args }, context) => {
     const minutes = parsePositiveInteger(args.minutes, 'minutes', 600, 90)
-    const launch = parseLaunchCommand(args.launch)
+    const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
     requireLessonSource('track or lesson', track, fullCourse)
     const { resolveChosenCourse, titleOfCourse } = await import('../../course/workshop/chosen-course.ts')
     const { readGroupProgress } = await import('../workshop/group.ts')
-    const { minutesForWholeCourse, planWorkshop } = await import('../../course/workshop/plan.ts')
+    const { workshopMinutesForWholeCourse, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')
     const { ACTIVITY_MINUTES } = await import('../../course/workshop/times.ts')
     const { renderWorkshopPlan } = await import('./teach/render-plan.ts')
-    const { renderLeaderNotes } = await import('./teach/leader-notes.ts')
+    const { renderInstructorNotes } = await import('./teach/instructor-notes.ts')
     const { renderHandout } = await import('./teach/handout.ts')
     const course = resolveChosenCourse(track, fullCourse)
     const group = await readGroupProgress(times, context)
     const earlierEvents = group.map(({ events }) => events)
-    // A route is one continuous story, so the workshop lasts as long as the whole route needs, unless --minutes is
-    // given.
+    // A route is meant to be taken from beginning to end, so by default the workshop lasts as long as the whole route
+    // needs.
     const coversFullRoute = args.minutes === undefined && findRoute(fullCourse.index, track) !== undefined
     const plan = planWorkshop(
       course,
       fullCourse.index,
-      coversFullRoute ? minutesForWholeCourse(course, earlierEvents) : minutes,
+      coversFullRoute ? workshopMinutesForWholeCourse(course, earlierEvents) : minutes,
       earlierEvents,
     )
     if (plan.slots.length === 0) {
       const minMinutes = Math.min(
         ACTIVITY_MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + ACTIVITY_MINUTES.closing,
-        plan.minutesToCover ?? Infinity,
+        plan.minutesToCoverAllLessons ?? Infinity,
       )
       throw new UsageError(
         `the first ${plan.leftOut[0]?.kind ?? 'lesson'} does not fit between the welcome and the closing; give at least --minutes ${minMinutes}`,
@@ -62,18 +62,18 @@ export const teachCommand = defineCommand({
     const materialsRequest = {
       name: track,
       selection: plan.selection,
-      folder: context.lessons,
+      folder: context.courseFolder,
       exercises: course.localExerciseIds,
     }
     const workshop: WorkshopContext = {
       title: titleOfCourse(course),
       plan,
       misconceptions: course.index.misconceptions,
-      launch,
+      launchCommand,
       ...workshopMaterialsOf(materialsRequest, fullCourse, name => toPrintableText(name, context.unicode)),
-      exportCount: group.length,
+      pastProgressFileCount: group.length,
     }
-    const parts = Object.entries({ plan: renderWorkshopPlan, notes: renderLeaderNotes, handout: renderHandout })
+    const parts = Object.entries({ plan: renderWorkshopPlan, notes: renderInstructorNotes, handout: renderHandout })
     const text = parts
       .flatMap(([name, render]) => (only === undefined || only === name ? render(workshop).join('\n\n') : []))
       .join('\n\n\n')

@@ -19,9 +19,11 @@ import type { Io } from '../io.ts'
 import { EXPORT_EXTENSIONS, findExportFiles, type ProgressExport, readProgressExports } from '../progress-exports.ts'
 import { describeInput } from '../read-input.ts'
 import { quoted, UsageError } from '../usage-error.ts'
-import { ownerNamesFromPaths } from './names-from-paths.ts'
+import { studentNamesFromPaths } from './names-from-paths.ts'
 
-/** One member of a group, with the progress from their exports (the files that `netsplit progress export` writes). */
+/**
+ * One participant of a workshop or class, with the progress from their files (written by `netsplit progress export`).
+ */
 export interface GroupMember {
   /** Derived from the path of their file, because an export contains no name. */
   readonly name: string
@@ -30,31 +32,33 @@ export interface GroupMember {
   readonly progress: Progress
 }
 
-interface KeyedExport extends ProgressExport {
+interface ProgressFile extends ProgressExport {
   /**
-   * One key per event that this version can read, oldest first. A key is the event's id and timestamp, because in
-   * exports from the first release different people have the same event ids.
+   * Identifies each event that this version of netsplit can read, oldest first, as "ID TIMESTAMP". The id alone is not
+   * enough, because in the legacy format different people have the same event ids.
    */
-  readonly keys: ReadonlySet<string>
+  readonly eventIdentities: ReadonlySet<string>
 }
 
-/** The exports of one person. */
-type PersonExports = readonly [KeyedExport, ...KeyedExport[]]
+/** The progress files of one person. */
+type PersonFiles = readonly [ProgressFile, ...ProgressFile[]]
 
 type Warn = (notice: string) => void
 
-/** The size limit for one export: several times the size of an export after the whole course. */
+/** The size limit for one progress file: several times its size after the whole course. */
 const MAX_EXPORT_BYTES = 4 * 2 ** 20
 
 const mayBeExport = (file: string): boolean =>
   hasExtension(file, EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
 
 /**
- * Lists the exports in a folder or for a glob pattern; null for a plain file. A folder with no .jsonl files of its own
- * is taken to have one subfolder per person. Otherwise its subfolders are skipped, because they may hold another group.
- * That gets a warning only if `namedPaths`, the paths on the command line, has no others.
+ * Lists the progress files in a folder or for a glob pattern. Returns null if `path` is a plain file.
+ *
+ * A folder without .jsonl files of its own is taken to have one subfolder per person. Otherwise the subfolders are
+ * skipped, because they may hold another group. The warning about that advises naming them too, so it is left out if
+ * the command line already has several paths.
  */
-const exportsBelow = (path: string, namedPaths: readonly string[], warn: Warn): readonly string[] | null => {
+const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = findExportFiles(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
@@ -65,7 +69,7 @@ const exportsBelow = (path: string, namedPaths: readonly string[], warn: Warn): 
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    if (namedPaths.length === 1)
+    if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInput(path)}, which has exports of its own; to include them, name them too`,
       )
@@ -77,40 +81,41 @@ const exportsBelow = (path: string, namedPaths: readonly string[], warn: Warn): 
   return [...direct, ...nested]
 }
 
-const withKeys = (found: ProgressExport, warn: Warn): KeyedExport => {
+const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damaged } = found
-  const keys = new Set(chronologicalEvents(found.events).map(({ id, at }) => `${id} ${at}`))
+  const eventIdentities = new Set(chronologicalEvents(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedEvent(event))
   if (unknown[0] !== undefined) {
     const problem = `${describeInput(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
     const remedy = 'update netsplit, or if the file was edited, export it again with "netsplit progress export"'
-    if (keys.size === 0) throw new UsageError(`${problem}, and no others; ${remedy}`)
+    if (eventIdentities.size === 0) throw new UsageError(`${problem}, and no others; ${remedy}`)
     warn(`${problem}, so only the rest is used; ${remedy}`)
   }
   if (damaged > 0) warn(`${describeInput(file)} has ${formatCount(damaged, 'damaged line')}; the rest is used`)
-  return { ...found, keys }
+  return { ...found, eventIdentities }
 }
 
 /**
- * Whether `superset` has all events of `subset`. Each of its damaged lines may have held one, so that many may be
- * missing, as long as they are fewer than half of `subset`'s events.
+ * Whether `superset` has all events of `subset`. One missing event is tolerated for each damaged line in `superset`,
+ * since that line may have held it. However, a majority of `subset`'s events must always be present.
  */
-const contains = (superset: KeyedExport, subset: KeyedExport): boolean => {
-  const allowed = Math.min(superset.damaged, (subset.keys.size - 1) / 2)
+const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean => {
+  const maxMissing = Math.min(superset.damaged, (subset.eventIdentities.size - 1) / 2)
   let missing = 0
-  for (const key of subset.keys) if (!superset.keys.has(key) && ++missing > allowed) return false
+  for (const identity of subset.eventIdentities)
+    if (!superset.eventIdentities.has(identity) && ++missing > maxMissing) return false
   return true
 }
 
 /**
- * Drops exports that another one contains, such as earlier exports and copies. That includes the export from a cloned
- * machine that nobody used, which has only the events that all the clones started with.
+ * Drops each progress file whose events are all in another file, such as a duplicate or a person's earlier export. If
+ * the classroom's computers were cloned from one image, this also drops the file of a computer that nobody used.
  */
-const withoutContained = (all: readonly KeyedExport[], warn: Warn): readonly KeyedExport[] => {
-  const kept: KeyedExport[] = []
-  const size = ({ keys, damaged }: KeyedExport): number => keys.size + damaged / 2
+const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
+  const kept: ProgressFile[] = []
+  const size = ({ eventIdentities, damaged }: ProgressFile): number => eventIdentities.size + damaged / 2
   for (const candidate of all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)) {
-    const [container, secondContainer] = kept.filter(larger => contains(larger, candidate))
+    const [container, secondContainer] = kept.filter(larger => containsEventsOf(larger, candidate))
     if (container === undefined) kept.push(candidate)
     else if (secondContainer === undefined)
       warn(`${describeInput(candidate.file)} is contained in ${describeInput(container.file)}; they count once`)
@@ -123,21 +128,23 @@ const withoutContained = (all: readonly KeyedExport[], warn: Warn): readonly Key
 }
 
 /**
- * Groups the exports by person. Events cannot distinguish one person on two machines from two people on cloned
- * machines, but folders can. If two files that are alone in their folders share a name, as in ada/progress.jsonl and
- * bob/progress.jsonl, every folder is one person. Otherwise every file is.
+ * Groups the progress files by person. The events in two files cannot show whether they are one person's or two
+ * people's, so the paths decide. Normally each file is one person. But if only the folder tells two files apart, as in
+ * ada/progress.jsonl and bob/progress.jsonl, each folder is one person.
  */
-const groupByPerson = (all: readonly KeyedExport[]): readonly PersonExports[] => {
+const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
-  const names = folders.flatMap(([only, second]) => (second === undefined ? parse(only.file).name : []))
-  return new Set(names).size < names.length ? folders : all.map(progressExport => [progressExport])
+  const namesOfSoleFiles = folders.flatMap(([only, second]) => (second === undefined ? parse(only.file).name : []))
+  return new Set(namesOfSoleFiles).size < namesOfSoleFiles.length
+    ? folders
+    : all.map(progressExport => [progressExport])
 }
 
-const warnOfAmbiguities = (people: readonly PersonExports[], warn: Warn): void => {
+const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => {
   for (const [{ file }, ...more] of people)
     if (more.length > 0) warn(`the ${more.length + 1} exports in ${describeInput(dirname(file))} count as one person`)
   const firsts = people.map(([first]) => first)
-  for (const [{ file }, ...alike] of groupBy(firsts, ({ keys }) => [...keys][0]).values()) {
+  for (const [{ file }, ...alike] of groupBy(firsts, ({ eventIdentities }) => [...eventIdentities][0]).values()) {
     if (alike[0] === undefined) continue
     const others = alike.length === 1 ? describeInput(alike[0].file) : `${alike.length} others`
     warn(
@@ -147,16 +154,17 @@ const warnOfAmbiguities = (people: readonly PersonExports[], warn: Warn): void =
 }
 
 /**
- * Reads a group's progress exports from files, folders or glob patterns, and returns one member per person. Warns on
- * stderr about damaged exports, and about those that do not count as a separate person, such as copies.
+ * Reads the files that a group wrote with `netsplit progress export`, and returns one member per person. `paths` are
+ * files, folders or glob patterns. Warns on stderr about damaged files, and about files that do not count as a separate
+ * person, such as duplicates.
  */
 export const readGroupProgress = async (paths: readonly string[], io: Io): Promise<readonly GroupMember[]> => {
   const warn: Warn = notice => io.stderr.write(`netsplit: ${notice}\n`)
-  const found = await readProgressExports(paths, MAX_EXPORT_BYTES, io, path => exportsBelow(path, paths, warn))
-  const all = found.map(progressExport => withKeys(progressExport, warn))
-  const people = groupByPerson(withoutContained(all, warn))
+  const found = await readProgressExports(paths, MAX_EXPORT_BYTES, io, path => progressFilesAt(path, paths, warn))
+  const all = found.map(progressExport => identifyEvents(progressExport, warn))
+  const people = groupByPerson(withoutRedundantFiles(all, warn))
   warnOfAmbiguities(people, warn)
-  const names = ownerNamesFromPaths(
+  const names = studentNamesFromPaths(
     people.map(([{ file }]) => file),
     all.map(({ file }) => file),
     paths.length === 1 && paths.every(isFolder) ? 'folder' : 'file',

@@ -13,17 +13,24 @@ const partsOf = (file: string): PathParts => {
   return [...dir.split(sep).map(normaliseStudentName), name]
 }
 
-/** "progress" is the name of netsplit's journal and of the export in the manual, so it does not identify anybody. */
+/**
+ * Whether the name identifies no student. "progress" is what netsplit calls its own file, and what its help suggests
+ * for an export.
+ */
 const isAnonymous = (name: string): boolean => name.toLowerCase() === 'progress'
 
 const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length
 
 /**
- * Derives a distinct name for each file's owner from the part of the paths that differs. Tries the file's name and the
- * first differing folder in the order that `prefers` sets, then the file's own folder, and finally the entire differing
- * part. `files` has one file for each owner, and `allFiles` has every file, to find the part that all paths share.
+ * Derives a distinct name for each student from the path of their file, such as "ada" from ada.jsonl or
+ * ada/progress.jsonl. Uses the first of these that tells all students apart:
+ * 1. the file's name, or the first folder in which the paths differ (`prefers` says which to try first);
+ * 2. the folder that holds the file;
+ * 3. the whole part of the path that differs.
+ *
+ * `files` has one file per student. `allFiles` has every file, to find the prefix that all paths share.
  */
-export const ownerNamesFromPaths = (
+export const studentNamesFromPaths = (
   files: readonly string[],
   allFiles: readonly string[],
   prefers: 'file' | 'folder',

@@ -5,21 +5,21 @@ import { Session } from '../../lab/session/session.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import type { AtlasPreset } from './system.ts'
 
-// Every system in the atlas goes through the same two experiments, with and without a partition. In both, Alice (at n1)
-// and Bob (at n2) read and write one stored value, a price that starts at $200.
+// The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
+// both, the clients Alice (at n1) and Bob (at n2) read and write one stored value, a price that starts at $200.
 
-/**
- * One request of an experiment, and its outcome. The partition experiment ends with one that sums up the lost writes
- * instead.
- */
+/** One row of an atlas experiment's results: a client's request and its outcome. */
 export interface ExperimentResult {
   /**
-   * `no cut` is the experiment without faults. The others belong to the partition experiment: `cut` is right after n1
-   * is cut off, `later` is when the system's timeouts have expired, and `healed` is after the heal.
+   * When the request was sent.
+   * - `no cut`: in the experiment without faults.
+   * - `cut`: right after the server n1 is partitioned from the other servers.
+   * - `later`: still during the partition, once the system's timeouts have expired.
+   * - `healed`: after the partition has healed.
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** The outcome as shown: `OK`, `no answer`, `$200, stale`. */
+  /** What the client gets back, as shown to the learner: `OK`, `no answer`, `$200, stale`. */
   readonly gets: string
   /** How to colour the outcome: `bad` for a stale or lost value, and `unknown` for any request that did not succeed. */
   readonly tone: 'ok' | 'unknown' | 'bad'
@@ -29,41 +29,41 @@ export interface ExperimentResult {
   readonly atUs: number
 }
 
-/** An atlas experiment that has been run on one preset of a system. */
+/** A finished experiment on one configuration of a real system. */
 export interface AtlasExperiment {
   /** The run, at its end. */
   readonly session: Session
   readonly results: readonly ExperimentResult[]
 }
 
-interface Step {
+interface ClientRequest {
   readonly phase: ExperimentResult['phase']
   readonly who: 'Alice' | 'Bob'
-  /** The new price; a step without one is a read. */
-  readonly writes?: number
+  /** The new value of the stored price. Absent for a read. */
+  readonly priceToWrite?: number
 }
 
 /** The requests of the partition experiment, timed from the start of the partition. */
-const partitionSteps = (waitMs: number): readonly (Step & { readonly atMs: number })[] => [
-  { phase: 'cut', who: 'Alice', writes: 300, atMs: 50 },
+const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => [
+  { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
   { phase: 'cut', who: 'Alice', atMs: 200 },
-  { phase: 'cut', who: 'Bob', writes: 400, atMs: 350 },
+  { phase: 'cut', who: 'Bob', priceToWrite: 400, atMs: 350 },
   { phase: 'later', who: 'Alice', atMs: waitMs },
   { phase: 'later', who: 'Bob', atMs: waitMs + 50 },
   { phase: 'healed', who: 'Alice', atMs: 2.5 * waitMs },
   { phase: 'healed', who: 'Bob', atMs: 2.5 * waitMs + 100 },
 ]
 
-const commandOf = ({ who, writes }: Step): string =>
-  writes === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${writes})`
+const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
+  priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
  * The script that isolates n1, has both sides write and read, and heals the network once every request has finished or
  * timed out. `waitMs` is how long the system's timeouts take to expire. Without `aliceWrites`, Alice only reads.
  */
 export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
-  const steps = partitionSteps(waitMs).slice(aliceWrites ? 0 : 1)
-  return `cut(n1) ${steps.map(step => `${commandOf(step)}@${step.atMs}`).join(' ')} heal@${2 * waitMs}`
+  const requests = partitionRequests(waitMs).slice(aliceWrites ? 0 : 1)
+  return `cut(n1) ${requests.map(request => `${commandOf(request)}@${request.atMs}`).join(' ')} heal@${2 * waitMs}`
 }
 
 const formatPrices = (values: readonly unknown[]): string =>
@@ -86,12 +86,16 @@ const describeOutcome = (op: Operation | undefined, run: Session): Pick<Experime
   return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
 }
 
-/** A request that gets no reply is shown this long after it was sent, while it is still waiting. */
+/** For a request that gets no reply, the stage shows the run this long after the request was sent. */
 const SHOW_PENDING_AFTER_US = 40_000
 
-const resultOf = ({ phase, who, writes }: Step, op: Operation | undefined, run: Session): ExperimentResult => ({
+const resultOf = (
+  { phase, who, priceToWrite }: ClientRequest,
+  op: Operation | undefined,
+  run: Session,
+): ExperimentResult => ({
   phase,
-  request: writes === undefined ? `${who} reads` : `${who} writes $${writes}`,
+  request: priceToWrite === undefined ? `${who} reads` : `${who} writes $${priceToWrite}`,
   ...describeOutcome(op, run),
   tookMs: op?.outcome === 'ok' && op.returnedUs !== null ? Math.round((op.returnedUs - op.invokedUs) / 1000) : null,
   atUs: op?.returnedUs ?? (op?.invokedUs ?? run.lab.openAtMs * 1000) + SHOW_PENDING_AFTER_US,
@@ -101,54 +105,59 @@ const runOf = (lab: Lab, script: string, untilUs: number): Session =>
   Session.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
 
 /**
- * Runs the experiment in which n1 is partitioned from the others and later rejoins. After a result for each request
- * comes one that says which acknowledged writes were lost.
+ * Runs the experiment in which the server n1 is partitioned from the others and later rejoins. There is one result per
+ * request, and a final one that lists the acknowledged writes that were lost.
  */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
   const cutMs = lab.openAtMs + 1
-  // The lab's key `e` runs `partitionScript` (see parse-atlas.ts).
+  // In every atlas lab, pressing `e` runs `partitionScript` (see parse-atlas.ts).
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
-  // An atlas lab's `openAtMs` equals its system's `waitMs`.
-  const results = partitionSteps(lab.openAtMs).map(step => {
-    const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + step.atMs) * 1000)
-    return resultOf(step, op, session)
+  // The requests are timed by how long the system's timeouts take to expire. `presetLab` also uses that duration as the
+  // lab's opening time, so it can be read from `openAtMs`.
+  const results = partitionRequests(lab.openAtMs).map(request => {
+    const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + request.atMs) * 1000)
+    return resultOf(request, op, session)
   })
   const ids = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
-  const lost = session.history.filter(({ id }) => ids.includes(id)).map(({ input }) => input)
-  // If the two sides remain diverged, nothing is lost yet, but reconciling them would have to discard one of the
-  // writes.
+  const lostPrices = session.history.filter(({ id }) => ids.includes(id)).map(({ input }) => input)
+  // If Alice and Bob still read different values, nothing is lost yet. But reconciling the replicas would have to
+  // discard one of the writes.
   const staysDiverged = results.at(-1)?.gets !== results.at(-2)?.gets
-  const gets = lost.length > 0 ? formatPrices(lost) : staysDiverged ? 'one must go' : 'nothing'
+  const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   const loss: ExperimentResult = {
     phase: 'healed',
     request: 'Lost after an OK',
-    gets,
-    tone: gets === 'nothing' ? 'ok' : 'bad',
+    gets: lossText,
+    tone: lossText === 'nothing' ? 'ok' : 'bad',
     tookMs: null,
     atUs: lab.untilUs,
   }
   return { session, results: [...results, loss] }
 }
 
-/** Runs the experiment without faults: one client writes, and both read right after the acknowledgement. */
+/**
+ * Runs the atlas's experiment without faults. One client writes, and right after the acknowledgement Alice and Bob both
+ * read.
+ */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
   const aliceWrites = lab.keys.some(({ letter }) => letter === 'w')
-  const steps: readonly Step[] = [
-    { phase: 'no cut', who: aliceWrites ? 'Alice' : 'Bob', writes: 300 },
+  const requests: readonly ClientRequest[] = [
+    { phase: 'no cut', who: aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 },
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // Bob's first write is the one that sets the starting price.
-  const written = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
-  const script = steps.map(
-    (step, index) => `${commandOf(step)}@${index === 0 ? lab.openAtMs + 1 : `when(${written})+${index}`}`,
+  // Wait for Bob's second write (`#2`), because the lab's own script has already had him write the initial value.
+  const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
+  const script = requests.map(
+    (request, index) =>
+      `${commandOf(request)}@${index === 0 ? lab.openAtMs + 1 : `when(${writeAcknowledged})+${index}`}`,
   )
   const session = runOf(lab, script.join(' '), (lab.openAtMs + 1000) * 1000)
   return {
     session,
-    results: steps.map((step, index) => resultOf(step, session.history.at(index - steps.length), session)),
+    results: requests.map((request, index) => resultOf(request, session.history.at(index - requests.length), session)),
   }
 }
 

@@ -5,23 +5,23 @@ import { type LabDefinition, labSchema, type RoleDefinition } from '../../lab/de
 import { ContentError } from '../loading/content-error.ts'
 import type { LabRunner } from '../loading/lab-runner.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { partitionScript } from './experiment.ts'
 import type { AtlasSystem } from './system.ts'
 
 const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, title: true, about: true })
 
-/** How a real system is simulated: its servers, their protocols and its time scale. */
-const modelSchema = z.strictObject({
+/** How a real system is simulated (`model` in its YAML file). */
+const simulationSchema = z.strictObject({
   /**
-   * The time after a partition by which all of the system's timeouts have expired. The lab's other times are scaled to
-   * it.
+   * How long after the start of a partition all of the system's timeouts have expired. The lab's length and the
+   * clients' timeouts are proportional to it.
    */
   waitMs: z.int().positive().multipleOf(1000),
-  /** The servers (default: three with the role `store`). */
+  /** The servers (default: three, configured by the entry `store` of `roles`). */
   nodes: labSchema.shape.nodes.optional(),
   roles: labSchema.shape.roles,
-  // False for a system in which Alice, who is attached to n1, can only read.
+  // False if the server n1 is read-only, as a DNS cache is. Its client, Alice, then only reads.
   aliceWrites: z.boolean().default(true),
 })
 
@@ -30,10 +30,10 @@ const presetSchema = z.strictObject({
   setting: z.string(),
   label: z.string(),
   says: z.string(),
-  /** Overrides for the options of the model's first role. */
+  /** Protocol options for this preset. They override the `config` of the first entry in `roles`. */
   set: z.record(z.string(), z.json()).default({}),
-  /** Replaces the system's model for this preset. */
-  model: modelSchema.optional(),
+  /** Simulates this preset with servers and protocols of its own, instead of the system's. */
+  model: simulationSchema.optional(),
 })
 
 const systemSchema = z.strictObject({
@@ -48,10 +48,13 @@ const systemSchema = z.strictObject({
   settings: z.record(z.string(), z.string()),
   failure: z.strictObject({ says: z.string(), source: z.string() }),
   leftOut: z.string(),
-  /** The version of the product that was put through the same experiments, and how its results differed. */
+  /**
+   * Set if the real product was run through the atlas's experiments: its version, and how its results differed from the
+   * simulated ones (`says`).
+   */
   comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
-  model: modelSchema,
+  model: simulationSchema,
   presets: z.array(presetSchema).min(1).max(4),
 })
 
@@ -71,19 +74,19 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
 }
 
 /**
- * The lab for one preset. The starting price is written before the lab opens at `waitMs`, and the key `e` runs the
- * partition experiment. `set` overrides options of the first role.
+ * Builds the lab for one configuration of a system. Before the lab opens, Bob writes the stored value's initial $200.
+ * Pressing `e` runs the partition experiment.
  */
 const presetLab = (
   shared: z.infer<typeof sharedSchema>,
-  { waitMs, roles, nodes, aliceWrites }: z.infer<typeof modelSchema>,
-  set: RoleDefinition['config'],
+  { waitMs, roles, nodes, aliceWrites }: z.infer<typeof simulationSchema>,
+  firstRoleOverrides: RoleDefinition['config'],
 ): Omit<LabDefinition, 'id' | 'title'> => {
-  const percentOfWaitMs = (share: number): number => (waitMs * share) / 100
+  const percentOfWaitMs = (percent: number): number => (waitMs * percent) / 100
   const presetRoles = Object.fromEntries(
     Object.entries(roles).map(([name, role], index) => [
       name,
-      index > 0 ? role : { ...role, config: { ...role.config, ...set } },
+      index > 0 ? role : { ...role, config: { ...role.config, ...firstRoleOverrides } },
     ]),
   )
   const machines = nodes ?? threeServers(presetRoles.store)
@@ -120,9 +123,9 @@ export const parseAtlas = (
   files: readonly TextFile[],
   labRunner: LabRunner,
 ): readonly AtlasSystem[] => {
-  const shared = validateYaml(readYaml(common.file, common.text), sharedSchema)
+  const shared = validateYaml(parseYamlFile(common.file, common.text), sharedSchema)
   return files.map(({ file, text }) => {
-    const yaml = readYaml(file, text)
+    const yaml = parseYamlFile(file, text)
     const { model: defaultModel, presets, mentionedAs, ...system } = validateYaml(yaml, systemSchema)
     return {
       id: basename(file, '.yaml'),

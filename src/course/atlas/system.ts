@@ -6,7 +6,7 @@ export interface AtlasPreset {
   readonly setting: string
   /** The preset's CAP or PACELC classification, as far as one applies. */
   readonly label: string
-  /** What to notice in the atlas's experiment, in which the server n1 is cut off. */
+  /** Tells the learner what to notice when this configuration is partitioned. */
   readonly says: string
   readonly lab: LabDefinition
 }
@@ -17,7 +17,6 @@ export interface AtlasSystem {
   readonly name: string
   /** Occurrences of this name in a lesson link to the system. */
   readonly mentionedAs: string
-  /** A short description of the system. */
   readonly about: string
   readonly duringPartition: string
   readonly withoutPartition: string
@@ -25,9 +24,12 @@ export interface AtlasSystem {
   readonly settings: { readonly [name: string]: string }
   /** A way in which the system can go wrong, and the source that reports it. */
   readonly failure: { readonly says: string; readonly source: string }
-  /** Where the presets differ from the real system. */
+  /** Tells the learner which aspects of the real system the simulation omits or simplifies. */
   readonly leftOut: string
-  /** How real servers behaved in the same experiments; null if the model is based only on the documentation. */
+  /**
+   * The version of the real product that was run through the atlas's experiments, and how it behaved (`says`). Null if
+   * the simulation is based only on the documentation.
+   */
   readonly comparedWith: { readonly version: string; readonly says: string } | null
   readonly sources: readonly string[]
   readonly presets: readonly AtlasPreset[]
@@ -50,7 +52,8 @@ export const MODEL_ASSUMPTIONS_NOTE =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
 /**
- * A caveat for the learner about the atlas's partition experiment. "cut" is its first phase, right after n1 is cut off.
+ * A caveat shown with the results of the atlas's partition experiment. "cut" labels the rows for the requests that are
+ * sent right after the partition starts.
  */
 export const OVERLAPPING_REQUESTS_NOTE =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
@@ -66,15 +69,15 @@ const LABEL_EXPLANATIONS = {
   'split brain': 'In a split brain, two primaries confirm writes by accident.',
 }
 
-/** Explains PACELC, and the terms that occur in these presets' labels. */
+/** Explains the CAP and PACELC labels, such as `PC/EL`, of these system configurations. */
 export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => {
   const used = Object.entries(LABEL_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
   return [PACELC_NOTE, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
-/** Tells the learner how the real products were tested for `AtlasSystem.comparedWith`. */
+/** Tells the learner how the real products were tested, to compare them with their simulations. */
 export const COMPARISON_METHOD_NOTE =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 
-/** The heading of the section that compares a system's model with this version of the real product. */
+/** The heading of the section that compares a system's simulation with this version of the real product. */
 export const comparisonHeading = ({ name }: AtlasSystem, version: string): string => `Compared with ${name} ${version}`

@@ -1,6 +1,5 @@
 import * as z from 'zod'
 
-/** The file `glossary.yaml`. */
 export const glossarySchema = z.strictObject({
   entries: z
     .array(
@@ -9,7 +8,7 @@ export const glossarySchema = z.strictObject({
         term: z.string().min(1),
         /** Abbreviations and other names by which `netsplit explain` finds the term. */
         aliases: z.array(z.string().min(1)).optional(),
-        /** The definition, in one to three sentences. */
+        /** What the glossary says about the term: a definition of one to three sentences. */
         says: z.string().min(1),
         /** An example or an everyday comparison. */
         example: z.string().min(1).optional(),

@@ -5,13 +5,13 @@
 const INLINE_CODE = /(?<![`\w])`([^`\s](?:[^`]*[^`\s])?)`(?![`\w])/g
 
 /** A private-use character that stands in for a space at which the line must not break. */
-const JOINER = '\ue000'
-/** Longer code may be wrapped, because moving all of it would leave a large gap in the previous line. */
-const MAX_UNBROKEN_LENGTH = 40
+const SPACE_PLACEHOLDER = '\ue000'
+/** Inline code that is longer than this may be wrapped. Moving it whole to the next line would leave a large gap. */
+const MAX_UNWRAPPED_CODE_LENGTH = 40
 
 /**
- * Splits a line of an exercise's task, tips or reasons into alternating prose and inline code. The code is at the odd
- * indices, without its backticks.
+ * Splits a line of an exercise's text into alternating prose and inline code. The code is at the odd indices, without
+ * its backticks.
  */
 export const splitInlineCode = (text: string): readonly string[] => text.split(INLINE_CODE)
 
@@ -20,7 +20,9 @@ export const splitInlineCode = (text: string): readonly string[] => text.split(I
  * `restoreCodeSpaces` undoes this.
  */
 export const protectCodeSpaces = (text: string): string =>
-  text.replace(INLINE_CODE, code => (code.length > MAX_UNBROKEN_LENGTH ? code : code.replaceAll(' ', JOINER)))
+  text.replace(INLINE_CODE, code =>
+    code.length > MAX_UNWRAPPED_CODE_LENGTH ? code : code.replaceAll(' ', SPACE_PLACEHOLDER),
+  )
 
 /** Undoes `protectCodeSpaces`, once the text has been wrapped. */
-export const restoreCodeSpaces = (text: string): string => text.replaceAll(JOINER, ' ')
+export const restoreCodeSpaces = (text: string): string => text.replaceAll(SPACE_PLACEHOLDER, ' ')

@@ -7,13 +7,12 @@ import type { exerciseSchema } from './exercise-schema.ts'
 /** An exercise as data. Its code is held as text, so reading or listing an exercise never executes it. */
 export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
-  /** Where each machine is drawn on the map. */
-  readonly spots: MapPositions
+  readonly mapPositions: MapPositions
   /**
-   * For an exercise that is one of a series of stages: the preceding ones, first to last. This stage's judge.ts may
-   * import theirs.
+   * In a multi-part exercise, the parts before this one, in order. This part's judge.ts may import their judge.ts
+   * files.
    */
-  readonly earlier: readonly { readonly id: string; readonly judge: TextFile }[]
+  readonly earlierProjectStages: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
    * `starter` is the code that the learner begins with, `solution` the reference solution, `machines` the code of the
    * machines that do not run the learner's, `judge` the exercise's judge.ts, and `messages` the typings of its
@@ -22,7 +21,7 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>>
 }
 
-/** What a list needs to know about an exercise. */
+/** An exercise's entry in the course index: what menus need without loading its code. */
 export type ExerciseSummary = Pick<
   Exercise,
   'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project'
@@ -33,8 +32,8 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
   return { id, title, about, after, minutes, rules, continues, project }
 }
 
-/** The next exercise in a series: the one whose `continues` names the exercise `id`. */
-export const nextExerciseStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
+/** The part that follows the exercise `id` in a multi-part exercise. */
+export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
 /**
@@ -44,7 +43,7 @@ export const nextExerciseStage = (exercises: readonly ExerciseSummary[], id: str
 export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, rule: string | null | undefined): readonly string[] =>
   lookup(ruleTips, rule ?? '') ?? tips
 
-/** The name of the learner's file without its extension. All stages of an exercise share one. */
+/** The name of the learner's file without its extension. All parts of a multi-part exercise use the same file. */
 export const exerciseFileName = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
@@ -52,8 +51,11 @@ export interface SampleSolution extends TextFile {
   readonly breaks: string | null
 }
 
-/** The value of a machine's `runs` in exercise.yaml that makes it run the learner's file. */
-export const RUNS_SOLUTION = 'solution'
+/** In exercise.yaml, a machine with `runs: solution` runs the learner's file. */
+export const LEARNER_PROGRAM = 'solution'
 
-/** Used in place of a rule's id when the learner's code throws, hangs or misuses the API. */
+/**
+ * The judge reports a failure by the id of the exercise's rule that was broken. It reports this reserved id if the
+ * learner's code throws, hangs or misuses the API.
+ */
 export const CODE_ERROR_RULE = 'slip'

@@ -8,12 +8,12 @@ import { resolveMap } from '../../lab/definition/resolve-map.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { CODE_ERROR_RULE, type Exercise, RUNS_SOLUTION, type SampleSolution } from './exercise.ts'
+import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { CODE_ERROR_RULE, type Exercise, LEARNER_PROGRAM, type SampleSolution } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
-import { parseContinuingStage } from './stages.ts'
+import { parseLaterProjectStage } from './project-stages.ts'
 
-type ExerciseDefinition = Omit<Exercise, 'id' | 'spots' | 'files' | 'earlier'>
+type ExerciseDefinition = Omit<Exercise, 'id' | 'mapPositions' | 'files' | 'earlierProjectStages'>
 
 const checkNames = (
   { machines, links, rules, ruleTips, outline, starter, keys }: ExerciseDefinition,
@@ -34,8 +34,8 @@ const checkNames = (
   for (const id of Object.keys(outline ?? {})) requireKnown('rule', id, Object.keys(rules), 'outline', id)
   if (CODE_ERROR_RULE in rules)
     fail(['rules', CODE_ERROR_RULE], `the id "${CODE_ERROR_RULE}" is reserved; rename the rule`)
-  if (!Object.values(machines).some(({ runs }) => runs === RUNS_SOLUTION))
-    fail(['machines'], `no machine runs the learner's code; give one "runs: ${RUNS_SOLUTION}"`)
+  if (!Object.values(machines).some(({ runs }) => runs === LEARNER_PROGRAM))
+    fail(['machines'], `no machine runs the learner's code; give one "runs: ${LEARNER_PROGRAM}"`)
   if (new Set(keys.map(({ key }) => key)).size < keys.length) fail(['keys'], 'a key is used twice; change one')
 }
 
@@ -56,29 +56,33 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
 }
 
 /**
- * Reads the stage that an exercise continues, from a sibling folder. `later` holds the ids of this stage and of those
- * that continue it, to detect cycles.
+ * Reads the exercise that `yaml` names under `continues`, from a sibling folder. `visitedIds` are the exercises that
+ * are already being read, to detect cycles.
  */
-const previousStage = (folder: string, yaml: YamlFile, later: readonly string[]): Exercise | undefined => {
+const readPreviousProjectStage = (
+  folder: string,
+  yaml: YamlFile,
+  visitedIds: readonly string[],
+): Exercise | undefined => {
   const { continues } = validateYaml(yaml, exerciseSchema.pick({ continues: true }).loose())
   if (continues === undefined) return undefined
   const fail = (message: string): never => {
     throw new ContentError(yaml.locate(['continues']), message)
   }
   const sibling = join(folder, '..', continues)
-  if (later.includes(continues)) fail('the stages form a cycle; remove "continues" from the first one')
+  if (visitedIds.includes(continues)) fail('the stages form a cycle; remove "continues" from the first one')
   if (!findFile(sibling, 'exercise.yaml')) fail(`there is no exercise "${continues}" beside this one; name its folder`)
-  return readStage(sibling, later)
+  return readWithEarlierProjectStages(sibling, visitedIds)
 }
 
-const readStage = (folder: string, later: readonly string[]): Exercise => {
+const readWithEarlierProjectStages = (folder: string, visitedIds: readonly string[]): Exercise => {
   const id = basename(resolve(folder))
   if (!/^[a-z0-9][a-z0-9-]*$/.test(id) || id === 'netsplit')
     throw new ContentError({ file: folder }, 'this name cannot be the id of an exercise; use one like "pay-once"')
   const { file, text } = readContentFile(folder, 'exercise.yaml')
-  const yaml = readYaml(file, text)
-  const previous = previousStage(folder, yaml, [...later, id])
-  const definition = previous ? parseContinuingStage(previous, yaml) : validateYaml(yaml, exerciseSchema)
+  const yaml = parseYamlFile(file, text)
+  const previous = readPreviousProjectStage(folder, yaml, [...visitedIds, id])
+  const definition = previous ? parseLaterProjectStage(previous, yaml) : validateYaml(yaml, exerciseSchema)
   checkNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
@@ -89,17 +93,19 @@ const readStage = (folder: string, later: readonly string[]): Exercise => {
     judge: read('judge.ts'),
     messages: read('messages.d.ts', previous?.files.messages),
   }
-  const earlier = previous ? [...previous.earlier, { id: previous.id, judge: previous.files.judge }] : []
-  return { ...definition, id, spots: mapPositionsOf(definition, yaml), files, earlier }
+  const earlierProjectStages = previous
+    ? [...previous.earlierProjectStages, { id: previous.id, judge: previous.files.judge }]
+    : []
+  return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierProjectStages }
 }
 
 /**
- * Throws ContentError if the exercise in this folder has an `after` (the lesson that leads to it) that is not among the
- * ids in `lessons`.
+ * Throws ContentError if the exercise in this folder has an `after` (the lesson that leads to it) that is not in
+ * `lessonIds`.
  */
 export const checkPrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   const { after } = validateYaml(yaml, exerciseSchema.pick({ after: true }).loose())
   if (after === undefined || lessonIds.includes(after)) return
   const hint = formatSuggestion(lessonIds.find(id => id.endsWith(`/${after}`)) ?? after, lessonIds)
@@ -108,7 +114,7 @@ export const checkPrecedingLesson = (folder: string, lessonIds: readonly string[
 }
 
 /** Reads the exercise in a folder, whose name is its id. Throws ContentError. */
-export const readExercise = (folder: string): Exercise => readStage(folder, [])
+export const readExercise = (folder: string): Exercise => readWithEarlierProjectStages(folder, [])
 
 /** The folders under a course's `exercises/` that contain an exercise.yaml. */
 export const exerciseFolders = (courseFolder: string): readonly string[] =>

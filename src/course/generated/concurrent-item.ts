@@ -1,10 +1,10 @@
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import {
-  CONVERSATION_PEOPLE,
   createPhonesLab,
   explainCausalOrder,
   LAMPORT_CITATION,
-  simulateConversation,
+  PHONE_OWNERS,
+  simulateWritesAndMessages,
   writePairsOf,
 } from './conversation.ts'
 import type { GeneratedItem, ItemGenerator } from './generated-item.ts'
@@ -14,7 +14,7 @@ const generateItem = (seed: number): GeneratedItem => {
   const random = new SeededRandom(seed, 'concurrent')
   const lab = createPhonesLab(random, 0)
   for (;;) {
-    const events = simulateConversation(lab, random)
+    const events = simulateWritesAndMessages(lab, random)
     const pairs = writePairsOf(events)
     const concurrent = pairs.filter(({ path }) => path.length === 0)
     // The wrong options are the ordered pairs with the longest causal paths, because those look most like concurrent
@@ -32,7 +32,7 @@ const generateItem = (seed: number): GeneratedItem => {
       misconceptions: ['earlier-means-known'],
       figure: {
         kind: 'lanes',
-        lanes: CONVERSATION_PEOPLE.map(id => ({ id, name: formatName(id) })),
+        lanes: PHONE_OWNERS.map(id => ({ id, name: toDisplayName(id) })),
         events: events.map(event =>
           event.kind === 'sent'
             ? { ...event, stamp: '', message: { ...event.message, info: { ...event.message.info, word: '' } } }

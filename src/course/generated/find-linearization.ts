@@ -5,12 +5,13 @@ const endUs = (op: Operation): number =>
   op.outcome === 'ok' ? (op.returnedUs ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY
 
 /**
- * Finds a linearization of a register's history (Herlihy and Wing, 1990), or null if there is none. `initial` is the
- * register's first value. It may try every order, so it suits only the short histories shown to a learner. Supports
- * only reads and writes. Failed operations and unanswered reads are left out, and an unanswered write may be, because
- * it need not have taken effect.
+ * Finds a linearization (Herlihy and Wing, 1990) of a history of reads and writes on a register, or null if there is
+ * none. It may try every order, so it suits only the short histories shown to a learner.
+ *
+ * The result omits failed operations and pending reads. It may also omit a pending write, which need not have taken
+ * effect.
  */
-export const findLinearization = (history: History, initial: Json = null): History | null => {
+export const findLinearization = (history: History, initialValue: Json = null): History | null => {
   const extend = (remaining: History, value: Json, order: History): History | null => {
     if (remaining.every(op => op.outcome === 'unknown')) return order
     const earliestEndUs = Math.min(...remaining.map(endUs))
@@ -28,7 +29,7 @@ export const findLinearization = (history: History, initial: Json = null): Histo
   }
   return extend(
     history.filter(op => op.outcome !== 'fail' && (op.kind === 'write' || op.outcome === 'ok')),
-    initial,
+    initialValue,
     [],
   )
 }

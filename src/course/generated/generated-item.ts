@@ -1,7 +1,7 @@
 import type { History } from '../../kernel/operation.ts'
 import type { LaneEvent } from '../../lab/story/lane-events.ts'
 import type { QuizItem } from '../quiz/quiz-item.ts'
-import type { GeneratedKind } from './kinds.ts'
+import type { GeneratedQuestionKind } from './kinds.ts'
 
 /** What a question shows above its options: a history of operations, a space-time diagram, or lines of text. */
 export type QuestionFigure =
@@ -19,6 +19,6 @@ export type GeneratedItem = Extract<QuizItem, { kind: 'single' }> & { readonly f
 /** Generates any number of questions of one kind. The same seed gives the same question on every machine. */
 export interface ItemGenerator {
   /** The kind of question. It is part of the ids under which answers are saved. */
-  readonly name: GeneratedKind
+  readonly name: GeneratedQuestionKind
   generate(seed: number): GeneratedItem
 }

@@ -1,6 +1,6 @@
 import { concurrentItemGenerator } from './concurrent-item.ts'
 import type { GeneratedItem, ItemGenerator } from './generated-item.ts'
-import type { GeneratedKind } from './kinds.ts'
+import type { GeneratedQuestionKind } from './kinds.ts'
 import { linearizableItemGenerator } from './linearizable-item.ts'
 import { logItemGenerator } from './log-item.ts'
 import { whatReadsItemGenerator } from './what-reads-item.ts'
@@ -17,8 +17,7 @@ export const ITEM_GENERATORS: readonly ItemGenerator[] = [
   logItemGenerator,
 ]
 
-/** Generates the question of this kind for a seed. */
-export const generateQuizItem = (kind: GeneratedKind, seed: number): GeneratedItem => {
+export const generateQuizItem = (kind: GeneratedQuestionKind, seed: number): GeneratedItem => {
   const generator = ITEM_GENERATORS.find(({ name }) => name === kind)
   if (!generator) throw new Error(`nothing draws questions of the kind ${kind}`)
   return generator.generate(seed)

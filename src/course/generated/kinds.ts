@@ -1,9 +1,8 @@
 /**
- * What lists need to know about the kinds of generated question, without loading the generators. `taughtLike` names a
- * hand-written question, by the ids of its lesson and itself (`item`). The page that teaches that question also counts
- * as teaching this kind.
+ * The kinds of generated quiz question, described here so that menus need not load the generators. `taughtLike` names a
+ * hand-written question on the same subject. A learner who needs help is sent to the page that covers that question.
  */
-export const GENERATED_KINDS = [
+export const GENERATED_QUESTION_KINDS = [
   {
     name: 'linearizable',
     title: 'Is this history linearizable?',
@@ -43,4 +42,4 @@ export const GENERATED_KINDS = [
   },
 ] as const
 
-export type GeneratedKind = (typeof GENERATED_KINDS)[number]['name']
+export type GeneratedQuestionKind = (typeof GENERATED_QUESTION_KINDS)[number]['name']

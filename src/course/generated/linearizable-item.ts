@@ -1,4 +1,4 @@
-import { describeOperation, formatName } from '../../check/format.ts'
+import { describeOperation, toDisplayName } from '../../check/format.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
@@ -74,12 +74,12 @@ const hasAmbiguousTiming = (history: History): boolean =>
 const isGoodQuestion = (history: History): boolean => {
   const reads = history.filter(op => op.kind === 'read')
   const writes = history.filter(op => op.kind === 'write')
-  const answered = reads.every(op => op.outcome === 'ok')
+  const allReadsSucceeded = reads.every(op => op.outcome === 'ok')
   const overlapping = reads.some(read => writes.some(write => overlap(read, write)))
   return (
     writes.length > 1 &&
     reads.length > 1 &&
-    answered &&
+    allReadsSucceeded &&
     overlapping &&
     isSequentialPerClient(history) &&
     !hasAmbiguousTiming(history)
@@ -89,7 +89,7 @@ const isGoodQuestion = (history: History): boolean => {
 const overlap = (a: Operation, b: Operation): boolean =>
   a.invokedUs < (b.returnedUs ?? Number.POSITIVE_INFINITY) && b.invokedUs < (a.returnedUs ?? Number.POSITIVE_INFINITY)
 
-/** The values of R and W to choose from. Small quorums produce the most interesting histories. */
+/** The values of R and W to choose from. They are small, so that many histories are not linearizable. */
 const QUORUMS = [
   [1, 1],
   [1, 2],
@@ -103,7 +103,10 @@ interface CheckedHistory {
   readonly violation: string | null
 }
 
-/** Searches random runs for a suitable history. About half of all seeds get one that is not linearizable. */
+/**
+ * Searches random runs for a history that passes `isGoodQuestion`. About half of all seeds get one that is not
+ * linearizable.
+ */
 const findHistory = (seed: number): CheckedHistory => {
   const wantsViolation = new SeededRandom(seed, 'linearizable').next() < 0.5
   const labs = QUORUMS.map(([r, w]) => labOf(quorumLab(r, w)))
@@ -120,7 +123,7 @@ const findHistory = (seed: number): CheckedHistory => {
 
 const describeLinearization = (history: History): string => {
   const order = findLinearization(history) ?? []
-  return order.map(op => `${formatName(op.client)} ${describeOperation(op)}`).join(', then ')
+  return order.map(op => `${toDisplayName(op.client)} ${describeOperation(op)}`).join(', then ')
 }
 
 /** Whether two concurrent reads returned different values, which looks like a violation but need not be one. */

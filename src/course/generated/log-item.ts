@@ -1,11 +1,11 @@
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import type { LaneEvent } from '../../lab/story/lane-events.ts'
 import {
-  CONVERSATION_PEOPLE,
   createPhonesLab,
   explainCausalOrder,
   LAMPORT_CITATION,
-  simulateConversation,
+  PHONE_OWNERS,
+  simulateWritesAndMessages,
   type WritePair,
   writePairsOf,
 } from './conversation.ts'
@@ -14,23 +14,27 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedItem['options'][number]
 
-const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
+/** The question presents each local write as somebody picking a dish. */
+const WRITE_NAMES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
- * The phones' logs, one phone after another. Losses are not logged. Dishes and message numbers are assigned in the
- * order of the lines, so that they do not reveal the true order of events.
+ * Formats the events as one log per node, without the message losses. Writes are named and messages numbered in the
+ * order of the printed lines, so that neither reveals the true order of events.
  */
 const logOf = (events: readonly LaneEvent[]) => {
-  const logged = CONVERSATION_PEOPLE.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
+  const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
   const nameOf = (event: LaneEvent): string =>
-    DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
+    WRITE_NAMES[writes.indexOf(event)] ??
+    `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
   const textOf = (event: LaneEvent): string => {
     if (event.kind === 'local') return `picks ${nameOf(event)}`
-    return event.kind === 'sent' ? `sends ${nameOf(event)} to ${formatName(event.message.to)}` : `gets ${nameOf(event)}`
+    return event.kind === 'sent'
+      ? `sends ${nameOf(event)} to ${toDisplayName(event.message.to)}`
+      : `gets ${nameOf(event)}`
   }
   const lines = logged.map((event, index) => {
-    const who = logged[index - 1]?.node === event.node ? '' : formatName(event.node)
+    const who = logged[index - 1]?.node === event.node ? '' : toDisplayName(event.node)
     return `${who.padEnd(7)}${event.stamp}  ${textOf(event)}`
   })
   return { lines, nameOf }
@@ -55,7 +59,7 @@ const arrivalOption = (end: LaneEvent, nameOf: NameOf): Option => {
         right: true,
         why: 'A lost message leaves the same log as one that is still on its way. In this run it was lost.',
       }
-    : { say, why: `${formatName(end.node)} has logged it, so it arrived.` }
+    : { say, why: `${toDisplayName(end.node)} has logged it, so it arrived.` }
 }
 
 const delayOption = (end: LaneEvent, nameOf: NameOf): Option => ({
@@ -66,11 +70,11 @@ const delayOption = (end: LaneEvent, nameOf: NameOf): Option => ({
 
 const generateItem = (seed: number): GeneratedItem => {
   const random = new SeededRandom(seed, 'log')
-  // What the right option asks about, which the log cannot tell.
+  // The fact that the log does not reveal: the order of two writes, whether a message arrived, or how long one took.
   const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
   const lab = createPhonesLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {
-    const events = simulateConversation(lab, random)
+    const events = simulateWritesAndMessages(lab, random)
     const pairs = writePairsOf(events).toSorted((a, b) => b.path.length - a.path.length)
     const [chained, next] = pairs.filter(({ path }) => path.length > 0)
     const pair = unknowable === 'order' ? pairs.find(({ path }) => path.length === 0) : next
@@ -96,7 +100,7 @@ const generateItem = (seed: number): GeneratedItem => {
 }
 
 /**
- * Generates "What does this log not tell you?" Three of the options can be answered from the log, and only the
- * simulator knows the fourth.
+ * Generates "What does this log not tell you?" Each option names a fact about a run. Three facts follow from the log,
+ * and only the simulator knows the fourth.
  */
 export const logItemGenerator: ItemGenerator = { name: 'log', generate: generateItem }

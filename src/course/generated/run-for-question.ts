@@ -8,4 +8,8 @@ import type { RunView } from '../../lab/run/run-view.ts'
  * has the run's events in `trace`. Throws if the script does not parse, which would be a bug in the generator.
  */
 export const runForQuestion = (lab: Lab, script: string, seed: number, keepTrace = false): RunView =>
-  runLab(lab, { seed, commands: parseScript(script, lab.names) }, { findings: [], judging: false, trace: keepTrace })
+  runLab(
+    lab,
+    { seed, commands: parseScript(script, lab.names) },
+    { findings: [], incrementalChecks: false, trace: keepTrace },
+  )

@@ -1,9 +1,6 @@
-import { randomSubjectOf, sampleUniform } from '../../sim/random.ts'
+import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 
-/**
- * The number of a random stream that no simulation uses, so that generating a question does not disturb the samples of
- * its runs.
- */
+/** A stream number that no simulation uses, so that these random numbers are independent of those in any run. */
 const RANDOM_STREAM = 1000
 
 /**
@@ -12,12 +9,12 @@ const RANDOM_STREAM = 1000
  */
 export class SeededRandom {
   readonly #seed: number
-  readonly #subject: ReturnType<typeof randomSubjectOf>
+  readonly #subject: ReturnType<typeof randomSubstreamOf>
   #ordinal = 0
 
   constructor(seed: number, name: string) {
     this.#seed = seed
-    this.#subject = randomSubjectOf(name)
+    this.#subject = randomSubstreamOf(name)
   }
 
   /** A number strictly between 0 and 1. */

@@ -8,17 +8,16 @@ import { SeededRandom } from './seeded-random.ts'
 
 const WRITE_MS = 1000
 /**
- * The minimum gap between moments that decide the answer, so that the short links between clients and their servers do
- * not matter.
+ * Two arrivals whose order decides the answer must be at least this far apart. The latency between a client and its
+ * server, which the question does not mention, then cannot change the order.
  */
-const MARGIN_MS = 12
+const MIN_ARRIVAL_GAP_MS = 12
 
 /**
- * Three replicas with fixed latencies, Alice's write at n1 that waits for one of them, and Bob's read that waits for
- * `r`.
+ * The setup of the question "What will this read return?" Three replicas have fixed, symmetric one-way latencies. Alice
+ * writes at n1 with W = 1, and then Bob reads with R = `r`.
  */
 export interface ReadScenario {
-  /** The one-way latencies between the replicas, which are the same in both directions. */
   readonly n1ToN2Ms: number
   readonly n1ToN3Ms: number
   readonly n2ToN3Ms: number
@@ -26,38 +25,40 @@ export interface ReadScenario {
   /** The node at which Bob reads. */
   readonly coordinator: 'n2' | 'n3'
   /** How long after Alice sends her write Bob sends his read. */
-  readonly afterMs: number
+  readonly readAfterWriteMs: number
 }
 
 /**
- * Calculates, without simulating, whether the read returns the old value 1 or the new value 2: each replica replies
- * with what it has when the request arrives, the fastest `r` replies count, and the newest of their values wins.
- * Returns null if it is too close to call: if less than `MARGIN_MS` decides which replies count, or whether the write
- * reaches one of those replicas first.
+ * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. Each replica replies
+ * with what it has when the request arrives, and the newest value among the fastest `r` replies wins. Returns null for
+ * a near tie (see `MIN_ARRIVAL_GAP_MS`).
  */
 export const expectedReadValue = (scenario: ReadScenario): 1 | 2 | null => {
   const toCoordinatorMs = scenario.coordinator === 'n2' ? scenario.n1ToN2Ms : scenario.n1ToN3Ms
   const toOtherReplicaMs = scenario.coordinator === 'n2' ? scenario.n1ToN3Ms : scenario.n1ToN2Ms
-  // For the coordinator, n1 and the third replica: the round trip from the coordinator (`roundMs`), and how long before
-  // the read's request the write gets there (`slackMs`, negative if it comes later).
+  // One entry per replica, in this order: the coordinator itself, n1, the remaining replica. `writeLeadMs` is positive
+  // if the write reaches the replica before the read request does.
   const replies = [
-    { roundMs: 0, slackMs: scenario.afterMs - toCoordinatorMs },
-    { roundMs: 2 * toCoordinatorMs, slackMs: scenario.afterMs + toCoordinatorMs },
-    { roundMs: 2 * scenario.n2ToN3Ms, slackMs: scenario.afterMs + scenario.n2ToN3Ms - toOtherReplicaMs },
-  ].toSorted((a, b) => a.roundMs - b.roundMs)
+    { roundTripMs: 0, writeLeadMs: scenario.readAfterWriteMs - toCoordinatorMs },
+    { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: scenario.readAfterWriteMs + toCoordinatorMs },
+    {
+      roundTripMs: 2 * scenario.n2ToN3Ms,
+      writeLeadMs: scenario.readAfterWriteMs + scenario.n2ToN3Ms - toOtherReplicaMs,
+    },
+  ].toSorted((a, b) => a.roundTripMs - b.roundTripMs)
   const quorum = replies.slice(0, scenario.r)
   const [last, next] = [replies[scenario.r - 1], replies[scenario.r]]
-  if (last && next && next.roundMs - last.roundMs < MARGIN_MS) return null
-  if (quorum.some(({ slackMs }) => Math.abs(slackMs) < MARGIN_MS)) return null
-  return quorum.some(({ slackMs }) => slackMs > 0) ? 2 : 1
+  if (last && next && next.roundTripMs - last.roundTripMs < MIN_ARRIVAL_GAP_MS) return null
+  if (quorum.some(({ writeLeadMs }) => Math.abs(writeLeadMs) < MIN_ARRIVAL_GAP_MS)) return null
+  return quorum.some(({ writeLeadMs }) => writeLeadMs > 0) ? 2 : 1
 }
 
 /**
- * A random scenario whose outcome is not too close to call. The seed decides first whether the read should be stale, so
- * that both answers are common.
+ * A random scenario whose outcome does not depend on a near tie in timing. The seed first decides whether the read
+ * should return the old value 1 or the new value 2, so that both answers are common.
  */
 export const generateReadScenario = (seed: number): ReadScenario => {
-  const wanted = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
+  const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what reads ${round}`)
     const ms = (): number => random.choose([20, 40, 60, 90, 120, 160, 200, 250])
@@ -67,16 +68,19 @@ export const generateReadScenario = (seed: number): ReadScenario => {
       n2ToN3Ms: ms(),
       r: random.choose([1, 1, 2, 2, 3]),
       coordinator: random.choose(['n2', 'n3'] as const),
-      afterMs: random.between(1, 15) * 20,
+      readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // With R = 3 the read never returns the old value. Such a scenario is accepted even if a stale read was wanted,
-    // because that is worth learning.
+    // A read of all three replicas is never stale. Learners should meet that case, so accept it whichever value was
+    // wanted.
     const expected = expectedReadValue(scenario)
-    if (expected !== null && (expected === wanted || scenario.r === 3)) return scenario
+    if (expected !== null && (expected === wantedValue || scenario.r === 3)) return scenario
   }
 }
 
-/** Simulates the scenario: x is 1 everywhere, Alice writes 2 at n1, and then Bob reads. */
+/**
+ * Simulates the run behind the question "What will this read return?": x is 1 everywhere, Alice writes 2 at n1, and
+ * then Bob reads.
+ */
 export const runReadScenario = (scenario: ReadScenario, seed: number): RunView => {
   const lab = labOf({
     id: 'drawn/what-reads',
@@ -105,7 +109,7 @@ export const runReadScenario = (scenario: ReadScenario, seed: number): RunView =
   })
   return runForQuestion(
     lab,
-    `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + scenario.afterMs}`,
+    `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + scenario.readAfterWriteMs}`,
     seed,
   )
 }
@@ -117,7 +121,7 @@ const describeRead = (run: RunView, scenario: ReadScenario): { readonly value: J
   const toCoordinatorMs = scenario.coordinator === 'n2' ? scenario.n1ToN2Ms : scenario.n1ToN3Ms
   const reason =
     `Bob read ${JSON.stringify(read.output)} ${timeInSeconds.at(read.returnedUs)}. ` +
-    `The 2, sent at 1 s, took ${toCoordinatorMs} ms to reach ${scenario.coordinator}, and he asked after ${scenario.afterMs} ms.`
+    `The 2, sent at 1 s, took ${toCoordinatorMs} ms to reach ${scenario.coordinator}, and he asked after ${scenario.readAfterWriteMs} ms.`
   return { value: read.output, reason }
 }
 
@@ -134,7 +138,7 @@ const generateItem = (seed: number): GeneratedItem => {
   return {
     id: `what-reads-${seed}`,
     kind: 'single',
-    stem: `x is 1 everywhere. At 1 s Alice writes 2 at n1, and ${scenario.afterMs} ms later Bob reads at ${scenario.coordinator}. What does he read, and why?`,
+    stem: `x is 1 everywhere. At 1 s Alice writes 2 at n1, and ${scenario.readAfterWriteMs} ms later Bob reads at ${scenario.coordinator}. What does he read, and why?`,
     misconceptions: ['copies-are-always-equal', 'careful-writes-are-enough'],
     figure: {
       kind: 'lines',

@@ -11,12 +11,12 @@ import { SeededRandom } from './seeded-random.ts'
  */
 export interface ConflictScenario {
   /**
-   * How conflicting writes are resolved. `newest` is last-writer-wins by timestamp. `unseen` uses version vectors: a
-   * write replaces only the values that its writer had read, and unseen ones survive beside it.
+   * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
+   * read, and the others survive as siblings.
    */
-  readonly rule: 'newest' | 'unseen'
-  /** How far the clocks of n1 and n2 are ahead. */
-  readonly aheadMs: readonly [number, number]
+  readonly resolution: 'last-writer-wins' | 'version-vectors'
+  /** How far the clocks of n1 and n2 are ahead of the true time. */
+  readonly clockOffsetsMs: readonly [number, number]
   /** When the partition starts. */
   readonly cutMs: number
   /** When Alice writes. */
@@ -35,17 +35,17 @@ const HEAL_MS = 6000
  */
 const MARGIN_MS = 200
 
-const stampsOf = ({ aheadMs, aliceMs, bobMs }: ConflictScenario): readonly [number, number] => [
-  aliceMs + aheadMs[0],
-  bobMs + aheadMs[1],
+const stampsOf = ({ clockOffsetsMs, aliceMs, bobMs }: ConflictScenario): readonly [number, number] => [
+  aliceMs + clockOffsetsMs[0],
+  bobMs + clockOffsetsMs[1],
 ]
 
 /** Calculates, without simulating, which values remain after the partition heals. */
 export const expectedSurvivors = (scenario: ConflictScenario): readonly string[] => {
   const [alice, bob] = scenario.values
   const [first, second] = stampsOf(scenario)
-  if (scenario.rule === 'newest') return [first > second ? alice : bob]
-  // Bob's write replaces Alice's only if hers reached n2 before the partition, and he read it.
+  if (scenario.resolution === 'last-writer-wins') return [first > second ? alice : bob]
+  // Bob's write replaces Alice's only if he has read her value. For that, she must write before the partition starts.
   return scenario.readMs !== null && scenario.cutMs > scenario.aliceMs ? [bob] : [alice, bob]
 }
 
@@ -56,14 +56,17 @@ const VALUE_PAIRS = [
   ['green', 'black'],
 ] as const
 
-/** A random scenario for "Which write survives the merge?" The two conflict rules are about equally common. */
+/**
+ * A random scenario for "Which write survives the merge?" About half use last-writer-wins, and the rest version
+ * vectors.
+ */
 export const generateConflictScenario = (seed: number): ConflictScenario => {
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what survives ${round}`)
     const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
     const values = random.choose(VALUE_PAIRS)
     if (random.next() < 0.5) {
-      const aheadMs = random.choose([
+      const clockOffsetsMs = random.choose([
         [0, 0],
         [1000, 0],
         [3000, 0],
@@ -71,14 +74,30 @@ export const generateConflictScenario = (seed: number): ConflictScenario => {
         [5000, 1000],
       ] as const)
       const [aliceMs, bobMs] = [between(1000, 5000), between(1000, 5000)]
-      const conflict = { rule: 'newest', aheadMs, cutMs: 500, aliceMs, readMs: null, bobMs, values } as const
+      const conflict = {
+        resolution: 'last-writer-wins',
+        clockOffsetsMs,
+        cutMs: 500,
+        aliceMs,
+        readMs: null,
+        bobMs,
+        values,
+      } as const
       const [first, second] = stampsOf(conflict)
       if (Math.abs(first - second) >= MARGIN_MS && Math.abs(aliceMs - bobMs) >= MARGIN_MS) return conflict
     } else {
       const aliceMs = between(1000, 2000)
       const cutMs = random.next() < 0.7 ? aliceMs + 500 : aliceMs - 500
       const readMs = random.next() < 0.7 ? between(3000, 3500) : null
-      return { rule: 'unseen', aheadMs: [0, 0], cutMs, aliceMs, readMs, bobMs: between(4000, 5000), values }
+      return {
+        resolution: 'version-vectors',
+        clockOffsetsMs: [0, 0],
+        cutMs,
+        aliceMs,
+        readMs,
+        bobMs: between(4000, 5000),
+        values,
+      }
     }
   }
 }
@@ -89,8 +108,8 @@ export const runConflictScenario = (scenario: ConflictScenario, seed: number): R
     id: 'drawn/what-survives',
     title: 'Two writes meet',
     nodes: {
-      n1: { role: 'store', clock: { offsetMs: scenario.aheadMs[0] } },
-      n2: { role: 'store', clock: { offsetMs: scenario.aheadMs[1] } },
+      n1: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[0] } },
+      n2: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[1] } },
       alice: { role: 'client', at: 'n1' },
       bob: { role: 'client', at: 'n2' },
     },
@@ -98,7 +117,13 @@ export const runConflictScenario = (scenario: ConflictScenario, seed: number): R
       client: { protocol: 'client', config: { stick: true, timeoutMs: 1000 } },
       store: {
         protocol: 'quorum',
-        config: { n: 2, r: 1, w: 1, antiEntropyMs: 300, conflict: scenario.rule === 'newest' ? 'lww' : 'siblings' },
+        config: {
+          n: 2,
+          r: 1,
+          w: 1,
+          antiEntropyMs: 300,
+          conflict: scenario.resolution === 'last-writer-wins' ? 'lww' : 'siblings',
+        },
       },
     },
     network: { latencyMs: 20 },
@@ -139,7 +164,9 @@ const linesOf = (scenario: ConflictScenario): readonly string[] => {
     .toSorted((a, b) => a.ms - b.ms)
     .map(({ ms, text }) => `${formatSeconds(ms)}  ${text}`)
   const clocks =
-    scenario.rule === 'newest' ? [clockLine('n1', scenario.aheadMs[0]), clockLine('n2', scenario.aheadMs[1]), ''] : []
+    scenario.resolution === 'last-writer-wins'
+      ? [clockLine('n1', scenario.clockOffsetsMs[0]), clockLine('n2', scenario.clockOffsetsMs[1]), '']
+      : []
   return [...clocks, ...eventLines]
 }
 
@@ -203,16 +230,16 @@ const versionVectorOptions = (scenario: ConflictScenario, survivors: readonly Js
 const generateItem = (seed: number): GeneratedItem => {
   const conflict = generateConflictScenario(seed)
   const survivors = survivingValuesOf(runConflictScenario(conflict, seed))
-  const isNewest = conflict.rule === 'newest'
+  const isLastWriterWins = conflict.resolution === 'last-writer-wins'
   return {
     id: `what-survives-${seed}`,
     kind: 'single',
-    stem: isNewest
+    stem: isLastWriterWins
       ? 'Two copies of x. If they differ, the value with the newer timestamp wins. What is left at the end?'
       : 'Two copies of x. A write replaces only what its writer had read (version vectors). What is left at the end?',
-    misconceptions: isNewest ? ['newest-is-last', 'copies-soon-agree'] : ['copies-soon-agree'],
+    misconceptions: isLastWriterWins ? ['newest-is-last', 'copies-soon-agree'] : ['copies-soon-agree'],
     figure: { kind: 'lines', lines: linesOf(conflict) },
-    options: isNewest ? lastWriterWinsOptions(conflict, survivors) : versionVectorOptions(conflict, survivors),
+    options: isLastWriterWins ? lastWriterWinsOptions(conflict, survivors) : versionVectorOptions(conflict, survivors),
     source: 'DeCandia et al. 2007, section 4.4; Parker et al. Detection of mutual inconsistency. IEEE TSE 9(3), 1983',
   }
 }

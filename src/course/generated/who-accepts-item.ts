@@ -1,4 +1,4 @@
-import { formatName, timeInSeconds } from '../../check/format.ts'
+import { timeInSeconds, toDisplayName } from '../../check/format.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
@@ -10,31 +10,30 @@ import { SeededRandom } from './seeded-random.ts'
 
 /** A replication scheme, with the texts for a question about whether it accepts a write during a partition. */
 interface ReplicationScheme {
-  /** Completes the question's first sentence, as in "5 nodes ...". */
-  readonly says: string
+  /** Follows "5 nodes" in the question, as in "5 nodes elect a leader and commit each write by majority". */
+  readonly description: string
   readonly role: RoleDefinition
   /**
    * Whether this side of a cluster of `count` nodes can accept a write. Used only by tests; the question takes its
    * answer from the run.
    */
   canAcceptWrite(side: readonly string[], count: number): boolean
-  /** `yes` and `no` are the options that say that the write does or does not get an OK. */
-  readonly yes: string
-  readonly no: string
+  readonly acceptedOptionText: string
+  readonly notAcceptedOptionText: string
   /** Two plausible but wrong options. */
-  readonly tempting: readonly [
+  readonly distractors: readonly [
     { readonly say: string; readonly why: string; readonly misconception: string },
     { readonly say: string; readonly why: string; readonly misconception: string },
   ]
 }
 
 const raftScheme = (count: number): ReplicationScheme => ({
-  says: 'elect a leader and commit each write by majority (Raft)',
+  description: 'elect a leader and commit each write by majority (Raft)',
   role: { protocol: 'raft', config: { electionTimeoutMs: [150, 300], heartbeatMs: 50, forward: true } },
   canAcceptWrite: side => side.length > count / 2,
-  yes: 'An OK. Her side is a majority, and it elects a leader if it has none.',
-  no: 'No OK until the cut heals. Her side is not a majority.',
-  tempting: [
+  acceptedOptionText: 'An OK. Her side is a majority, and it elects a leader if it has none.',
+  notAcceptedOptionText: 'No OK until the cut heals. Her side is not a majority.',
+  distractors: [
     {
       say: 'An OK. Her node is up, so it accepts the write.',
       why: 'A live node can write to its own disk, but this store only acknowledges a write once a majority has it.',
@@ -49,15 +48,15 @@ const raftScheme = (count: number): ReplicationScheme => ({
 })
 
 const quorumScheme = (count: number, w: number): ReplicationScheme => ({
-  says: `each hold a copy and have no leader; a write waits for W = ${w} of them`,
+  description: `each hold a copy and have no leader; a write waits for W = ${w} of them`,
   role: {
     protocol: 'quorum',
     config: { n: count, r: 1, w, sloppy: false, antiEntropyMs: 0, requestTimeoutMs: 2500 },
   },
   canAcceptWrite: side => side.length >= w,
-  yes: `An OK. Her node reaches ${w === 1 ? 'one copy, its own' : `${w} copies`}, which is enough.`,
-  no: `No OK until the cut heals. Her node cannot reach ${w} copies.`,
-  tempting: [
+  acceptedOptionText: `An OK. Her node reaches ${w === 1 ? 'one copy, its own' : `${w} copies`}, which is enough.`,
+  notAcceptedOptionText: `No OK until the cut heals. Her node cannot reach ${w} copies.`,
+  distractors: [
     {
       say: 'An OK. A store without a leader takes writes on every side.',
       why: 'Even without a leader, a write has to reach W copies. W decides which sides can accept it.',
@@ -80,14 +79,14 @@ const primaryBackupScheme = (
     'semi-synchronous': 'waits for one backup',
     synchronous: 'waits for all of its backups',
   }[mode]
-  const needs = { asynchronous: 1, 'semi-synchronous': 2, synchronous: count }[mode]
+  const requiredReplicas = { asynchronous: 1, 'semi-synchronous': 2, synchronous: count }[mode]
   return {
-    says: `replicate from a primary, n1, that ${waits}; there is no automatic failover`,
+    description: `replicate from a primary, n1, that ${waits}; there is no automatic failover`,
     role: { protocol: 'primary-backup', config: { mode, failover: 'manual', heartbeatMs: 100, forward: true } },
-    canAcceptWrite: side => side.includes('n1') && side.length >= needs,
-    yes: 'An OK. Her side has the primary and any backups it needs.',
-    no: 'No OK until the cut heals. The primary, or a backup it needs, is out of reach.',
-    tempting: [
+    canAcceptWrite: side => side.includes('n1') && side.length >= requiredReplicas,
+    acceptedOptionText: 'An OK. Her side has the primary and any backups it needs.',
+    notAcceptedOptionText: 'No OK until the cut heals. The primary, or a backup it needs, is out of reach.',
+    distractors: [
       {
         say: 'An OK. Her node has a copy and can take the write for the time being.',
         why: 'Backups have the data, but they accept no writes. If they did, there would be two primaries.',
@@ -119,14 +118,14 @@ const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (
   return [left, right.slice(0, second), right.slice(second)]
 }
 
-/** A partitioned cluster, and the node at which Alice writes. */
+/** The setup of the question "Can this side accept the write?": a cluster that a partition splits into `sides`. */
 export interface PartitionScenario {
   readonly nodes: readonly string[]
   readonly sides: readonly (readonly string[])[]
-  /** `coordinator` is the node at which Alice writes, and `side` is the one of `sides` that contains it. */
+  /** The node at which Alice writes. */
   readonly coordinator: string
-  readonly side: readonly string[]
-  readonly store: ReplicationScheme
+  readonly coordinatorSide: readonly string[]
+  readonly scheme: ReplicationScheme
 }
 
 /** A random scenario for "Can this side accept the write?", with three to six nodes. */
@@ -134,10 +133,10 @@ export const generatePartitionScenario = (seed: number): PartitionScenario => {
   const random = new SeededRandom(seed, 'who accepts')
   const count = random.between(3, 6)
   const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
-  const store = chooseScheme(random, count)
+  const scheme = chooseScheme(random, count)
   const sides = chooseSides(random, nodes)
   const coordinator = random.choose(nodes)
-  return { nodes, sides, coordinator, side: sides.find(side => side.includes(coordinator)) ?? [], store }
+  return { nodes, sides, coordinator, coordinatorSide: sides.find(side => side.includes(coordinator)) ?? [], scheme }
 }
 
 const CUT_MS = 1000
@@ -145,14 +144,14 @@ const WRITE_MS = 3000
 
 /** Simulates a scenario: first the partition, and two seconds later Alice's write. */
 export const runPartitionScenario = (
-  { nodes, sides, coordinator, store }: PartitionScenario,
+  { nodes, sides, coordinator, scheme }: PartitionScenario,
   seed: number,
 ): RunView => {
   const lab = labOf({
     id: 'drawn/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
-    roles: { client: { protocol: 'client', config: { stick: true, timeoutMs: 2500 } }, store: store.role },
+    roles: { client: { protocol: 'client', config: { stick: true, timeoutMs: 2500 } }, store: scheme.role },
     network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
     untilMs: 5600,
     deadlineMs: 2400,
@@ -166,7 +165,7 @@ const formatNodeList = (names: readonly string[]): string => (names.length === 0
 /** Describes the outcome of the write in one sentence. */
 const describeWrite = (run: RunView, write: Operation, scenario: PartitionScenario): string => {
   const holders = run.servers.filter(node => run.view(node).values.x?.op === write.id)
-  const side = `Her side has ${scenario.side.length} of ${scenario.nodes.length} nodes`
+  const side = `Her side has ${scenario.coordinatorSide.length} of ${scenario.nodes.length} nodes`
   return write.outcome === 'ok' && write.returnedUs !== null
     ? `${side}; she got her OK ${timeInSeconds.at(write.returnedUs)}, and ${formatNodeList(holders)} held the value.`
     : `${side}; her write had no OK at the end of the run, and ${formatNodeList(holders)} held the value.`
@@ -174,7 +173,7 @@ const describeWrite = (run: RunView, write: Operation, scenario: PartitionScenar
 
 const generateItem = (seed: number): GeneratedItem => {
   const scenario = generatePartitionScenario(seed)
-  const { nodes, sides, coordinator, store } = scenario
+  const { nodes, sides, coordinator, scheme } = scenario
   const run = runPartitionScenario(scenario, seed)
   const write = run.history[0]
   if (write === undefined) throw new Error(`the question ${seed} has no write`)
@@ -183,24 +182,24 @@ const generateItem = (seed: number): GeneratedItem => {
   return {
     id: `who-accepts-${seed}`,
     kind: 'single',
-    stem: `${nodes.length} nodes ${store.says}. Two seconds after the cut ${formatName('alice')} writes at ${coordinator}. What does she get, and why?`,
-    misconceptions: store.tempting.map(({ misconception }) => misconception),
+    stem: `${nodes.length} nodes ${scheme.description}. Two seconds after the cut ${toDisplayName('alice')} writes at ${coordinator}. What does she get, and why?`,
+    misconceptions: scheme.distractors.map(({ misconception }) => misconception),
     figure: {
       kind: 'lines',
       lines: [sides.map(side => side.join('  ')).join('   ╳   '), '', `Alice asks ${coordinator}.`],
     },
     options: [
       {
-        say: store.yes,
+        say: scheme.acceptedOptionText,
         right: ok,
         why: ok ? reason : 'Only the nodes on her side of the cut count, and they cannot confirm the write.',
       },
       {
-        say: store.no,
+        say: scheme.notAcceptedOptionText,
         right: !ok,
         why: ok ? 'Her side has everything that this store needs to confirm a write.' : reason,
       },
-      ...store.tempting,
+      ...scheme.distractors,
     ],
     source: 'Gilbert, Lynch 2002; Ongaro, Ousterhout 2014; DeCandia et al. 2007',
   }

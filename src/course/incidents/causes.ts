@@ -1,27 +1,28 @@
 import { BACKUP_CHANGE, type RemedyName } from './shop.ts'
 
 /**
- * The root cause of an incident. In its texts and commands, `$db` stands for the affected database node, such as `db2`,
- * and `$others` for the remaining ones.
+ * The root cause of an incident in the simulated online shop. In its texts and scripts, `$db` stands for the affected
+ * database node, such as `db2`, and `$others` for the remaining ones.
  */
 export interface IncidentCause {
   /** The text by which the learner chooses this cause. */
-  readonly say: string
+  readonly label: string
   /** The part of the shop in which customers notice the problem. */
   readonly affects: 'carts' | 'payments'
   /** The commands that inject the fault. */
-  readonly do: string
-  /** For an intermittent fault, the commands that end each occurrence. */
-  readonly ends?: string
-  /** The cause's entry in the list of recent changes. Most causes have none. */
+  readonly faultScript: string
+  /** Set only for an intermittent fault: the commands that end each occurrence. */
+  readonly intermittentEndScript?: string
+  /**
+   * Set if the cause is a deliberate change to the shop: its line in the "Recent changes" that the learner can look at.
+   */
   readonly changeLogEntry?: string
   /**
-   * The remedy named in the last hint and on the sheet for a group's leader. Whether a remedy actually helps is decided
-   * by the simulation.
+   * The recommended remedy, which the last hint and the instructor's sheet name. Whether a remedy actually helps is
+   * decided by the simulation.
    */
   readonly remedy: RemedyName
-  /** The explanation of what happened. */
-  readonly why: string
+  readonly explanation: string
   /**
    * What the evidence would show if this were the cause, for a learner who chose it by mistake. Completes a sentence
    * that starts with "Then".
@@ -43,11 +44,12 @@ export interface IncidentCause {
  */
 export const INCIDENT_CAUSES: readonly IncidentCause[] = [
   {
-    say: 'A db has crashed',
+    label: 'A db has crashed',
     affects: 'carts',
-    do: 'crash($db)',
+    faultScript: 'crash($db)',
     remedy: 'restart',
-    why: '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too.',
+    explanation:
+      '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too.',
     expectedEvidence: 'one db would report no metrics at all',
     prevent: 'Let web check the health of the dbs and skip a silent one.',
     hints: [
@@ -61,12 +63,13 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'failures/crash',
   },
   {
-    say: "The bank's answers get lost",
+    label: "The bank's answers get lost",
     affects: 'payments',
-    do: 'cut(bank>pay)',
-    ends: 'heal(bank|pay)',
+    faultScript: 'cut(bank>pay)',
+    intermittentEndScript: 'heal(bank|pay)',
     remedy: 'keys',
-    why: "Some of the bank's answers were lost, so pay asked again and the bank charged again. Answers still get lost, but with a key the bank recognises a payment that it has made.",
+    explanation:
+      "Some of the bank's answers were lost, so pay asked again and the bank charged again. Answers still get lost, but with a key the bank recognises a payment that it has made.",
     expectedEvidence: 'the bank would send more answers than pay receives',
     prevent: 'Never retry a payment without an idempotency key.',
     hints: [
@@ -77,11 +80,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'fallacies/reliable',
   },
   {
-    say: 'A link works one way only',
+    label: 'A link works one way only',
     affects: 'carts',
-    do: 'cut($db>web)',
+    faultScript: 'cut($db>web)',
     remedy: 'network',
-    why: 'Nothing got through from $db to web. To web that looked like a crash. But $db got every request and answered it, so even the writes that timed out were saved.',
+    explanation:
+      'Nothing got through from $db to web. To web that looked like a crash. But $db got every request and answered it, so even the writes that timed out were saved.',
     expectedEvidence: 'a db would answer web, and no answer would arrive',
     prevent: 'Check each db from web. Its own metrics looked healthy.',
     hints: [
@@ -95,12 +99,13 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'failures/asymmetric-partition',
   },
   {
-    say: 'A shared line is full',
+    label: 'A shared line is full',
     affects: 'carts',
-    do: BACKUP_CHANGE.do,
-    changeLogEntry: BACKUP_CHANGE.say,
+    faultScript: BACKUP_CHANGE.script,
+    changeLogEntry: BACKUP_CHANGE.description,
     remedy: 'throttle',
-    why: "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",
+    explanation:
+      "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",
     expectedEvidence: 'somebody would send close to 1000 kB/s',
     prevent: 'Give every bulk job a rate limit, or a line of its own.',
     hints: [
@@ -111,11 +116,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'fallacies/bandwidth',
   },
   {
-    say: "A db's clock is wrong",
+    label: "A db's clock is wrong",
     affects: 'carts',
-    do: 'clock($db stepMs=-3000)',
+    faultScript: 'clock($db stepMs=-3000)',
     remedy: 'clock',
-    why: "$db's clock was 3 s behind. The write with the latest timestamp wins, so new writes at $db lost to older ones. Each of them still got an OK, and no machine saw an error.",
+    explanation:
+      "$db's clock was 3 s behind. The write with the latest timestamp wins, so new writes at $db lost to older ones. Each of them still got an OK, and no machine saw an error.",
     expectedEvidence: 'a trace would jump by seconds between web and one db',
     prevent: 'Watch the clocks, and order writes without trusting them.',
     hints: [
@@ -129,11 +135,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'base/conflict-resolution',
   },
   {
-    say: 'Retries overload the bank',
+    label: 'Retries overload the bank',
     affects: 'payments',
-    do: 'pause(bank 2500)',
+    faultScript: 'pause(bank 2500)',
     remedy: 'budget',
-    why: 'The bank froze for 2.5 s, and a queue built up. After that each answer came too late, so pay asked again, which kept the queue full. The retries kept the outage going long after the freeze.',
+    explanation:
+      'The bank froze for 2.5 s, and a queue built up. After that each answer came too late, so pay asked again, which kept the queue full. The retries kept the outage going long after the freeze.',
     expectedEvidence: 'the bank would log a full queue',
     prevent: 'Use a retry budget and keys. With no retries, one lost answer fails a payment.',
     hints: [
@@ -147,11 +154,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'fallacies/reliable',
   },
   {
-    say: 'The dbs are partitioned',
+    label: 'The dbs are partitioned',
     affects: 'carts',
-    do: 'cut($db|$others)',
+    faultScript: 'cut($db|$others)',
     remedy: 'network',
-    why: '$db was cut off from the other dbs, but web reached them all. Both sides kept answering from their own copies, so each side missed the writes of the other.',
+    explanation:
+      '$db was cut off from the other dbs, but web reached them all. Both sides kept answering from their own copies, so each side missed the writes of the other.',
     expectedEvidence: 'a db would still answer web, but reach no other db',
     prevent: 'Wait for a majority wherever an old answer does harm.',
     hints: [
@@ -165,11 +173,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'cap/cp-or-ap',
   },
   {
-    say: 'A db works too slowly',
+    label: 'A db works too slowly',
     affects: 'carts',
-    do: 'slow($db 130)',
+    faultScript: 'slow($db 130)',
     remedy: 'hardware',
-    why: "$db's hardware was failing, so everything it did took longer. Requests reached it quickly and then spent their time inside it. A restart leaves it on the same hardware.",
+    explanation:
+      "$db's hardware was failing, so everything it did took longer. Requests reached it quickly and then spent their time inside it. A restart leaves it on the same hardware.",
     expectedEvidence: 'one db would need over 100 ms by its own measure',
     prevent: 'Let web skip a db that is much slower than the others.',
     hints: [
@@ -180,11 +189,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'failures/too-late',
   },
   {
-    say: 'The bank has moved',
+    label: 'The bank has moved',
     affects: 'payments',
-    do: 'address(bank none)',
+    faultScript: 'address(bank none)',
     remedy: 'lookup',
-    why: 'The bank moved to another address, and pay kept using the old one. The bank was healthy the whole time, but no request reached it.',
+    explanation:
+      'The bank moved to another address, and pay kept using the old one. The bank was healthy the whole time, but no request reached it.',
     expectedEvidence: 'no request would reach the bank',
     prevent: 'Look an address up again when nobody answers there.',
     hints: [
@@ -195,11 +205,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'fallacies/topology',
   },
   {
-    say: 'A db misses some requests',
+    label: 'A db misses some requests',
     affects: 'carts',
-    do: 'omit($db receive 0.7)',
+    faultScript: 'omit($db receive 0.7)',
     remedy: 'hardware',
-    why: "$db's network card dropped most of what came in, whoever had sent it. $db answered the rest quickly, so its own metrics looked healthy.",
+    explanation:
+      "$db's network card dropped most of what came in, whoever had sent it. $db answered the rest quickly, so its own metrics looked healthy.",
     expectedEvidence: "one db would get some of web's requests, but not all",
     prevent: 'Let web count the failures of each db and skip a bad one.',
     hints: [
@@ -213,11 +224,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     lesson: 'failures/omission',
   },
   {
-    say: 'A route has become longer',
+    label: 'A route has become longer',
     affects: 'carts',
-    do: 'link($db|web latencyMs=80)',
+    faultScript: 'link($db|web latencyMs=80)',
     remedy: 'network',
-    why: 'Messages between web and $db took a detour of 80 ms each way. Nothing was lost, and $db worked as fast as ever.',
+    explanation:
+      'Messages between web and $db took a detour of 80 ms each way. Nothing was lost, and $db worked as fast as ever.',
     expectedEvidence: 'the link to one db would be slow in both directions',
     prevent: 'Measure the round trip to each db, and alert when it grows.',
     hints: [

@@ -1,28 +1,33 @@
 import { formatCount } from '../../kernel/plural.ts'
 import type { IncidentCause } from './causes.ts'
-import type { Outage } from './outage.ts'
+import type { IncidentSimulation } from './incident-simulation.ts'
 import type { CustomerRequest } from './telemetry.ts'
 
-/** Explains why a wrongly chosen cause does not fit the evidence. */
-export const explainWrongCause = ({ say, expectedEvidence }: IncidentCause): string =>
-  `${say}? Then ${expectedEvidence}.`
+/**
+ * Tells a learner who chose this cause by mistake what the evidence would have shown if they were right: "A db has
+ * crashed? Then one db would report no metrics at all."
+ */
+export const explainWrongCause = ({ label, expectedEvidence }: IncidentCause): string =>
+  `${label}? Then ${expectedEvidence}.`
 
 /** Whether the customer saw a payment fail although the bank charged it. */
-export const failedButCharged = ({ symptoms, appliedMs }: CustomerRequest): boolean =>
-  symptoms.includes('payment failed') && appliedMs.length > 0
+export const failedButCharged = ({ symptoms, appliedTimesMs }: CustomerRequest): boolean =>
+  symptoms.includes('payment failed') && appliedTimesMs.length > 0
 
 /**
  * Describes the most serious kind of lasting damage in the run, which no remedy undoes, and what to do about it: `The
  * bank overcharged for 2 payments. Refund the money.`
  */
-export const describeLastingDamage = ({ requests }: Outage): string => {
+export const describeLastingDamage = ({ requests }: IncidentSimulation): string => {
   const refunds = requests.filter(
     request => failedButCharged(request) || request.symptoms.includes('charged again'),
   ).length
   const writes = requests.filter(({ operation }) => operation.kind === 'write')
-  const lost = writes.filter(({ operation, appliedMs }) => operation.outcome === 'ok' && appliedMs.length === 0).length
+  const lost = writes.filter(
+    ({ operation, appliedTimesMs }) => operation.outcome === 'ok' && appliedTimesMs.length === 0,
+  ).length
   const failed = requests.filter(({ operation }) => operation.kind !== 'read' && operation.outcome !== 'ok')
-  const saved = failed.filter(({ appliedMs }) => appliedMs.length > 0).length
+  const saved = failed.filter(({ appliedTimesMs }) => appliedTimesMs.length > 0).length
   const outdated = requests.filter(({ missedWrite }) => missedWrite !== undefined).length
   if (refunds > 0) return `The bank overcharged for ${formatCount(refunds, 'payment')}. Refund the money.`
   if (lost > 0) return `The dbs confirmed ${formatCount(lost, 'write')} that they threw away. Tell the customers.`

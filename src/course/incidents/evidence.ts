@@ -2,14 +2,16 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
-import { inMetricsWindow, METRICS_WINDOW_MS, type Outage } from './outage.ts'
+import { type IncidentSimulation, inMetricsWindow, METRICS_WINDOW_MS } from './incident-simulation.ts'
 import type { TelemetryEntry } from './telemetry.ts'
 
-/** What the learner sees on asking for logs, metrics, a trace or recent changes: a table at most 46 columns wide. */
+/**
+ * A table of logs, metrics, a trace or recent changes, which the learner opens to diagnose an incident. It is at most
+ * 46 columns wide.
+ */
 export interface IncidentEvidence {
   readonly title: string
-  /** The line of column headings. */
-  readonly head?: string
+  readonly headerRow?: string
   /** `isAnomalous` marks a row that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
   /** Explains how to read the rows. */
@@ -43,13 +45,14 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
   }
   const message = LOG_MESSAGES[entry.text]
   if (message === undefined || ['shopper', 'buyer'].includes(entry.node)) return undefined
-  // The pay service talks only to the bank, so its notes do not name the peer.
+  // A message such as "no answer from" needs the peer's name. The pay service records none, because it talks only to
+  // the bank.
   return /(for|from)$/.test(message) ? `${message} ${entry.peer || 'bank'}` : message
 }
 
-const logEvidence = ({ entries }: Outage): IncidentEvidence => {
+const logEvidence = ({ telemetry }: IncidentSimulation): IncidentEvidence => {
   const lines = new Map<string, number[]>()
-  for (const entry of entries) {
+  for (const entry of telemetry) {
     const message = logLine(entry)
     const text = `${entry.node.padEnd(5)}${message}`
     if (message !== undefined) lines.set(text, [...(lines.get(text) ?? []), entry.clockMs])
@@ -63,18 +66,18 @@ const logEvidence = ({ entries }: Outage): IncidentEvidence => {
     })
   return {
     title: 'Logs',
-    head: rows.length === 0 ? '' : 'first  last',
+    headerRow: rows.length === 0 ? '' : 'first  last',
     rows: rows.length === 0 ? [{ text: 'No machine has logged a warning.' }] : rows.slice(-MAX_ROWS),
     legend: 'Times are in seconds. ×3 means three times.',
   }
 }
 
-const machineMetrics = ({ incident, entries, nowMs, run }: Outage): IncidentEvidence => ({
+const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation): IncidentEvidence => ({
   title: `Machines, ${RECENT_LABEL}`,
-  head: formatRow('', 'requests', 'answers', 'slowest'),
+  headerRow: formatRow('', 'requests', 'answers', 'slowest'),
   rows: ['web', ...incident.dbs, 'pay', 'bank'].map(name => {
     if (run.world.nodes[name as NodeId]?.status !== 'up') return { text: formatRow(name, 'no data'), isAnomalous: true }
-    const nodeEntries = entries.filter(({ node }) => node === name)
+    const nodeEntries = telemetry.filter(({ node }) => node === name)
     const requests = messageEntries(nodeEntries, 'received').filter(({ message }) => message.info.purpose === 'request')
     const replies = messageEntries(nodeEntries, 'sent').filter(({ message }) => message.info.purpose === 'reply')
     const dropped = nodeEntries.filter(entry => entry.kind === 'note' && entry.text === 'queue full')
@@ -94,9 +97,9 @@ const machineMetrics = ({ incident, entries, nowMs, run }: Outage): IncidentEvid
 /** Messages sent within this time before now may still be in flight, so the network metrics do not count them. */
 const IN_FLIGHT_GRACE_MS = 600
 
-const networkMetrics = ({ incident: { dbs }, entries, nowMs }: Outage): IncidentEvidence => {
-  const arrived = new Set(messageEntries(entries, 'received').map(({ message }) => message.id))
-  const sent = inMetricsWindow(messageEntries(entries, 'sent'), nowMs - IN_FLIGHT_GRACE_MS).map(
+const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {
+  const arrived = new Set(messageEntries(telemetry, 'received').map(({ message }) => message.id))
+  const sent = inMetricsWindow(messageEntries(telemetry, 'sent'), nowMs - IN_FLIGHT_GRACE_MS).map(
     ({ message }) => message,
   )
   const formatDelivered = (all: readonly MessageRecord[]): string =>
@@ -111,7 +114,7 @@ const networkMetrics = ({ incident: { dbs }, entries, nowMs }: Outage): Incident
   }
   return {
     title: `Network, ${RECENT_LABEL}`,
-    head: formatRow('received/sent', 'there', 'back', 'kB/s'),
+    headerRow: formatRow('received/sent', 'there', 'back', 'kB/s'),
     rows: [
       ...dbs.map(db => row('web', db)),
       ...dbs.map(db => row(db, 'other dbs', dbs)),
@@ -156,13 +159,13 @@ const traceOf = (
  * The trace of one of up to three requests that went wrong, or of a good one for comparison. `repeatCount` selects
  * which.
  */
-const traceEvidence = ({ requests, entries, nowMs }: Outage, repeatCount: number): IncidentEvidence => {
+const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, repeatCount: number): IncidentEvidence => {
   const bad = inMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
   const client = requests.findLast(({ symptoms }) => symptoms.length > 0)?.operation.client
   const good = requests.findLast(({ symptoms, operation }) => symptoms.length === 0 && operation.client === client)
   const samples = [...bad.slice(0, 3), good]
   const { operation, missedWrite, symptoms = [] } = samples[repeatCount % samples.length] ?? {}
-  const rows = [missedWrite, operation].flatMap(op => (op === undefined ? [] : traceOf(op, entries)))
+  const rows = [missedWrite, operation].flatMap(op => (op === undefined ? [] : traceOf(op, telemetry)))
   return {
     title: `Trace ${(repeatCount % samples.length) + 1} of ${samples.length}: ${symptoms.join(', ') || 'a good request'}`,
     rows,
@@ -170,25 +173,27 @@ const traceEvidence = ({ requests, entries, nowMs }: Outage, repeatCount: number
   }
 }
 
-const changeEvidence = (outage: Outage): IncidentEvidence => ({
+const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
   title: 'Recent changes',
-  rows: outage.changes.slice(-MAX_ROWS).map(({ atMs, say }) => ({ text: `${formatSeconds(atMs)}  ${say}` })),
+  rows: simulation.changeLog
+    .slice(-MAX_ROWS)
+    .map(({ atMs, description }) => ({ text: `${formatSeconds(atMs)}  ${description}` })),
   legend: 'These are the changes that somebody wrote down. They may have nothing to do with it.',
 })
 
 /**
- * The kinds of evidence that the learner can request: `say` is the label, and `of` builds the evidence. `repeatCount`
- * is how often they have requested the same one again; only traces use it, to show the next request.
+ * The kinds of evidence that the learner can open. `repeatCount` is how often they have opened the same kind again.
+ * Only traces use it, to show another customer request each time.
  */
 export const EVIDENCE_SOURCES: readonly {
-  readonly say: string
-  readonly of: (outage: Outage, repeatCount: number) => IncidentEvidence
+  readonly label: string
+  readonly build: (simulation: IncidentSimulation, repeatCount: number) => IncidentEvidence
 }[] = [
-  { say: 'Logs', of: logEvidence },
-  { say: 'Metrics of the machines', of: machineMetrics },
-  { say: 'Metrics of the network', of: networkMetrics },
-  { say: 'Traces of single requests', of: traceEvidence },
-  { say: 'Recent changes', of: changeEvidence },
+  { label: 'Logs', build: logEvidence },
+  { label: 'Metrics of the machines', build: machineMetrics },
+  { label: 'Metrics of the network', build: networkMetrics },
+  { label: 'Traces of single requests', build: traceEvidence },
+  { label: 'Recent changes', build: changeEvidence },
 ]
 
 const SYMPTOM_PHRASES = {
@@ -199,7 +204,7 @@ const SYMPTOM_PHRASES = {
 }
 
 /** The text of the alert: how many requests are affected and how, but not why. */
-export const describeAlert = ({ requests, nowMs }: Outage): string => {
+export const describeAlert = ({ requests, nowMs }: IncidentSimulation): string => {
   const all = inMetricsWindow(requests, nowMs)
   const parts = Object.entries({ shopper: 'cart requests', buyer: 'payments' }).flatMap(([client, name]) => {
     const clientRequests = all.filter(({ operation }) => operation.client === client)

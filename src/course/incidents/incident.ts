@@ -4,7 +4,7 @@ import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
 import { changeForDb, FALSE_LEADS, REMEDIES, type ShopChange, substituteDb } from './shop.ts'
 
 /**
- * An incident of the simulated shop, including what the learner has to find out. It is derived from the id alone, so
+ * A fault in a simulated online shop, which the learner has to diagnose and fix. It is derived from the id alone, so
  * everybody gets the same incident.
  */
 export interface Incident {
@@ -15,12 +15,13 @@ export interface Incident {
   readonly id: string
   readonly seed: number
   readonly cause: IncidentCause
-  /** The names of the shop's database nodes. */
   readonly dbs: readonly string[]
-  /** The db that `$db` stands for in the cause. It is set even if the cause affects no db. */
-  readonly db: string
+  /**
+   * The database node that replaces the placeholder `$db` in the cause's texts and scripts. Causes that affect no
+   * database ignore it.
+   */
+  readonly affectedDb: string
   readonly faultStartMs: number
-  /** The intervals between cart requests, and between payments. */
   readonly cartIntervalMs: number
   readonly paymentIntervalMs: number
   /** Harmless changes that are made shortly before the fault, to mislead the learner. */
@@ -29,7 +30,7 @@ export interface Incident {
    * The causes that the learner chooses from, shuffled: all that affect the same part of the shop, including the true
    * one.
    */
-  readonly suspects: readonly IncidentCause[]
+  readonly candidateCauses: readonly IncidentCause[]
 }
 
 /** Whether `id` is the number of an incident, from 1 to the number of causes. */
@@ -43,48 +44,56 @@ export const isIncidentDate = (id: string): boolean =>
 export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
-/** `variant`, from 0 to 3, determines the affected db and the interval between payments. */
+/**
+ * `variant`, from 0 to 3, makes incidents with the same cause differ, in the affected db and in how often customers
+ * pay.
+ */
 const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
   const random = new SeededRandom(seed, 'incident')
   const dbs = ['db1', 'db2', 'db3', 'db4'].slice(0, Math.max(variant + 1, random.between(3, 4)))
-  const db = `db${variant + 1}`
+  const affectedDb = `db${variant + 1}`
   const faultStartMs = random.between(40, 55) * 100
-  const leads = random.shuffle(FALSE_LEADS).filter(({ say }) => say !== cause.changeLogEntry)
+  const leads = random.shuffle(FALSE_LEADS).filter(({ description }) => description !== cause.changeLogEntry)
   const falseLeads = leads.slice(0, 2).map(lead => {
-    // A false lead never involves the affected db, because it would be a fair suspect that no evidence could rule out.
-    const where = random.choose(dbs.filter(other => other !== db))
-    return { atMs: faultStartMs - random.between(1, 20) * 100, ...changeForDb(lead, where) }
+    // Keep false leads away from the affected db. Otherwise no evidence could rule them out as the cause.
+    const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
+    return { atMs: faultStartMs - random.between(1, 20) * 100, ...changeForDb(lead, otherDb) }
   })
   return {
     id,
     seed,
     cause,
     dbs,
-    db,
+    affectedDb,
     faultStartMs,
     cartIntervalMs: random.between(18, 22) * 10,
     paymentIntervalMs: 470 + 20 * variant,
     falseLeads,
-    suspects: random.shuffle(INCIDENT_CAUSES).filter(({ affects }) => affects === cause.affects),
+    candidateCauses: random.shuffle(INCIDENT_CAUSES).filter(({ affects }) => affects === cause.affects),
   }
 }
 
 /**
- * The incident for a date. The days cycle through all causes in rounds. The first five causes and the rest are shuffled
- * separately in each round, so a cause does not recur for at least five days. It then returns in the next of its four
- * variants, so the same cause and variant recur only after more than a month.
+ * The incident for a date. The days cycle through all causes, in a new order each cycle.
+ *
+ * A cause recurs after five days at the earliest, because the two halves of the list are shuffled separately: the other
+ * half, of at least five causes, always comes in between. The cause then returns in the next of its four variants, so
+ * the same cause and variant recur only after more than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS
-  const round = Math.floor(day / INCIDENT_CAUSES.length)
-  const random = new SeededRandom(round, 'causes')
+  const cycle = Math.floor(day / INCIDENT_CAUSES.length)
+  const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const index = [all.slice(0, 5), all.slice(5)].flatMap(half => random.shuffle(half))[day % INCIDENT_CAUSES.length] ?? 0
-  return generateIncident(date, day, INCIDENT_CAUSES[index], (round + index) % 4)
+  return generateIncident(date, day, INCIDENT_CAUSES[index], (cycle + index) % 4)
 }
 
-/** The incident with this number or date. Throws if there is none. */
+/**
+ * The incident with this id: the number of a fixed incident, or the date of a daily one (`netsplit today`). Throws if
+ * there is none.
+ */
 export const incidentOf = (id: string): Incident =>
   isIncidentDate(id)
     ? dailyIncident(id)
@@ -95,5 +104,5 @@ export const incidentCommandLine = ({ id }: Incident): string =>
   `netsplit ${isIncidentDate(id) ? 'today' : 'incident'} ${id}`
 
 /** An incident's hints, each more revealing than the last. The final one names the cause and the remedy. */
-export const incidentHints = ({ cause, db }: Incident): readonly string[] =>
-  [...cause.hints, `${cause.say}. ${REMEDIES[cause.remedy].say}.`].map(hint => substituteDb(hint, db))
+export const incidentHints = ({ cause, affectedDb }: Incident): readonly string[] =>
+  [...cause.hints, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(hint => substituteDb(hint, affectedDb))

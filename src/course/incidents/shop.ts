@@ -1,15 +1,14 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
-// Every incident happens in this shop. The `web` node sends cart requests to the dbs round-robin. A db replies from its
-// own replica, and forwards writes to the others. The `pay` node calls the bank, and retries after a timeout.
-
 const toggleKnob = (set: { readonly [option: string]: number | boolean | string }) => ({
   values: { off: {}, on: { set } },
 })
 
 /**
- * The shop in which every incident happens, with these database nodes and no fault. Its knobs are set by remedies and
- * other changes.
+ * The simulated online shop in which every incident happens, with these database nodes and no fault.
+ *
+ * The `web` node sends cart requests to the dbs round-robin. A db replies from its own replica, and forwards writes to
+ * the others. The `pay` node calls the bank, and retries after a timeout. Each knob is set by some `ShopChange`.
  */
 export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
@@ -59,40 +58,44 @@ export const shopLab = (dbs: readonly string[]): LabDefinition => ({
 })
 
 /**
- * A change that somebody makes to the shop. `say` describes it in the list of recent changes, and `undo` reverses it.
+ * An operator's action on the simulated online shop of the incidents, such as a restart or a release. It is either the
+ * learner's attempt at a fix, or part of the incident's setup.
  */
 export interface ShopChange {
-  readonly say: string
+  readonly description: string
   /**
-   * The commands. `$db` stands for the target db, `$others` for the remaining dbs, and `$behind` for how many ms the
-   * target's clock is behind.
+   * The commands that make the change. `$db` stands for the database node that it is applied to, `$others` for the
+   * remaining ones, and `$behind` for how many ms that node's clock is behind.
    */
-  readonly do: string
+  readonly script: string
   readonly undo?: ShopChange
 }
 
 /**
- * The remedies on offer in every incident, whatever its cause. A remedy stays active, so those that can do harm have an
- * `undo`.
+ * The fixes that the learner can try in every incident, whatever its cause. Their effects last for the rest of the
+ * incident, so those that can do harm have an `undo`.
  */
 export const REMEDIES = {
-  restart: { say: 'Restart $db', do: 'crash($db) restart($db)' },
-  hardware: { say: 'Give $db new hardware', do: 'crash($db) restart($db) slow($db 0) omit($db receive 0)' },
-  network: { say: 'Put $db on a spare network', do: 'heal($db|web) heal($db|$others) link($db|web default)' },
-  clock: { say: 'Set the clock of $db', do: 'clock($db stepMs=$behind)' },
-  throttle: { say: 'Throttle backups', do: 'set(throttle=on)' },
-  keys: { say: 'Use idempotency keys', do: 'set(keys=on)' },
+  restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
+  hardware: { description: 'Give $db new hardware', script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)' },
+  network: {
+    description: 'Put $db on a spare network',
+    script: 'heal($db|web) heal($db|$others) link($db|web default)',
+  },
+  clock: { description: 'Set the clock of $db', script: 'clock($db stepMs=$behind)' },
+  throttle: { description: 'Throttle backups', script: 'set(throttle=on)' },
+  keys: { description: 'Use idempotency keys', script: 'set(keys=on)' },
   once: {
-    say: "Switch off pay's retries",
-    do: 'set(once=on)',
-    undo: { say: "Switch pay's retries back on", do: 'set(once=off)' },
+    description: "Switch off pay's retries",
+    script: 'set(once=on)',
+    undo: { description: "Switch pay's retries back on", script: 'set(once=off)' },
   },
   budget: {
-    say: 'Add backoff and retry budget',
-    do: 'set(budget=on)',
-    undo: { say: 'Remove backoff and budget', do: 'set(budget=off)' },
+    description: 'Add backoff and retry budget',
+    script: 'set(budget=on)',
+    undo: { description: 'Remove backoff and budget', script: 'set(budget=off)' },
   },
-  lookup: { say: "Look up the bank's address", do: 'address(bank bank)' },
+  lookup: { description: "Look up the bank's address", script: 'address(bank bank)' },
 } as const satisfies { readonly [name: string]: ShopChange }
 
 export type RemedyName = keyof typeof REMEDIES
@@ -100,50 +103,50 @@ export type RemedyName = keyof typeof REMEDIES
 export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 
 /** Whether the learner has to choose a db to apply this remedy to. */
-export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].say.includes('$db')
+export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
 /**
- * Replaces `$db` in a text or script with the db's name, and `$others` with the rest of `dbs`. Pass `dbs` if the text
- * may contain `$others`.
+ * Fills in the placeholders of a text or script: `$db` becomes `db`, and `$others` the rest of `dbs`. Pass `dbs` if the
+ * text may contain `$others`.
  */
 export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/** The change with `db` filled in for `$db`, in its text, its commands and its `undo`. */
+/** Targets a change at one database node, by filling in `$db` in its description, script and `undo`. */
 export const changeForDb = (change: ShopChange, db: string): ShopChange => ({
-  say: substituteDb(change.say, db),
-  do: substituteDb(change.do, db),
+  description: substituteDb(change.description, db),
+  script: substituteDb(change.script, db),
   ...(change.undo && { undo: changeForDb(change.undo, db) }),
 })
 
 /**
- * Starts a backup on the line that `web` uses to reach the dbs. Unthrottled it causes an incident; throttled it is a
- * harmless change that only misleads (see `FALSE_LEADS`).
+ * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled it causes an
+ * incident. Throttled it is harmless, and only misleads (see `FALSE_LEADS`).
  */
-export const BACKUP_CHANGE = { say: 'The daily backup starts', do: 'write(backup all)' }
+export const BACKUP_CHANGE = { description: 'The daily backup starts', script: 'write(backup all)' }
 
 /** Harmless changes that really happen shortly before the alert, and so look like possible causes. */
 export const FALSE_LEADS: readonly ShopChange[] = [
   {
-    say: 'Lena releases a new version of pay',
-    do: 'set(release=on)',
-    undo: { say: "Roll back Lena's release", do: 'set(release=off)' },
+    description: 'Lena releases a new version of pay',
+    script: 'set(release=on)',
+    undo: { description: "Roll back Lena's release", script: 'set(release=off)' },
   },
-  { say: 'Tom restarts $db for a patch', do: REMEDIES.restart.do },
+  { description: 'Tom restarts $db for a patch', script: REMEDIES.restart.script },
   {
-    say: 'Mei moves $db to another switch',
-    do: 'link($db|web latencyMs=14)',
-    undo: { say: 'Move $db to its old switch', do: 'link($db|web default)' },
-  },
-  {
-    say: 'Omar starts a virus scan on $db',
-    do: 'slow($db 9)',
-    undo: { say: 'Stop the virus scan on $db', do: 'slow($db 0)' },
+    description: 'Mei moves $db to another switch',
+    script: 'link($db|web latencyMs=14)',
+    undo: { description: 'Move $db to its old switch', script: 'link($db|web default)' },
   },
   {
-    say: '$db gets a new time server',
-    do: 'clock($db stepMs=20)',
-    undo: { say: 'Give $db its old time server', do: 'clock($db stepMs=-20)' },
+    description: 'Omar starts a virus scan on $db',
+    script: 'slow($db 9)',
+    undo: { description: 'Stop the virus scan on $db', script: 'slow($db 0)' },
   },
-  { say: BACKUP_CHANGE.say, do: `set(throttle=on) ${BACKUP_CHANGE.do}` },
+  {
+    description: '$db gets a new time server',
+    script: 'clock($db stepMs=20)',
+    undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
+  },
+  { description: BACKUP_CHANGE.description, script: `set(throttle=on) ${BACKUP_CHANGE.script}` },
 ]

@@ -8,7 +8,7 @@ import type { World } from '../../sim/world.ts'
 // What the machines and customers can observe of a run. The simulator also knows the faults and why each message was
 // lost, but none of that appears here.
 
-/** A record in a machine's log: a message sent or received, or a note. */
+/** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
 export type TelemetryEntry = {
   readonly node: string
   /** The true simulated time. */
@@ -55,8 +55,8 @@ export const telemetryOf = (
   const sent = new Set<string>()
   for (const effect of effects) {
     if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
-    // A message that is lost as it leaves is logged as sent, because the sender cannot tell the difference. `sentAt` is
-    // the index of the event that sent it.
+    // Log every message that this event sent (`sentAt` is an event index). That includes one that the network dropped
+    // at once, because the sender cannot tell the difference.
     if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
     sent.add(effect.message.id)
     const { from } = effect.message
@@ -76,7 +76,7 @@ export const CUSTOMER_SYMPTOMS = [
   'charged again',
 ] as const
 
-/** A customer request that was answered or given up. `symptoms` is empty if it went well. */
+/** A customer request that got a reply or was given up. `symptoms` is empty if it went well. */
 export interface CustomerRequest {
   readonly operation: Operation
   /** When the request completed. */
@@ -84,11 +84,11 @@ export interface CustomerRequest {
   readonly symptoms: readonly (typeof CUSTOMER_SYMPTOMS)[number][]
   /** For a stale read, the acknowledged write that it should have seen. */
   readonly missedWrite: Operation | undefined
-  /** When the bank charged the payment or a db applied the write, once for each time. */
-  readonly appliedMs: readonly number[]
+  /** Each time at which the bank charged the payment, or a db applied the write. A double charge has two entries. */
+  readonly appliedTimesMs: readonly number[]
 }
 
-/** A successful request that takes longer than this counts as slow. */
+/** A successful cart request or payment that takes longer than this counts as slow. */
 export const SLOW_THRESHOLD_MS = { cart: 120, payment: 2000 }
 
 /**
@@ -104,14 +104,14 @@ const findMissedWrite = (read: Operation, history: History): Operation | undefin
 }
 
 /**
- * The customer requests of a history that were answered or given up, each with its symptoms. `entries` reveal how often
- * each was applied.
+ * The customer requests of a history that got a reply or were given up. Each comes with what the customer noticed, such
+ * as a slow cart or a double charge. The telemetry reveals how often each request was applied.
  */
 export const completedRequestsOf = (
   history: History,
-  entries: readonly TelemetryEntry[],
+  telemetry: readonly TelemetryEntry[],
 ): readonly CustomerRequest[] => {
-  const applied = entries.filter(entry => entry.kind === 'note' && entry.text === 'applied')
+  const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === 'applied')
   return history
     .filter(operation => !isOpen(operation))
     .map(operation => {
@@ -122,8 +122,8 @@ export const completedRequestsOf = (
       if (operation.outcome !== 'ok') symptoms.push(`${part} failed`)
       else if (atMs - operation.invokedUs / 1000 > SLOW_THRESHOLD_MS[part]) symptoms.push(`${part} slow`)
       if (missedWrite !== undefined) symptoms.push('cart outdated')
-      const appliedMs = applied.filter(({ op }) => op === operation.id).map(entry => entry.atMs)
-      if (part === 'payment' && appliedMs.length > 1) symptoms.push('charged again')
-      return { operation, atMs, symptoms, missedWrite, appliedMs }
+      const appliedTimesMs = applied.filter(({ op }) => op === operation.id).map(entry => entry.atMs)
+      if (part === 'payment' && appliedTimesMs.length > 1) symptoms.push('charged again')
+      return { operation, atMs, symptoms, missedWrite, appliedTimesMs }
     })
 }

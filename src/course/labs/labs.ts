@@ -11,8 +11,8 @@ import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 /** A lab that the commands `lab` and `run` accept by name. */
 export interface LabListing {
   /**
-   * A lesson's id, the name of a standalone lab for playing with a protocol (kind `protocol`), or the id of an atlas
-   * preset's lab (kind `system`).
+   * A lesson's id, the name of a sandbox lab for playing with one protocol (kind `protocol`), or the id of the lab of a
+   * real system in the atlas (kind `system`).
    */
   readonly name: string
   readonly kind: 'lesson' | 'protocol' | 'system'
@@ -20,8 +20,8 @@ export interface LabListing {
 }
 
 /**
- * All labs that are listed by name: those of the lessons, then the standalone ones of the sandbox, then those of the
- * atlas.
+ * The labs of all lessons, then the sandbox labs (one per protocol), then the labs of the atlas's real systems. The
+ * labs of puzzles are not included.
  */
 export const listLabs = (course: Course): readonly LabListing[] => [
   ...allLessons(course.index).map((lesson): LabListing => ({ name: lesson.id, kind: 'lesson', title: lesson.title })),
@@ -30,8 +30,9 @@ export const listLabs = (course: Course): readonly LabListing[] => [
 ]
 
 /**
- * Finds a lab by name: one of `listLabs`, a lesson's puzzle, or the lab of `RETIRED_LESSON`, a removed lesson that
- * users' scripts may still run. Throws ContentError, with a suggestion, if there is none.
+ * Finds a lab by name. Besides the names in `listLabs`, it accepts those of puzzles, and that of the only lesson that
+ * has been removed (`RETIRED_LESSON`), because users' scripts may still run its lab. Throws ContentError, with a
+ * suggestion, if there is no such lab.
  */
 export const findLab = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)
@@ -42,7 +43,7 @@ export const findLab = (course: Course, name: string): Lab => {
   if (puzzle) return labOf(puzzle)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
   if (preset) return labOf(preset.lab)
-  const retired = name === RETIRED_LESSON && course.firstReleaseLabs().find(({ lab }) => lab.id === name)
+  const retired = name === RETIRED_LESSON && course.legacyLabs().find(({ lab }) => lab.id === name)
   if (retired) return labOf(retired.lab)
   throw new ContentError(
     { file: name },

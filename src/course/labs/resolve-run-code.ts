@@ -2,12 +2,12 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { checkRunCode, labChangedNotice, parseRunCode, type RunCode } from '../../lab/session/run-code.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
-import { checkFirstReleaseCode, findFirstReleaseLab } from '../migrations/run-codes.ts'
+import { checkLegacyRunCode, findShippedLegacyLab } from '../migrations/run-codes.ts'
 import { openLab } from './open-lab.ts'
 
 /**
- * The lab in which a run code plays: the current lab of that name if the code's hash matches it, or else a
- * first-release lab that matches, or else the current lab even though it has changed.
+ * The lab in which to play a run code. A lab whose hash matches the code is preferred: the current lab of that name, or
+ * else a legacy lab that ships for old run codes. Failing both, it is the current lab, although that has changed.
  */
 const labOfCode = async (course: Course, code: RunCode): Promise<Lab> => {
   const current = await openLab(course, code.lab).catch((error: unknown) => {
@@ -15,9 +15,9 @@ const labOfCode = async (course: Course, code: RunCode): Promise<Lab> => {
     throw error
   })
   if (!(current instanceof ContentError) && current.hash() === code.hash) return current
-  const lab = findFirstReleaseLab(code, course.firstReleaseLabs()) ?? current
+  const lab = findShippedLegacyLab(code, course.legacyLabs()) ?? current
   if (lab instanceof ContentError) throw lab
-  checkFirstReleaseCode(code, lab.definition)
+  checkLegacyRunCode(code, lab.definition)
   return lab
 }
 

@@ -5,8 +5,8 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The rule that the latest failing attempt broke, or `CODE_ERROR_RULE` for an error in the code; null if no attempt
-   * has failed.
+   * The id of the exercise's rule that the latest failing attempt broke, or `CODE_ERROR_RULE` for an error in the code.
+   * Null if no attempt has failed.
    */
   readonly stoppedBy: string | null
 }

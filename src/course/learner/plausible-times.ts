@@ -5,9 +5,10 @@ import type { ProgressEvent } from './progress-event.ts'
 export const CLOCK_TOLERANCE_MS = 60_000
 
 /**
- * Gives a plausible time to events that are dated in the future, which would otherwise count as the latest until that
- * date. The journal is append-only, so such an event happened after those that precede it, and is dated just after
- * them. If none precedes it, it is dated a day before everything else, so that its mistakes are due for review.
+ * Redates events from the future, which would otherwise count as the latest until that date. The journal is
+ * append-only, so such an event is dated just after the events that precede it.
+ *
+ * If no event precedes it, it is dated a day before all others. A wrong answer that it records is then due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
   const limit = new Date(nowMs + CLOCK_TOLERANCE_MS).toISOString()

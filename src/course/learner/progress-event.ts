@@ -29,7 +29,10 @@ export type NewProgressEvent =
       readonly lesson: string
       readonly prediction: string
       readonly option: string
-      /** Always `FAIRLY_SURE` in new events, because the learner is not asked how sure they are of a prediction. */
+      /**
+       * Part of the stored format, but always `CERTAINTY_FAIRLY_SURE` in new events: the learner is not asked how sure
+       * they are of a prediction.
+       */
       readonly certainty: Certainty
       /** In a workshop: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
@@ -38,7 +41,7 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** The option that the learner reported seeing. */
+      /** The id of the option that, according to the learner, describes what happened in the run. */
       readonly option: string
       /** The id of the option that came true. Absent if the run does not decide between the options. */
       readonly truth?: string
@@ -59,7 +62,10 @@ export type NewProgressEvent =
    * if it passed.
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
-  /** `lesson` is always the pseudo lesson `incidents`, and `result` is the three-line summary for sharing. */
+  /**
+   * An incident is filed under the made-up lesson id `incidents`, because progress is kept per lesson. `result` is the
+   * three-line summary for sharing.
+   */
   | { readonly kind: 'incident-solved'; readonly lesson: string; readonly incident: string; readonly result: string }
   /** `goal` is the id of a goal or puzzle, and `level` says which of its tips was opened, from 1. */
   | { readonly kind: 'tip-used'; readonly lesson: string; readonly goal: string; readonly level: number }
@@ -72,15 +78,18 @@ export type NewProgressEvent =
       readonly kind: 'position'
       readonly lesson: string
       readonly page: string
-      /** Whether the page was read in an excerpt, in which case the full lesson does not resume there. */
+      /**
+       * Whether only a selection of the lesson's pages was being shown. If so, the full lesson does not resume at this
+       * page.
+       */
       readonly excerpt?: boolean
       /** The id of the route on which the page was read. */
       readonly route?: string
     }
 
 /** The fields that every event has. */
-export type EventStamp = {
-  /** A random id. */
+export type EventMetadata = {
+  /** Identifies the event. It is chosen at random. */
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
@@ -89,7 +98,7 @@ export type EventStamp = {
 }
 
 /** Something that a learner did, as saved in the journal. */
-export type ProgressEvent = EventStamp & NewProgressEvent
+export type ProgressEvent = EventMetadata & NewProgressEvent
 
 /** An event as read from disk. A later version of netsplit may have written it, so only its id is known to exist. */
 export interface StoredEvent {

@@ -5,7 +5,9 @@ import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-pr
 import { withPlausibleTimes } from './plausible-times.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progress-event.ts'
 
-/** How far a learner has come in a lesson. Answering its questions in a quiz does not start it. */
+/**
+ * How far a learner has come in a lesson. It stays `new` if they have only answered the lesson's questions in a quiz.
+ */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
 /**
@@ -15,10 +17,10 @@ export type LessonStatus = 'new' | 'started' | 'finished'
 export interface PredictionState {
   /** The id of the option that the learner chose first. */
   readonly option: string
-  /** The option chosen last. It differs from `option` if the learner went back and changed their mind. */
-  readonly latest: string
-  /** In a workshop, which vote the learner cast last: 1 before the discussion with a neighbour, 2 after it. */
-  readonly votes?: number
+  /** The id of the option chosen last. It differs from `option` if the learner went back and changed their mind. */
+  readonly latestChoice: string
+  /** In a workshop: 1 if the learner last voted before the discussion with a neighbour, 2 if after it. */
+  readonly lastVoteRound?: number
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
@@ -45,34 +47,39 @@ export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
   /**
-   * The id of the page on which the learner left the full lesson; null if they have not opened one. Pages opened in an
-   * excerpt or on a route do not change it.
+   * The id of the page at which to resume the full lesson; null if no page has been opened in it. Reading only a
+   * selection of its pages, or reading it on a route, does not change this.
    */
   readonly page: string | null
-  /** Like `page`, but for a shortened excerpt of the lesson. */
+  /**
+   * The id of the page at which to resume when only a selection of the lesson's pages is shown, as in a short workshop.
+   */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
   readonly predictions: ReadonlyMap<string, PredictionState>
-  /** The run code that first reached each goal. */
+  /** By goal id, the first run that reached the goal: its run code and its time. */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   /** The latest answer to each question. */
   readonly answers: ReadonlyMap<string, AnswerState>
-  /** The highest tip level opened for each goal, from 1. */
-  readonly tips: ReadonlyMap<string, number>
-  /** For each solved incident, the summary for sharing from the first time that it was solved. */
+  /** By goal id, how many of the goal's tips the learner has opened. */
+  readonly tipsOpened: ReadonlyMap<string, number>
+  /** By incident id, the shareable summary of the learner's first solution. */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
   readonly puzzleMoves: number | null
   /** Whether the puzzle was solved before its solution was watched. */
-  readonly solvedAlone: boolean
+  readonly solvedUnaided: boolean
   /** The latest reflection that the learner wrote about the lesson; null for none. */
   readonly reflection: string | null
   readonly startedAt: string | null
   readonly finishedAt: string | null
 }
 
-/** How many first answers were given with one level of certainty, and how many of those were right. */
+/**
+ * For one level of self-reported certainty: how many questions the learner answered with it on their first attempt, and
+ * how many of those answers were right.
+ */
 export interface CalibrationCount {
   readonly asked: number
   readonly right: number
@@ -100,7 +107,7 @@ export interface Progress {
    * How many stored events this version of netsplit cannot interpret (see `isSupportedEvent`). They are kept, but
    * ignored.
    */
-  readonly notUnderstood: number
+  readonly unsupportedEventCount: number
 }
 
 interface MutableLessonProgress {
@@ -112,10 +119,10 @@ interface MutableLessonProgress {
   readonly predictions: Map<string, PredictionState>
   readonly goals: Map<string, { code: string; at: string }>
   readonly answers: Map<string, AnswerState>
-  readonly tips: Map<string, number>
+  readonly tipsOpened: Map<string, number>
   readonly incidents: Map<string, string>
   puzzleMoves: number | null
-  solvedAlone: boolean
+  solvedUnaided: boolean
   reflection: string | null
   startedAt: string | null
   finishedAt: string | null
@@ -130,10 +137,10 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   predictions: new Map(),
   goals: new Map(),
   answers: new Map(),
-  tips: new Map(),
+  tipsOpened: new Map(),
   incidents: new Map(),
   puzzleMoves: null,
-  solvedAlone: false,
+  solvedUnaided: false,
   reflection: null,
   startedAt: null,
   finishedAt: null,
@@ -148,9 +155,9 @@ export const compareEvents = (left: ProgressEvent, right: ProgressEvent): number
 /**
  * Computes a learner's progress by applying the events in order of time.
  *
- * Pass `nowMs` whenever the events come from a file, because the clock that dated them may have been wrong. Events
- * dated well after `nowMs` are then redated by their position in `events`, which is the only case in which that
- * position matters.
+ * Pass `nowMs` whenever the events come from a file, because the clock that dated them may have been wrong. An event
+ * dated well after `nowMs` is then moved to just after its predecessors in `events`. Otherwise the order of `events`
+ * does not matter.
  */
 export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Progress => {
   const migrated = events.filter(isSupportedEvent).map(migrateEvent)
@@ -179,7 +186,7 @@ export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Pr
     currentRoute: positions.at(-1)?.route ?? null,
     exercises: exerciseProgressFromEvents(supported),
     calibration: calibrationOf(supported),
-    notUnderstood: events.length - supported.length,
+    unsupportedEventCount: events.length - supported.length,
   }
 }
 
@@ -198,8 +205,8 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
       const first = draft.predictions.get(prediction) ?? { option, certainty, at, observed: null, truth: null }
       draft.predictions.set(prediction, {
         ...first,
-        latest: option,
-        ...(event.vote !== undefined && { votes: event.vote }),
+        latestChoice: option,
+        ...(event.vote !== undefined && { lastVoteRound: event.vote }),
       })
       return
     }
@@ -215,13 +222,13 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
       return
     case 'puzzle-solved':
       draft.puzzleMoves = Math.min(event.moves, draft.puzzleMoves ?? event.moves)
-      draft.solvedAlone ||= !event.watched
+      draft.solvedUnaided ||= !event.watched
       return
     case 'incident-solved':
       if (!draft.incidents.has(event.incident)) draft.incidents.set(event.incident, event.result)
       return
     case 'tip-used':
-      draft.tips.set(event.goal, Math.max(event.level, draft.tips.get(event.goal) ?? 0))
+      draft.tipsOpened.set(event.goal, Math.max(event.level, draft.tipsOpened.get(event.goal) ?? 0))
       return
     case 'page-read':
       if (!draft.pagesRead.includes(event.page)) draft.pagesRead.push(event.page)
@@ -239,8 +246,8 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
 }
 
 /**
- * Counts only the first answer to each question. Predictions are left out, because the learner is not asked how sure
- * they are of one.
+ * Counts answers and right answers for each level of certainty, taking only the first attempt at each question.
+ * Predictions are left out, because the learner is not asked how sure they are of one.
  */
 const calibrationOf = (events: readonly ProgressEvent[]): Calibration => {
   const counts = { 1: { asked: 0, right: 0 }, 2: { asked: 0, right: 0 }, 3: { asked: 0, right: 0 } }

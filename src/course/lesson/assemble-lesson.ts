@@ -9,54 +9,54 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { checkQuestionPage } from '../quiz/parse-quiz.ts'
 import type { QuizItem } from '../quiz/quiz-item.ts'
-import { checkCore } from './core.ts'
+import { checkCorePages } from './core-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
+import { labViewNames } from './lab-view.ts'
 import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { checkOptionalPages, inReadingOrder, withOptionalQuestions } from './main-path.ts'
 import type { Page } from './page.ts'
 import { withPuzzleKeys } from './puzzle-page.ts'
-import { resolveStageLinks } from './stage-links.ts'
+import { resolveStageReferences } from './stage-links.ts'
 import { unknownNameMessage } from './unknown-name.ts'
-import { chosenViewNames } from './view-choice.ts'
 
-/** The parts of a lesson, each parsed on its own. */
+/** The parts of a lesson, each parsed on its own and not yet checked against the others. */
 export interface LessonParts {
-  readonly front: FrontMatter
+  readonly frontMatter: FrontMatter
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
-  /** The lab of `puzzle.yaml`, if the lesson has that file. */
-  readonly puzzle: LabDefinition | undefined
+  /** From `puzzle.yaml`, if the lesson has that file. */
+  readonly puzzleLab: LabDefinition | undefined
   readonly quiz: readonly QuizItem[]
-  /** The sources of `front` and `quiz`, for the positions of errors. */
-  readonly yaml: { readonly front: YamlFile; readonly quiz: YamlFile }
+  /** The YAML of the front matter and of the quiz, for the positions of errors. */
+  readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * How the line of `lesson.md` that holds a page setting begins, so that an error can point at it. The loader
-   * supplies it, because it depends on the version of the file's syntax. Today it is `start:` for `start`.
+   * The text that begins a page setting's line in `lesson.md`: `start:` for the setting `start`, unless the lesson is
+   * in the legacy format. It is used to find the line of an error.
    */
   settingPrefix(setting: string): string
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
 export const assembleLesson = (parts: LessonParts, files: LessonFiles, labRunner: LabRunner): Lesson => {
-  const { front, lab, puzzle, quiz, yaml } = parts
+  const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
-  const pages = withPuzzleKeys(parts.pages, puzzle, files).map(page =>
-    resolveStageLinks(page, page.task.kind === 'puzzle' ? (puzzle ?? lab) : lab, file),
+  const pages = withPuzzleKeys(parts.pages, puzzleLab, files).map(page =>
+    resolveStageReferences(page, page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab, file),
   )
   for (const page of pages) if (page.task.kind !== 'puzzle') checkPage(page, lab, file)
   for (const [at, { page }] of quiz.entries()) if (page !== undefined) checkQuestionPage(yaml.quiz, at, page, pages)
   checkPredictionOrder(pages, file)
   checkOptionalPages(pages, file)
-  checkCore(front, pages, yaml.front)
+  checkCorePages(frontMatter, pages, yaml.frontMatter)
   labRunner.check(lab, names => checkRunSettings(pages, names, files.lesson, parts.settingPrefix))
   return {
-    ...front,
+    ...frontMatter,
     track: files.id.split('/')[0] ?? '',
     pages: inReadingOrder(withOptionalQuestions(pages, quiz)),
     lab,
     quiz,
-    ...(puzzle && { puzzle }),
+    ...(puzzleLab && { puzzle: puzzleLab }),
   }
 }
 
@@ -81,7 +81,7 @@ const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = chosenViewNames(page.views, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = labViewNames(page.views, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, unknownNameMessage(what, name, choices[kind]))
   }

@@ -1,8 +1,14 @@
-/** One page of an excerpt, which is a selection of a lesson's pages. `page` is the page's id. */
+/**
+ * A page of an excerpt: a selection of a lesson's pages, as shown on a route or in a short workshop. `page` is the
+ * page's id.
+ */
 export interface ExcerptPage {
   readonly page: string
-  /** Plain text shown above the page's prose, to give context to a reader who has not seen the skipped pages. */
+  /**
+   * An introduction that sets the scene, in place of the pages that were skipped before this one. It is plain text,
+   * shown above the prose.
+   */
   readonly scene?: string | undefined
-  /** Plain text shown below the page's prose, for a reader who will not see the pages that follow. */
+  /** A conclusion, in place of the pages that are skipped after this one. It is plain text, shown below the prose. */
   readonly closing?: string | undefined
 }

@@ -33,21 +33,21 @@ const paragraph = (text: string | undefined): readonly Block[] =>
   text === undefined ? [] : [{ kind: 'paragraph', text: [{ text }] }]
 
 /**
- * A copy of the lesson that shows only the pages in `parts`, in the lesson's order and with their `scene` and `closing`
- * added to the prose. Optional pages among them join the main path.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order. Each gets its introduction and
+ * conclusion from `selection`, and is no longer optional.
  *
- * The other pages are kept and marked `skipped`, because a page may continue the run that they would have left behind.
- * So `minutes` still counts the skipped pages of the main path; `pageTimes` gives the times of the chosen pages.
+ * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
+ * still includes the skipped pages; use `pageTimes` for the selected ones.
  */
-export const excerptOf = (lesson: Lesson, parts: readonly ExcerptPage[]): Lesson => {
-  const partOf = ({ id }: Page): ExcerptPage | undefined => parts.find(({ page }) => page === id)
-  const promoted = promoteToMainPath(lesson, lesson.pages.filter(partOf))
-  const chosen = promoted.pages.flatMap((page, at) => (partOf(page) ? at : []))
+export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Lesson => {
+  const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ page }) => page === id)
+  const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
+  const chosen = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(
     (page, at): Page => ({
       ...page,
       skipped: !isPageChosen(page, at, chosen),
-      blocks: [...paragraph(partOf(page)?.scene), ...page.blocks, ...paragraph(partOf(page)?.closing)],
+      blocks: [...paragraph(entryFor(page)?.scene), ...page.blocks, ...paragraph(entryFor(page)?.closing)],
     }),
   )
   const isShortened = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { readYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { parseYamlFile, type YamlFile } from '../loading/yaml-file.ts'
 
 const source = z.strictObject({
   cite: z.string().min(1).describe('Authors, title, venue, year.'),
@@ -64,7 +64,7 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
   return {
-    head: readYaml(file, lines.with(start, '').slice(1, end).join('\n'), 2),
+    head: parseYamlFile(file, lines.with(start, '').slice(1, end).join('\n'), 2),
     body: lines.slice(end + 1).join('\n'),
     bodyLine: end + 2,
   }

@@ -1,13 +1,10 @@
 import { ContentError } from '../loading/content-error.ts'
 import { CLAIM_REFERENCE } from './claim-reference.ts'
 
-/**
- * Calls `measure`, which simulates a claim and returns one of its numbers, and rethrows any failure as a ContentError
- * at `location`.
- */
-export const measureClaimAt = <T>(location: ConstructorParameters<typeof ContentError>[0], measure: () => T): T => {
+/** Returns the result of `action`, and rethrows any failure as a ContentError at `location`. */
+export const withErrorLocation = <T>(location: ConstructorParameters<typeof ContentError>[0], action: () => T): T => {
   try {
-    return measure()
+    return action()
   } catch (error) {
     throw new ContentError(location, error instanceof Error ? error.message : String(error))
   }
@@ -25,21 +22,21 @@ const formatNumber = (value: number | string): string => {
 }
 
 /**
- * Replaces each `{{CLAIM.FIGURE}}` in the text, such as `{{lost.percent}}`, with the number that this claim of the lab
- * measures. `measureClaim` simulates the claim and returns the figure, or a placeholder text, which is inserted
- * unchanged. `firstLine` is the line of `file` on which `text` starts.
+ * Replaces each reference such as `{{lost.percent}}` in a lesson's text with a number measured by simulation: here, the
+ * statistic `percent` of the lab's claim `lost`. If `measureClaim` returns text instead, such as "(not measured)" for a
+ * legacy lesson, that is inserted unchanged. `firstLine` is the line of `file` on which `text` starts.
  */
 export const interpolateClaims = (
   text: string,
   file: string,
   firstLine: number,
-  measureClaim: (claim: string, figure: string) => number | string,
+  measureClaim: (claim: string, statistic: string) => number | string,
 ): string =>
   text
     .split('\n')
     .map((line, index) =>
-      line.replace(CLAIM_REFERENCE, (_, claim: string, figure: string) =>
-        formatNumber(measureClaimAt({ file, line: firstLine + index }, () => measureClaim(claim, figure))),
+      line.replace(CLAIM_REFERENCE, (_, claim: string, statistic: string) =>
+        formatNumber(withErrorLocation({ file, line: firstLine + index }, () => measureClaim(claim, statistic))),
       ),
     )
     .join('\n')

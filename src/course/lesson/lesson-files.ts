@@ -1,6 +1,5 @@
 import type { TextFile } from '../loading/read-content-file.ts'
 
-/** The files of a lesson's folder. */
 export interface LessonFiles {
   /** `track/lesson`, taken from the folder's path. */
   readonly id: string

@@ -6,15 +6,15 @@ import type { Page } from './page.ts'
 /** A lesson, parsed and checked; plain JSON, as the build compiles it. */
 export interface Lesson extends FrontMatter {
   readonly track: string
-  /** In reading order: the main path, then the optional pages. */
+  /** In reading order: the pages that everybody reads, then the optional pages. */
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
   /** The lab of the lesson's puzzle, from `puzzle.yaml`. */
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether this is an excerpt that omits part of the main path. Reading it never finishes the lesson, and the
-   * learner's place in it is saved separately.
+   * Whether this is a copy of the lesson that skips some non-optional pages. Reading it never finishes the lesson, and
+   * the learner's place in it is saved separately.
    */
   readonly isShortened?: boolean
   /**
@@ -22,14 +22,16 @@ export interface Lesson extends FrontMatter {
    * `Page.number` does not change.
    */
   readonly isRenumbered?: boolean
-  /** The id of the route on which this excerpt is read. */
+  /** Set if this is a copy of the lesson made for a route: that route's id. */
   readonly route?: string
 }
 
 /** The name of the lab of a lesson's puzzle, on the command line and in run codes. `lesson` is the lesson's id. */
 export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
-/** The page that a workshop file or `--page` names, by its permanent number or by its id. */
+/**
+ * The page that a workshop file or `--page` names, by its `Page.number` (which need not be its position) or by its id.
+ */
 export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
   pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
 

@@ -17,8 +17,8 @@ export const inReadingOrder = (pages: readonly Page[]): readonly Page[] => {
 const OPTIONAL_QUESTIONS_NUMBER = 100
 
 /**
- * Appends an optional page, "More questions", that asks the questions marked `optional`. It does nothing if there are
- * none, or if no page has `questions:`.
+ * Appends an optional page, "More questions", that asks the quiz's optional questions. It is a copy of the lesson's
+ * regular quiz page, so nothing is added if that page is missing or no question is optional.
  */
 export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizItem[]): readonly Page[] => {
   const questions = pages.find(({ task }) => task.kind === 'questions')
@@ -47,8 +47,8 @@ const problemOf = (page: Page, previous: Page | undefined): string | null => {
 }
 
 /**
- * Throws ContentError if the main path is empty, or if it and the optional pages cannot be read independently, for
- * example because one continues the run of the other. `pages` must be in file order.
+ * Checks that a learner can skip the optional pages, or read them later. For example, an optional page and a regular
+ * one must not share a run. Throws ContentError if not, or if every page is optional. `pages` must be in file order.
  */
 export const checkOptionalPages = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {

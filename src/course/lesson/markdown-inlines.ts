@@ -8,8 +8,8 @@ export interface MarkdownLocation {
   readonly file: string
   readonly line: number
   /**
-   * Whether this is inside a quote or a list. Released lessons may have any Markdown there, as they may inside
-   * emphasis, so unsupported syntax is rendered as well as possible instead of being rejected.
+   * Whether this is inside a quote or a list. For backward compatibility, unsupported Markdown is not rejected there,
+   * but rendered as well as possible.
    */
   readonly isNested?: boolean
 }
@@ -28,9 +28,12 @@ export const locateTokens = (
 }
 
 /**
- * Converts marked's inline tokens to styled text: plain text, `**strong**`, `*emphasis*`, `` `code` ``,
+ * Converts inline tokens from the `marked` parser to styled text. It supports `**strong**`, `*emphasis*`, `` `code` ``,
  * `[words](glossary:entry)` and `[words](stage:name)`. `style` is that of the enclosing token, and the innermost style
- * wins. Other syntax throws ContentError, unless it is nested (see `MarkdownLocation.isNested`).
+ * wins.
+ *
+ * Other syntax throws ContentError. Inside emphasis, a quote or a list it becomes plain text instead, for backward
+ * compatibility.
  */
 export const parseInlines = (tokens: readonly Token[], start: MarkdownLocation, style?: Inline['style']): Inline[] =>
   locateTokens(tokens, start).flatMap(([token, where]): Inline[] => {
@@ -129,9 +132,11 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): Inline =
 
 const STAGE_LINK = 'stage:'
 
-/** Parses `[the leader](stage:n1)`, or `[n1](stage:)` if the link text is the name itself. */
+/**
+ * Parses a link that highlights something on the stage. Both `[the leader](stage:n1)` and `[n1](stage:)` highlight n1.
+ */
 const parseStageLink = (link: Tokens.Link, where: MarkdownLocation): Inline => {
-  const words = parseInlines(link.tokens, where, 'lit').map(({ text }) => text)
+  const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
   const text = words.join('')
-  return { text, style: 'lit', lit: link.href.slice(STAGE_LINK.length) || text }
+  return { text, style: 'highlight', highlight: link.href.slice(STAGE_LINK.length) || text }
 }

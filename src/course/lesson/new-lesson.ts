@@ -2,9 +2,8 @@ import { isSeq, type Node, parseDocument, stringify, type YAMLSeq } from 'yaml'
 import { ContentError } from '../loading/content-error.ts'
 import { courseSchema } from '../loading/course-file.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 
-/** The track for the first lesson of a new course. */
 const DEFAULT_TRACK = 'my-lessons'
 
 const COURSE_FILE_HEADER =
@@ -54,7 +53,7 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * the lesson.
  */
 export const addLessonToCourse = (course: TextFile | null, name: string): AddedLesson => {
-  const tracks = course === null ? [] : validateYaml(readYaml(course.file, course.text), courseSchema).tracks
+  const tracks = course === null ? [] : validateYaml(parseYamlFile(course.file, course.text), courseSchema).tracks
   const id = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = id.split('/')
   if (course === null || tracks.length === 0) {

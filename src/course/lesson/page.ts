@@ -1,9 +1,9 @@
-import { idFromWording, STABLE_ID } from '../../kernel/stable-ids.ts'
+import { idFromText, STABLE_ID } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
+import { DEFAULT_VIEWS, isLabViewReference, type LabViewReference, labViewNames } from './lab-view.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { Block } from './prose.ts'
-import { chosenViewNames, DEFAULT_VIEWS, isViewChoice, type ViewChoice } from './view-choice.ts'
 
 /** What a page asks of the learner. */
 export type PageTask =
@@ -12,53 +12,63 @@ export type PageTask =
   | { readonly kind: 'goal'; readonly goals: readonly string[] }
   /** Predict what will happen. The run follows, and then the answer page. */
   | { readonly kind: 'predict'; readonly prediction: string }
-  /** See what did happen in the run of the previous page's prediction, and why. */
+  /** Read the answer to the previous page's prediction: what happened in the run, and why. */
   | { readonly kind: 'answer'; readonly prediction: string }
   /** Solve these incidents of the simulated shop, named by their numbers, each on a screen of its own. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[] }
   /**
-   * Answer the lesson's questions one after the other: those marked `optional` if `optional` is set, otherwise the
-   * rest.
+   * Answer the lesson's quiz questions one by one. A page with `optional` asks the optional questions, and any other
+   * asks the rest.
    */
   | { readonly kind: 'questions'; readonly optional?: boolean }
   /** Solve the puzzle, which has a lab of its own. */
   | { readonly kind: 'puzzle' }
 
-/** The built-in views that a page can show on the stage. */
+/**
+ * The built-in views that a page can show on the stage, besides the `map` and the `story`:
+ * - `lanes`: a space-time diagram.
+ * - `bars`: the lab's charts.
+ * - `tradeoff`: latency plotted against stale reads.
+ * - `logs`: the story, sorted by each machine's own clock.
+ * - `ids`: the story, grouped by request.
+ * - `causes`: the story, marking what may have led to the current sentence.
+ */
 export const STAGE_VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
-/** An entry of a page's `show:`: a built-in view, or a choice such as `panel=NAME`. */
-export type ViewName = (typeof STAGE_VIEWS)[number] | ViewChoice
+/**
+ * An entry of a page's `show:`: a built-in view such as `map`, or something that the lab defines, such as
+ * `panel=queue`.
+ */
+export type ViewName = (typeof STAGE_VIEWS)[number] | LabViewReference
 
 /** One page of a lesson: its title, task, stage setup and prose. */
 export interface Page {
   /** Names the page in saved progress. */
   readonly id: string
   /**
-   * Identifies the page in workshop files and for `--page`. Unlike its position, it does not change when pages are
-   * inserted.
+   * The number by which workshop files and `--page` refer to the page. By default it is the page's position in the
+   * file. An author can set it with `number:`, so that inserting a page does not renumber the others.
    */
   readonly number: number
   readonly title: string
   readonly task: PageTask
   readonly views: readonly ViewName[]
-  /** Letters of the lab's keys and knobs that this page offers. */
+  /** The keyboard keys that this page offers. Each triggers one of the lab's actions or turns one of its knobs. */
   readonly keys: readonly string[]
   /** Knobs and commands that start a new run, as in `policy=AP p@500`; null to continue the previous page's run. */
   readonly start: string | null
   /** A condition: the stage jumps to the moment when it first holds. Null leaves the run at its current time. */
   readonly at: string | null
-  /** Whether the page has `chatter` in its `show:`, so that heartbeats and other background messages are shown too. */
-  readonly chatter: boolean
-  /** The page's prose. */
+  /** Whether heartbeats and the like are shown too (`chatter` in the page's `show:`). */
+  readonly showsBackgroundTraffic: boolean
   readonly blocks: readonly Block[]
-  /** The page's "More" section: optional detail, shown as the first entry under `?`. */
+  /** The page's "More" section: extra detail, which the learner opens from the `?` menu. */
   readonly more: readonly Block[]
-  /** The line of the file on which the page begins. */
+  /** The line number of the page's title in `lesson.md`. */
   readonly line: number
   /** Whether the page is off the main path, and offered as "going deeper" at the end of the lesson. */
   readonly optional?: boolean
-  /** The line of its `show:`, if it has one. */
-  readonly showLine?: number | undefined
+  /** The line number of the page's `show:` setting in `lesson.md`, if it has one. */
+  readonly showSettingLine?: number | undefined
   /** The settings that have no effect, because a later line of the page sets them again. */
   readonly overriddenSettings?: readonly SettingLine[]
   /** Whether a workshop or an excerpt leaves the page out. */
@@ -79,7 +89,10 @@ interface SettingLine {
 
 type PageSettings = ReadonlyMap<string, SettingLine>
 
-/** The settings that can follow a page's title, one per line. docs/labs.md lists them. */
+/**
+ * The settings that can follow a page's title, one per line. docs/labs.md lists them. In these texts, the "main path"
+ * means the pages that are not optional.
+ */
 export const PAGE_SETTINGS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
@@ -154,7 +167,7 @@ const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[]
   const free = drafts.map((_, at) => at + 1).filter(number => drafts.every(draft => draft.number !== number))
   const pages = drafts.map(draft => ({
     ...draft,
-    id: draft.id ?? idFromWording(draft.title, titles),
+    id: draft.id ?? idFromText(draft.title, titles),
     number: draft.number ?? free.shift()!,
   }))
   for (const name of ['id', 'number'] as const) {
@@ -218,8 +231,8 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 }
 
 /**
- * The views that a page's `show:` names. If it names none, a page with only prose or questions keeps those of
- * `previous`, and any other page gets `DEFAULT_VIEWS`.
+ * What a page shows on the stage, according to its `show:` setting. Without one, a page with only prose or questions
+ * leaves the stage as it was on `previous`, and any other page gets `DEFAULT_VIEWS`.
  */
 const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ViewName[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
@@ -230,7 +243,7 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
   const explicitViews = splitWords(value)
-    .filter(word => word !== 'chatter' && !isViewChoice(word))
+    .filter(word => word !== 'chatter' && !isLabViewReference(word))
     .map(word => {
       const view = STAGE_VIEWS.find(name => name === word)
       if (view === undefined)
@@ -240,17 +253,17 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
         )
       return view
     })
-  const hasPanel = chosenViewNames(splitWords(value), 'panel').length > 0
+  const hasPanel = labViewNames(splitWords(value), 'panel').length > 0
   const views: readonly ViewName[] =
     explicitViews.length > 0 || hasPanel
       ? explicitViews
       : isProseOnly && previous !== undefined
         ? previous.views
         : DEFAULT_VIEWS
-  const choices = splitWords(value).filter(isViewChoice)
-  return choices.length === 0
+  const labViews = splitWords(value).filter(isLabViewReference)
+  return labViews.length === 0
     ? views
-    : [...views.filter(view => !isViewChoice(view) || view.startsWith('panel=')), ...choices]
+    : [...views.filter(view => !isLabViewReference(view) || view.startsWith('panel=')), ...labViews]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {
@@ -276,11 +289,11 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     keys: splitWords(settings.get('keys')?.value ?? ''),
     start: settings.get('start')?.value ?? null,
     at: settings.get('at')?.value ?? null,
-    chatter: splitWords(settings.get('show')?.value ?? '').includes('chatter'),
+    showsBackgroundTraffic: splitWords(settings.get('show')?.value ?? '').includes('chatter'),
     blocks,
     more,
     line,
-    ...(settings.has('show') && { showLine: settings.get('show')?.line }),
+    ...(settings.has('show') && { showSettingLine: settings.get('show')?.line }),
     ...(overriddenSettings.length > 0 && { overriddenSettings }),
   }
 }

@@ -4,14 +4,14 @@ import type { ChartDefinition } from '../../lab/definition/numbers-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { LabRunner } from '../loading/lab-runner.ts'
 import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { measureClaimAt } from './interpolate-claims.ts'
+import { withErrorLocation } from './interpolate-claims.ts'
 
 /** A lab's id and default title, taken from the lesson or file that it belongs to. */
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
 /**
- * Validates a lab and checks that it can be run. It also simulates the claims that chart bars refer to, and fills in
- * their values. Throws ContentError.
+ * Validates a lab and checks that it can be run. A bar in a chart may name one of the lab's claims instead of a value.
+ * The claim's runs are then simulated, and the bar gets the measured value. Throws ContentError.
  */
 export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: LabRunner): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
@@ -32,7 +32,7 @@ const resolveClaimBars = (
     const bars = chart.bars.map(({ claim, ...bar }, index) => {
       if (claim === undefined) return bar
       const location = yaml.locate(['charts', at, 'bars', index, 'claim'])
-      return { ...bar, value: measureClaimAt(location, () => labRunner.measure(lab, claim, 'value')) }
+      return { ...bar, value: withErrorLocation(location, () => labRunner.measure(lab, claim, 'value')) }
     })
     return { ...chart, bars }
   })

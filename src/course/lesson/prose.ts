@@ -1,17 +1,17 @@
-import type { Hue } from '../../lab/panels/label.ts'
+import type { NeutralColour } from '../../lab/panels/label.ts'
 
 /**
- * A stretch of a lesson's prose in one style. The styles `term` and `lit` are links: `term` to a glossary entry or an
- * atlas system that the reader can open, and `lit` to something on the stage, which is lit up.
+ * A stretch of a lesson's prose in one style. Two of the styles are links: `term` opens a glossary entry or a system in
+ * the atlas, and `highlight` highlights something on the stage.
  */
 export interface Inline {
   readonly text: string
-  readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'lit'
-  /** With the style `lit` (a `stage:` link): the name of the thing on the stage that the text highlights. */
-  readonly lit?: string
-  /** With the style `lit`: the colour that the lab gives to that name. */
-  readonly hue?: Hue
-  /** The glossary entry's id, for `term`. */
+  readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
+  /** The name of the thing to highlight on the stage: `n1` for the Markdown `[the leader](stage:n1)`. */
+  readonly highlight?: string
+  /** The colour that the lab assigns to the highlighted thing, if any. */
+  readonly hue?: NeutralColour
+  /** For a link to the glossary: the entry's id. */
   readonly term?: string
   /** Set instead of `term` for a link to a real system: its id in the atlas. */
   readonly system?: string
@@ -25,10 +25,13 @@ export const blockTexts = (block: Block): readonly (readonly Inline[])[] => {
 }
 
 /**
- * The distinct glossary entries (`term`), atlas systems (`system`) or things on the stage (`lit`) that the blocks link
- * to, in order of appearance.
+ * The distinct targets of one kind of link in these blocks, in order of appearance: glossary entries (`term`), systems
+ * in the atlas (`system`) or things on the stage (`highlight`).
  */
-export const linkTargetsOf = (blocks: readonly Block[], to: 'term' | 'system' | 'lit' = 'term'): readonly string[] => {
+export const linkTargetsOf = (
+  blocks: readonly Block[],
+  to: 'term' | 'system' | 'highlight' = 'term',
+): readonly string[] => {
   const texts = blocks.flatMap(blockTexts).flat()
   return [...new Set(texts.flatMap(inline => inline[to] ?? []))]
 }

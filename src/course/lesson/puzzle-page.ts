@@ -5,9 +5,11 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
 /**
- * Returns the pages, after giving a puzzle page without `keys:` all the keys that the puzzle allows. Throws
- * ContentError if only one of `puzzle.yaml` and the puzzle page exists, or if the page is misplaced or has a setting
- * that the puzzle does not allow.
+ * Checks the lesson's puzzle page, and returns the pages with its keyboard keys filled in. Unless the page lists its
+ * own, it offers every key that the puzzle allows.
+ *
+ * Throws ContentError if only one of `puzzle.yaml` and the puzzle page exists, or if the page is misplaced or has a
+ * setting that the puzzle does not allow.
  */
 export const withPuzzleKeys = (
   pages: readonly Page[],
@@ -30,8 +32,8 @@ export const withPuzzleKeys = (
   if (page.start || page.at !== null)
     throw errorHere('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
   const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
-  // A puzzle with `days` is solved by choosing knob settings, which are then tried on a few fixed runs (its "days"). So
-  // it offers only the knobs.
+  // A puzzle with fixed scenarios (`days` in its file) is solved by choosing knob settings that survive them all. So it
+  // offers only the knobs.
   const letters = puzzleLab.puzzle.days === undefined ? [...Object.keys(puzzleLab.keys ?? {}), ...knobKeys] : knobKeys
   const unknownKey = page.keys.find(key => !letters.includes(key))
   if (unknownKey !== undefined)

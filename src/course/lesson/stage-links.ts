@@ -2,22 +2,23 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { panelDefinitionsOf } from '../../lab/panels/resolve-panels.ts'
 import { ContentError } from '../loading/content-error.ts'
+import { labViewNames } from './lab-view.ts'
 import type { Page } from './page.ts'
 import { blockTexts, type Inline, mapInlines } from './prose.ts'
-import { chosenViewNames } from './view-choice.ts'
 
 /**
- * Gives each `stage:` link in the page's prose the colour that the lab's `colours` has for its target, if any. Throws
- * ContentError if a link is malformed, or if the page's `show:` names a panel that the lab does not have.
+ * Resolves what a page says about the stage against the lab. Each link such as `[the leader](stage:n1)` gets the colour
+ * that the lab assigns to its target. Throws ContentError if such a link is malformed, or if the page shows a panel
+ * that the lab does not have.
  */
-export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
+export const resolveStageReferences = (page: Page, lab: LabDefinition, file: string): Page => {
   const panels = Object.keys(panelDefinitionsOf(lab))
-  const unknown = chosenViewNames(page.views, 'panel').find(name => !panels.includes(name))
+  const unknown = labViewNames(page.views, 'panel').find(name => !panels.includes(name))
   if (unknown !== undefined) {
     const owner = page.task.kind === 'puzzle' ? 'puzzle' : 'lab'
     const remedy = panels.length === 0 ? `declare it under "panels:" in ${owner}.yaml` : `it has ${panels.join(', ')}`
     throw new ContentError(
-      { file, line: page.showLine ?? page.line },
+      { file, line: page.showSettingLine ?? page.line },
       `the ${owner} has no panel "${unknown}"; ${remedy}`,
     )
   }
@@ -32,7 +33,7 @@ export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string):
       `a name with a space needs brackets; write (<stage:${malformedLink}>)`,
     )
   const colour = (inline: Inline): Inline => {
-    const hue = inline.lit === undefined ? undefined : lookup(lab.colours ?? {}, inline.lit)
+    const hue = inline.highlight === undefined ? undefined : lookup(lab.colours ?? {}, inline.highlight)
     return hue === undefined ? inline : { ...inline, hue }
   }
   return {

@@ -7,11 +7,12 @@ import type { Page } from './page.ts'
 export const isTakeaway = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
-const showsNothing = ({ views, showLine }: Page): boolean => views.length === 0 && showLine !== undefined
+const showsNothing = ({ views, showSettingLine }: Page): boolean => views.length === 0 && showSettingLine !== undefined
 
 /**
- * Whether the prose also takes up the stage's space. It does on a page with `show: nothing`, and on the summary page if
- * that has code or a table, but only if the page has no task and no `keys:`, `start:` or `at:`.
+ * Whether the page's prose also takes up the stage's space. The page must not use the run: it has no task, offers no
+ * keys, and neither starts a run nor jumps in one. In addition, it must either ask for an empty stage, or be the
+ * summary page and contain code or a table.
  */
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&

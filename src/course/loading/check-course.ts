@@ -9,7 +9,7 @@ import { checkTrackQuizLinks } from '../quiz/track-quiz.ts'
 import { checkRoute } from '../route/check-route.ts'
 import { type RouteContext, routeFiles, routeId } from '../route/read-route.ts'
 import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
-import { checkLesson, type LessonCheckResult, type ScreenRules } from './check-lesson.ts'
+import { type CoursePartResult, checkLesson, type UiConstraints } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
 import { createLabRunner } from './lab-runner.ts'
@@ -26,31 +26,28 @@ import {
 } from './parse-course.ts'
 import { readContentFile } from './read-content-file.ts'
 
-/**
- * A part of a course that is checked separately: a lesson, a route, or the standalone labs. For the last two, `check()`
- * always returns `lesson: null`.
- */
+/** A part of a course that is checked separately: a lesson, a route, or the folder of sandbox labs. */
 export interface CoursePart {
   readonly name: string
   check(): PartCheckResult
 }
 
-interface PartCheckResult extends LessonCheckResult {
+interface PartCheckResult extends CoursePartResult {
   /** Likely mistakes that do not make the check fail. */
   readonly warnings: readonly ContentError[]
 }
 
 /** What the checks need to know about netsplit itself: its screen and its bundled course. */
-export interface CourseCheckRules extends ScreenRules {
+export interface CourseCheckContext extends UiConstraints {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course
 }
 
 /**
- * The parts to check in a course folder, or in a single lesson's folder. Throws ContentError if a file that all lessons
- * share is invalid.
+ * The lessons, routes and sandbox labs to check in a course folder, or just the lesson if `folder` is a lesson's.
+ * Throws ContentError if a file that all lessons share is invalid.
  */
-export const partsToCheck = (folder: string, rules: CourseCheckRules): readonly CoursePart[] => {
+export const partsToCheck = (folder: string, rules: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
     const lessonFolder = resolve(folder)
     const track = dirname(lessonFolder)
@@ -76,8 +73,8 @@ export const partsToCheck = (folder: string, rules: CourseCheckRules): readonly 
 }
 
 /**
- * Returns an error unless the exercise's `after` (the lesson that it follows) is absent, or names a lesson of the
- * course that contains the exercise or of the bundled one.
+ * Checks the lesson that an exercise follows (its `after`), if it names one. That lesson must exist in the exercise's
+ * own course or in the bundled course.
  */
 export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
@@ -97,7 +94,7 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
   }
 }
 
-const routePart = (name: string, context: RouteContext, rules: ScreenRules): CoursePart => ({
+const routePart = (name: string, context: RouteContext, rules: UiConstraints): CoursePart => ({
   name: `routes/${routeId(name)}`,
   check: () => ({ lesson: null, errors: checkRoute(name, context, rules), warnings: [] }),
 })
@@ -117,7 +114,7 @@ const labsPart = (folder: string): CoursePart => ({
   },
 })
 
-const lessonPart = (id: string, folder: string, shared: SharedContent, rules: ScreenRules): CoursePart => ({
+const lessonPart = (id: string, folder: string, shared: SharedContent, rules: UiConstraints): CoursePart => ({
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))

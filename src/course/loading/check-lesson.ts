@@ -3,11 +3,11 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import { puzzleErrors } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalErrors } from '../../lab/tasks/goal.ts'
-import { predictionErrors } from '../../lab/tasks/prediction.ts'
+import { predictionDefinitionErrors } from '../../lab/tasks/prediction.ts'
 import { CLAIM_COUNT_REFERENCE, LOOSE_CLAIM_REFERENCE } from '../lesson/claim-reference.ts'
-import { coreOf } from '../lesson/core.ts'
+import { corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { goalShortcutErrors } from '../lesson/goal-shortcuts.ts'
+import { goalBypassErrors } from '../lesson/goal-bypasses.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
@@ -20,8 +20,8 @@ import { type CachingLabRunner, labOf } from './lab-runner.ts'
 import { readLab } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
-/** The outcome of checking a lesson, or another `CoursePart`. It passed if `errors` is empty. */
-export interface LessonCheckResult {
+/** The outcome of checking a lesson, a route or the sandbox labs. The check passed if `errors` is empty. */
+export interface CoursePartResult {
   /**
    * Null if the lesson cannot be loaded, in which case the load error is the only entry in `errors`, or if what was
    * checked is not a lesson.
@@ -30,45 +30,51 @@ export interface LessonCheckResult {
   readonly errors: readonly ContentError[]
 }
 
-/** The constraints that the user interface puts on a lesson. */
-export interface ScreenRules {
-  /** Keys with a fixed meaning in every lab, which no lab may bind. */
-  readonly reserved: readonly string[]
+/** What the user interface demands of a lesson. */
+export interface UiConstraints {
+  /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
+  readonly reservedKeys: readonly string[]
   /** Finds the pages on which something does not fit the screen. */
-  readonly crowded: (
+  readonly findOverflowingPages: (
     lesson: Lesson,
     lab: Lab,
   ) => readonly { readonly page: Page; readonly problem: string; readonly line?: number | undefined }[]
 }
 
 /**
- * Loads a lesson and returns the errors in it. It simulates all goals, predictions and claims and the puzzle, which can
- * be slow, and checks that the pages fit the screen.
+ * Loads a lesson and returns the errors in it. This can be slow, because it simulates runs to verify each goal's
+ * solution, each prediction, the puzzle, and the statements that the lab file lists as `claims`. It also checks that
+ * the pages fit the screen.
  */
-export const checkLesson = (files: LessonFiles, labRunner: CachingLabRunner, rules: ScreenRules): LessonCheckResult => {
-  const { reserved, crowded } = rules
+export const checkLesson = (
+  files: LessonFiles,
+  labRunner: CachingLabRunner,
+  rules: UiConstraints,
+): CoursePartResult => {
+  const { reservedKeys, findOverflowingPages } = rules
   const lesson = catchContentError(() => loadLesson(files, labRunner))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = labOf(lesson.lab)
   const { yaml } = readLab(files.lab)
   const labErrors = [
-    ...reservedKeyErrors(lab, reserved),
+    ...reservedKeyErrors(lab, reservedKeys),
     ...duplicateOptionErrors(lab),
     ...unusedTaskErrors(lesson, lab),
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
-    ...goalShortcutErrors(lesson.pages, lab),
-    ...lab.predictions.flatMap(prediction => predictionErrors(lab, prediction)),
-    ...lab.claims.flatMap((claim, index) => claimErrors(labRunner.prove(lab, claim), claim, index)),
+    ...goalBypassErrors(lesson.pages, lab),
+    ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(labRunner.verifyClaim(lab, claim), claim, index)),
   ]
   return {
     lesson,
     errors: [
       ...removedFeatureErrors(files.lab.file, lesson.lab),
       ...pageErrors(lesson, files),
-      ...mistypedClaimErrors(lesson, lab, files.lesson.file),
-      ...uncountedClaimErrors(files.lesson, lab),
-      // A migrated lesson was written for another layout, and its format has no way to adapt to this one.
-      ...(isMigratedLesson(lesson) ? [] : crowded(withScenes(lesson), lab)).map(
+      ...mistypedClaimReferenceErrors(lesson, lab, files.lesson.file),
+      ...missingExpectErrors(files.lesson, lab),
+      // Legacy lessons are not required to fit the screen. They were written for an older layout, and their format
+      // cannot adapt to the current one.
+      ...(isMigratedLesson(lesson) ? [] : findOverflowingPages(withWorkshopIntroductions(lesson), lab)).map(
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
@@ -78,11 +84,11 @@ export const checkLesson = (files: LessonFiles, labRunner: CachingLabRunner, rul
 }
 
 /**
- * Adds to each page the `scene` sentence that it gets in a short workshop. Checking only this longer version is enough,
- * because a page that fits with the sentence also fits without it.
+ * The lesson with its pages at their longest. A short workshop skips pages, and makes up for them with an introductory
+ * sentence on the pages that it shows. A page that fits the screen with that sentence also fits without it.
  */
-const withScenes = (lesson: Lesson): Lesson => {
-  const { pages } = excerptOf(lesson, coreOf(lesson))
+const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
+  const { pages } = excerptOf(lesson, corePagesOf(lesson))
   return {
     ...lesson,
     pages: lesson.pages.map(page => ({ ...page, blocks: (pages.find(({ id }) => id === page.id) ?? page).blocks })),
@@ -92,16 +98,16 @@ const withScenes = (lesson: Lesson): Lesson => {
 const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
-  { prove }: CachingLabRunner,
-  { reserved }: ScreenRules,
+  { verifyClaim }: CachingLabRunner,
+  { reservedKeys }: UiConstraints,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []
   const lab = labOf(puzzle)
   const { yaml } = readLab(files.puzzle)
   return [
-    ...reservedKeyErrors(lab, reserved),
+    ...reservedKeyErrors(lab, reservedKeys),
     ...puzzleErrors(lab, mainPath(pages).at(-1)?.keys ?? []),
-    ...lab.claims.flatMap((claim, index) => claimErrors(prove(lab, claim), claim, index)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(verifyClaim(lab, claim), claim, index)),
   ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }
 
@@ -163,9 +169,10 @@ const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
 }
 
 /**
- * Reports double braces that name a claim but were not replaced by its number, which the learner would see as typed.
+ * Reports mistyped references to a measured value, such as `{{ Lost.percent }}` for `{{lost.percent}}`. The learner
+ * would see the braces instead of the value.
  */
-const mistypedClaimErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
+const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
   pages.flatMap(({ blocks, more, line }) => {
     const inlines = [...blocks, ...more].flatMap(blockTexts).flat()
     const prose = inlines.map(({ text, style }) => (style === 'code' ? ' ' : text)).join('')
@@ -177,18 +184,20 @@ const mistypedClaimErrors = ({ pages }: Lesson, { claims }: Lab, file: string): 
   })
 
 /**
- * Reports a reference such as `{{CLAIM.percent}}` to the number or share of runs that met a claim's `expect`, if the
- * claim has no `expect`. The lesson would show a meaningless 0.
+ * A reference such as `{{lost.percent}}` counts the runs that met the `expect` condition of the claim `lost`. This
+ * reports such references if the claim has no `expect`, because the lesson would show a meaningless 0.
  */
-const uncountedClaimErrors = ({ file, text }: LessonFiles['lesson'], { claims }: Lab): readonly ContentError[] =>
+const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: Lab): readonly ContentError[] =>
   text
     .split('\n')
     .flatMap((line, index) =>
       [...line.matchAll(CLAIM_COUNT_REFERENCE)]
-        .filter(([, id]) => claims.some(claim => claim.id === id && claim.expect === null && claim.orders === null))
+        .filter(([, id]) =>
+          claims.some(claim => claim.id === id && claim.expect === null && claim.findingToCount === null),
+        )
         .map(
-          ([, id, figure]) =>
-            new ContentError({ file, line: index + 1 }, `the claim ${id} has no ${figure}; give it an "expect"`),
+          ([, id, statistic]) =>
+            new ContentError({ file, line: index + 1 }, `the claim ${id} has no ${statistic}; give it an "expect"`),
         ),
     )
 

@@ -41,7 +41,7 @@ export const compileCourse = (from: string, to: string): void => {
   write(contentFiles.atlas, course.atlas())
   write(contentFiles.trackQuizzes, course.trackQuizzes())
   write(contentFiles.labs, course.labs)
-  write(contentFiles.firstReleaseLabs, course.firstReleaseLabs())
+  write(contentFiles.legacyLabs, course.legacyLabs())
   for (const { id } of allLessons(course.index)) write(contentFiles.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))
     write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))

@@ -22,7 +22,6 @@ export const courseSchema = z.strictObject({
     .default([]),
 })
 
-/** The validated contents of `course.yaml`. */
 export type CourseFile = z.infer<typeof courseSchema>
 
 export const listedLessonIds = ({ tracks }: Pick<CourseFile, 'tracks'>): readonly string[] =>

@@ -2,64 +2,72 @@ import type { Claim, Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
-import { type ClaimFigure, type ClaimResult, checkClaim, claimFigure } from '../../lab/tasks/claim.ts'
+import { type ClaimResult, type ClaimStatistic, checkClaim, claimStatistic } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { memoizeInMemory } from './memoize.ts'
 
 /** Resolves a definition into a runnable lab, using the built-in protocols. Throws LabError. */
 export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
-const CLAIM_FIGURES: readonly ClaimFigure[] = ['value', 'hits', 'seeds', 'percent', 'low', 'high']
+const CLAIM_STATISTICS: readonly ClaimStatistic[] = ['value', 'hits', 'seeds', 'percent', 'low', 'high']
 
-/** Lets the content parsers validate labs, and simulate their claims to get the numbers that lessons show. */
+/**
+ * Runs labs on behalf of the content parsers, to validate them and to measure their claims. A claim is a statement in a
+ * lesson that is verified by simulation.
+ */
 export interface LabRunner {
   /**
-   * Throws LabError if the lab cannot be run. Otherwise calls `read` with the names that scripts and conditions may use
-   * in this lab.
+   * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames`, so that the caller can validate scripts
+   * and conditions of its own against the names in this lab.
    */
-  check(lab: LabDefinition, read?: (names: LabNames) => void): void
+  check(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
-   * Simulates the claim with this id and returns one of the numbers that it measures, for a lesson's prose or chart to
-   * quote. This can be slow. `figure` is a `ClaimFigure` such as `percent`, optionally followed by `:label` to pick a
-   * variant of the claim. Throws if the claim is unknown, does not hold or lacks that figure.
+   * Simulates the runs of the claim with this id, and returns one statistic of them for a lesson to quote. This can be
+   * slow.
+   *
+   * `statistic` is a name such as `percent`. If the claim compares several runs, `percent:label` picks the one with
+   * that label. Throws if the claim is unknown, does not hold or lacks that statistic.
    */
-  measure(lab: LabDefinition, claim: string, figure: string): number
+  measure(lab: LabDefinition, claim: string, statistic: string): number
+}
+
+/** A lab runner that simulates each claim's runs only once, however often it is verified or measured. */
+export interface CachingLabRunner extends LabRunner {
+  /**
+   * Simulates a claim's runs, and reports whether the claim holds. A false claim is a result here, not an exception.
+   */
+  verifyClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
 /**
- * A lab runner that caches the results of claims, so that `measure` and `prove` together simulate each claim only once.
+ * Creates a lab runner for the built-in protocols. Verifying a lesson's claims by simulation is slow, so the results
+ * are cached with `memoize`, by default in memory.
  */
-export interface CachingLabRunner extends LabRunner {
-  /** Simulates a claim and reports whether it holds. Unlike `measure`, it does not throw if it does not. */
-  prove(lab: Lab, claim: Claim): ClaimResult
-}
-
-/** Creates a lab runner for the built-in protocols. `memoize` caches the results of claims, by default in memory. */
 export const createLabRunner = (memoize = memoizeInMemory()): CachingLabRunner => {
-  const prove = (lab: Lab, claim: Claim): ClaimResult => {
+  const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they only display what claims measure.
     const { charts: _, panels: __, ...definition } = lab.definition
     return memoize(`Simulating the claim ${claim.id}`, [JSON.stringify(definition)], () => checkClaim(lab, claim))
   }
   return {
-    prove,
-    check: (definition, read) => {
+    verifyClaim,
+    check: (definition, checkWithNames) => {
       const { names } = labOf(definition)
-      read?.(names)
+      checkWithNames?.(names)
     },
     measure: (definition, id, field) => {
-      const [figure = '', label] = field.split(':')
-      const known = CLAIM_FIGURES.find(candidate => candidate === figure)
-      if (!known) throw new Error(`a claim has no figure "${figure}"; it has ${CLAIM_FIGURES.join(', ')}`)
+      const [statistic = '', label] = field.split(':')
+      const known = CLAIM_STATISTICS.find(candidate => candidate === statistic)
+      if (!known) throw new Error(`a claim has no figure "${statistic}"; it has ${CLAIM_STATISTICS.join(', ')}`)
       const lab = labOf(definition)
       const claim = lab.claims.find(candidate => candidate.id === id)
       if (!claim)
         throw new Error(
           `the lab has no claim "${id}"; it has ${lab.claims.map(candidate => candidate.id).join(', ') || 'none'}`,
         )
-      const result = prove(lab, claim)
+      const result = verifyClaim(lab, claim)
       if (!result.holds) throw new Error(result.sentence)
-      const value = claimFigure(result, known, label)
+      const value = claimStatistic(result, known, label)
       const labels = result.variants.map(variant => variant.label)
       if (label !== undefined && !labels.includes(label))
         throw new Error(`the claim ${id} has no variant "${label}"; it has ${labels.join(', ') || 'none'}`)

@@ -4,26 +4,26 @@ import { interpolateClaims } from '../lesson/interpolate-claims.ts'
 import { type Lesson, puzzleLabId } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { parsePages } from '../lesson/page.ts'
-import { isFirstFormatLesson } from '../migrations/detect-format.ts'
+import { isLegacyLesson } from '../migrations/detect-format.ts'
 import { migrateLesson } from '../migrations/lesson/migrate-lesson.ts'
 import { parseQuiz } from '../quiz/parse-quiz.ts'
 import { ContentError } from './content-error.ts'
 import type { LabRunner } from './lab-runner.ts'
-import type { LessonFormat } from './lesson-format.ts'
+import type { LessonSource } from './lesson-source.ts'
 import { labFromSource, loadLab, readLab } from './load-lab.ts'
-import { readYaml, validateYaml, type YamlFile } from './yaml-file.ts'
+import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
-const formatOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labRunner: LabRunner): LessonFormat => {
-  if (isFirstFormatLesson(head, lesson.text))
-    return migrateLesson(head, readYaml(lab.file, lab.text), readYaml(quiz.file, quiz.text), labRunner)
+const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labRunner: LabRunner): LessonSource => {
+  if (isLegacyLesson(head, lesson.text))
+    return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labRunner)
   return {
-    front: validateYaml(head, frontMatterSchema),
+    frontMatter: validateYaml(head, frontMatterSchema),
     lab: readLab(lab),
-    quiz: readYaml(quiz.file, quiz.text),
-    measure: labRunner.measure,
-    pages: parsePages,
+    quiz: parseYamlFile(quiz.file, quiz.text),
+    measureClaim: labRunner.measure,
+    parsePages,
     settingPrefix: setting => `${setting}:`,
-    finish: unchanged => unchanged,
+    finishMigration: unchanged => unchanged,
   }
 }
 
@@ -31,16 +31,21 @@ const formatOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labRunner:
 export const loadLesson = (files: LessonFiles, labRunner: LabRunner): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
-  const format = formatOf(head, files, labRunner)
-  const { front, settingPrefix } = format
-  checkLessonId(front, files.id, head)
-  const lab = labFromSource(format.lab, front, labRunner)
-  const quiz = parseQuiz(format.quiz, lab)
-  const prose = interpolateClaims(body, file, bodyLine, (claim, figure) => format.measure(lab, claim, figure))
+  const source = lessonSourceOf(head, files, labRunner)
+  const { frontMatter, settingPrefix } = source
+  checkLessonId(frontMatter, files.id, head)
+  const lab = labFromSource(source.lab, frontMatter, labRunner)
+  const quiz = parseQuiz(source.quiz, lab)
+  const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
+    source.measureClaim(lab, claim, statistic),
+  )
   if (lab.puzzle !== undefined)
-    throw new ContentError(format.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
-  const puzzle = files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(front.id), title: front.title }, labRunner)
-  const pages = format.pages(prose, file, bodyLine)
-  const yaml = { front: head, quiz: format.quiz }
-  return format.finish(assembleLesson({ front, pages, lab, puzzle, quiz, yaml, settingPrefix }, files, labRunner))
+    throw new ContentError(source.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
+  const puzzleLab =
+    files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labRunner)
+  const pages = source.parsePages(prose, file, bodyLine)
+  const yaml = { frontMatter: head, quiz: source.quiz }
+  return source.finishMigration(
+    assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labRunner),
+  )
 }

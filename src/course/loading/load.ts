@@ -6,11 +6,11 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import type { Exercise } from '../exercises/exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import type { FirstReleaseLab } from '../migrations/shipped-labs.ts'
+import type { ShippedLegacyLab } from '../migrations/shipped-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
-/** A standalone lab, which belongs to no lesson: `lessons/labs/NAME.yaml`. */
+/** A lab for playing freely with one protocol. It belongs to no lesson, and is defined in `lessons/labs/NAME.yaml`. */
 export interface SandboxLab {
   readonly name: string
   readonly about: string
@@ -21,12 +21,15 @@ export interface SandboxLab {
 export const isLabFile = (name: string): boolean => /\.ya?ml$/i.test(name)
 
 /**
- * The content of a course. The bundled one reads its index at startup and each lesson when it is opened, whereas a
- * user's own is parsed all at once.
+ * The content of a course: either the one that ships with netsplit, or a user's own. The former reads its index at
+ * startup and each lesson when it is opened. A user's course is parsed all at once.
  */
 export interface Course {
   readonly index: CourseIndex
-  /** The course that ships with netsplit. Set only on a user's own course. */
+  /**
+   * For a user's own course: the course that ships with netsplit, from which it inherits the glossary and other shared
+   * content.
+   */
   readonly bundled?: Course | undefined
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
@@ -34,11 +37,12 @@ export interface Course {
   /** The questions in each track's own `quiz.yaml`, which belong to no lesson, by track id. */
   trackQuizzes(): TrackQuizzes
   glossary(): readonly GlossaryEntry[]
-  /** The real-world systems that the atlas describes. */
   atlas(): readonly AtlasSystem[]
-  /** The labs of netsplit's first release. They appear in no menu, and are kept so that its run codes still work. */
-  firstReleaseLabs(): readonly FirstReleaseLab[]
-  /** Standalone labs for the sandbox: one for each protocol worth playing with. */
+  /**
+   * The labs that shipped with an old netsplit. They appear in no menu, and are kept so that old run codes still work.
+   */
+  legacyLabs(): readonly ShippedLegacyLab[]
+  /** The sandbox labs: one for each protocol worth playing with. */
   readonly labs: readonly SandboxLab[]
 }
 
@@ -50,7 +54,8 @@ export const contentFiles = {
   labs: 'labs.json',
   trackQuizzes: 'track-quizzes.json',
   atlas: 'atlas.json',
-  firstReleaseLabs: 'first-labs.json',
+  // Old labs that are kept so that old run codes still work.
+  legacyLabs: 'first-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
@@ -77,7 +82,7 @@ export const openCompiledCourse = (folder: string): Course => {
     glossary: () => read(contentFiles.glossary) as readonly GlossaryEntry[],
     trackQuizzes: () => read(contentFiles.trackQuizzes) as TrackQuizzes,
     atlas: () => read(contentFiles.atlas) as readonly AtlasSystem[],
-    firstReleaseLabs: () => read(contentFiles.firstReleaseLabs) as readonly FirstReleaseLab[],
+    legacyLabs: () => read(contentFiles.legacyLabs) as readonly ShippedLegacyLab[],
     get labs() {
       return read(contentFiles.labs) as readonly SandboxLab[]
     },

@@ -13,7 +13,7 @@ import { unknownTermMessages } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
-import { readFirstReleaseLabs } from '../migrations/shipped-labs.ts'
+import { readShippedLegacyLabs } from '../migrations/shipped-labs.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { teachingPagesOf, trackQuestionsOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
@@ -27,7 +27,7 @@ import { loadLab, readLab } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 import { type Memoize, noMemoize } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
-import { readYaml, validateYaml } from './yaml-file.ts'
+import { parseYamlFile, validateYaml } from './yaml-file.ts'
 
 /** The lesson's entry in the course index: what menus and quizzes need to know without loading the lesson. */
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
@@ -80,8 +80,8 @@ const checkUnlisted = (folder: string, course: CourseFile): void => {
 }
 
 /**
- * Reads `course.yaml`, and throws ContentError if it omits a lesson. A course with only exercises does not need the
- * file.
+ * Reads `course.yaml`. Throws ContentError if there is a lesson folder that it does not list. A course with only
+ * exercises does not need the file.
  */
 export const readCourseFile = (folder: string): CourseFile => {
   const hasFile = findFile(folder, 'course.yaml') !== null
@@ -92,7 +92,7 @@ export const readCourseFile = (folder: string): CourseFile => {
       'there is no such file; "netsplit lesson new first-steps" writes one, with a small lesson',
     )
   const { file, text } = hasFile ? readContentFile(folder, 'course.yaml') : { file: folder, text: 'tracks: []' }
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   const course = validateYaml(yaml, courseSchema)
   if (course.tracks.length === 0 && !hasExercises)
     throw new ContentError(
@@ -119,7 +119,7 @@ export interface ParseCourseOptions {
   /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
   readonly memoize?: Memoize
   /**
-   * The course that ships with netsplit. Every other course inherits its glossary, misconceptions, atlas and standalone
+   * The course that ships with netsplit. Every other course inherits its glossary, misconceptions, atlas and sandbox
    * labs.
    */
   readonly bundled?: Course
@@ -184,14 +184,13 @@ export const parseCourse = (
     glossary: () => shared.glossary,
     trackQuizzes: () => quizzes,
     atlas: () => atlas,
-    firstReleaseLabs: () => bundled?.firstReleaseLabs() ?? readFirstReleaseLabs(join(folder, 'first-labs'), labRunner),
+    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labRunner),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }
 
 /**
- * Reads each track's standalone questions, which belong to no lesson, from `TRACK/quiz.yaml`. A track without that file
- * has none.
+ * Reads each track's own `TRACK/quiz.yaml`, whose questions belong to no lesson. A track without that file has none.
  */
 export const readTrackQuizzes = (
   folder: string,
@@ -258,7 +257,7 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
   const inherited = bundled?.index.misconceptions ?? {}
   if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return inherited
   const { file, text } = readContentFile(folder, 'misconceptions.yaml')
-  return { ...inherited, ...validateYaml(readYaml(file, text), misconceptionsSchema) }
+  return { ...inherited, ...validateYaml(parseYamlFile(file, text), misconceptionsSchema) }
 }
 
 /**
@@ -278,7 +277,7 @@ const readGlossary = (
 }
 
 const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]): readonly GlossaryEntry[] => {
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   const { entries } = validateYaml(yaml, glossarySchema)
   const ids = entries.map(entry => entry.id)
   const known = [...ids, ...inheritedIds]

@@ -15,8 +15,9 @@ const MAX_CACHE_ENTRIES = 500
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
 
 /**
- * Memoizes in the disk cache. The key includes a hash of the running bundle, so another build never reuses a result.
- * `onProgress` is called before each cache miss is computed.
+ * Caches the slow steps of loading a user's course, such as parsing a lesson, on disk. The cache key includes a hash of
+ * the running bundle, so another build never reuses a result. `onProgress` is called before each cache miss is
+ * computed.
  */
 export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))

@@ -19,10 +19,10 @@ export interface YamlFile {
 }
 
 /**
- * Parses a YAML text, and throws ContentError if it is invalid. `file` is only its name for messages: nothing is read
- * from disk. `firstLine` is the line of the file on which the text starts (2 for front matter).
+ * Parses a YAML text, and throws ContentError if it is invalid. `file` is its name for messages, and `firstLine` is the
+ * line of the file on which the text starts (2 for front matter).
  */
-export const readYaml = (file: string, text: string, firstLine = 1): YamlFile => {
+export const parseYamlFile = (file: string, text: string, firstLine = 1): YamlFile => {
   const lines = new LineCounter()
   const document = parseDocument(withPlainSpaces(text), { lineCounter: lines, uniqueKeys: true, prettyErrors: false })
   const at = (offset: number): { file: string; line: number; column: number } => {
@@ -35,13 +35,13 @@ export const readYaml = (file: string, text: string, firstLine = 1): YamlFile =>
   if (error?.code === 'TAB_AS_INDENT')
     throw new ContentError(at(error.pos[0]), 'YAML does not allow tabs as indentation; indent with spaces')
   if (error) throw new ContentError(at(error.pos[0]), `this is not valid YAML: ${toClause(error.message)}`)
-  // Catches an unquoted comma: `{ do: cut(n1,n2) }` parses as two keys, the second without a value.
   visit(document, {
     Pair: (_, { key, value }, path) => {
-      // Reject this key too, because the schemas would silently drop it.
+      // The schemas would silently drop this key.
       if (isScalar(key) && key.value === '__proto__')
         throw new ContentError(at(key.range?.[0] ?? 0), reservedNameMessage())
       const map = path.at(-1)
+      // Catches an unquoted comma: `{ do: cut(n1,n2) }` parses as two keys, the second without a value.
       if (value === null && isMap(map) && map.flow && isScalar(key))
         throw new ContentError(
           at(key.range?.[0] ?? 0),

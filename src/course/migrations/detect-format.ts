@@ -1,5 +1,5 @@
 /**
- * Recognises lessons and labs in netsplit's first format (release f186573), because files do not name their version.
+ * Recognises lessons and labs in the legacy format (that of release f186573), because files do not name their version.
  * Such files are migrated in memory and then pass the current checks; they are never rewritten.
  */
 import { LabError } from '../../lab/definition/lab-error.ts'
@@ -11,14 +11,14 @@ import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
- * Whether a lab is in netsplit's first format. It is if it fails the current schema and has fewer errors under the
- * first one, or if it passes both schemas but cannot be resolved into a runnable lab as it stands.
+ * Whether a lab file is in the legacy format. Files do not name their format, so the schema with fewer errors decides.
+ * A file that passes both schemas counts as legacy only if it cannot be run as it stands.
  */
-export const isFirstFormatLab = ({ value }: YamlFile): boolean => {
+export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)
   if (!current.success) {
-    const first = legacyLabSchema.safeParse(value)
-    return first.success || first.error.issues.length < current.error.issues.length
+    const legacy = legacyLabSchema.safeParse(value)
+    return legacy.success || legacy.error.issues.length < current.error.issues.length
   }
   try {
     labOf({ ...current.data, id: '', title: '' })
@@ -30,14 +30,14 @@ export const isFirstFormatLab = ({ value }: YamlFile): boolean => {
 }
 
 /**
- * Whether a lesson is in netsplit's first format: its front matter lacks `teaches`, and a page has a heading such as
- * `## goal lost: Lose a write` (see `LEGACY_PAGE_HEADING`).
+ * Whether a lesson is in the legacy format: its front matter lacks `teaches`, and a page has a heading such as `## goal
+ * lost: Lose a write` (see `LEGACY_PAGE_HEADING`).
  */
-export const isFirstFormatLesson = (frontMatter: YamlFile, text: string): boolean =>
+export const isLegacyLesson = (frontMatter: YamlFile, text: string): boolean =>
   !Object.hasOwn(frontMatter.value ?? {}, 'teaches') && LEGACY_PAGE_HEADING.test(text)
 
 /**
- * Whether the lesson was migrated from the first format. That format has no `teaches`, whereas the current one requires
- * at least one entry.
+ * Whether the lesson was migrated from the legacy format. Only such a lesson has no learning outcomes (`teaches`),
+ * because the current format requires at least one.
  */
 export const isMigratedLesson = ({ teaches }: Lesson): boolean => teaches.length === 0

@@ -4,9 +4,14 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 /** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
 export type YamlPath = readonly PropertyKey[]
 
-/** Something that the migration could not carry over as it was written. */
+/**
+ * A part of a legacy file, such as a knob value or a goal, that the migration could not carry over as it was written.
+ */
 export interface MigrationNote {
-  /** `refused` cannot run at all, `changed` runs differently, and `display` only looks different. */
+  /**
+   * What became of that part: it cannot be run and was dropped (`refused`), it behaves differently (`changed`), or it
+   * only looks different (`display`).
+   */
   readonly kind: 'refused' | 'changed' | 'display'
   readonly line: number
   readonly message: string
@@ -39,7 +44,8 @@ export class MigrationLog {
 
   /**
    * Migrates a list in which each entry can become any number of entries, and records where each one came from. `from`
-   * and `to` are the paths of the list in the original and in the migrated file, and `migrate` gets those of the entry.
+   * is the list's path in the original file, and `to` its path in the migrated file. `migrate` is called with each
+   * entry and that entry's own two paths.
    */
   migrateList<T, U>(
     from: YamlPath,
@@ -56,8 +62,10 @@ export class MigrationLog {
     return result
   }
 
-  /** A YamlFile that holds the migrated value, minus undefined fields, and locates paths in the original text. */
-  fileWith(value: unknown): YamlFile {
+  /**
+   * Wraps the migrated value as a YamlFile whose `locate` points into the original text. Undefined fields are removed.
+   */
+  toMigratedFile(value: unknown): YamlFile {
     const locate: YamlFile['locate'] = path => this.#source.locate(this.#originOf(path))
     return { file: this.#source.file, value: JSON.parse(JSON.stringify(value)), locate }
   }

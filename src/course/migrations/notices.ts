@@ -3,7 +3,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { MigrationReport } from './lab/migrate-lab.ts'
 
-/** A lab's definition, with the report of its migration if it was written in netsplit's first format. */
+/** A lab's definition, with the report of its migration if it was written in the legacy format. */
 export type LoadedLab = LabDefinition & { readonly migration?: MigrationReport }
 
 /**
@@ -17,7 +17,9 @@ export const migrationNotices = ({ id, definition }: Lab): readonly string[] => 
   )
 }
 
-/** One error for each part of a migrated lab that needs a removed feature. */
+/**
+ * One error for each part of a migrated lab that was dropped because it needs a feature that netsplit no longer has.
+ */
 export const removedFeatureErrors = (file: string, { migration }: LoadedLab): readonly ContentError[] =>
   (migration?.notes ?? [])
     .filter(({ kind }) => kind === 'refused')

@@ -1,10 +1,10 @@
 // cspell:disable
 /**
- * By exercise id, the version of each starter (the file that a learner begins the exercise with) that was released
- * before starters named their version in their first line. A version is a hash of the task and a hash of the code,
- * joined by a dot. These values never change.
+ * A starter is the file that a learner begins an exercise with, and it names its version in its first line. Legacy
+ * starters lack that line, so their versions are listed here, by exercise id. A version is a hash of the task and a
+ * hash of the code, joined by a dot. These values never change.
  */
-export const UNMARKED_STARTER_VERSIONS: ReadonlyMap<string, string> = new Map([
+export const LEGACY_STARTER_VERSIONS: ReadonlyMap<string, string> = new Map([
   ['pay-once', 'ad6544.b3ca13'],
   ['last-seat', '6f6a63.8963aa'],
   ['own-writes', 'c53bf7.a87afd'],

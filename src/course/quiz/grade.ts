@@ -1,12 +1,12 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { QuizItem } from './quiz-item.ts'
 
-/** The `Certainty` of an answer that the learner marked as a guess. */
-export const GUESS = 1
-/** The `Certainty` of an answer that the learner did not mark. */
-export const FAIRLY_SURE: Certainty = 2
-/** The `Certainty` of an answer that the learner marked as sure. */
-export const SURE = 3
+/** The lowest `Certainty` on the scale from 1 to 3: the learner said that the answer was a guess. */
+export const CERTAINTY_GUESS = 1
+/** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
+export const CERTAINTY_FAIRLY_SURE: Certainty = 2
+/** The highest `Certainty`: the learner said that they were sure of the answer. */
+export const CERTAINTY_SURE = 3
 
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
@@ -23,7 +23,6 @@ export type Answer =
 
 /** The feedback on one option, shown after the answer. */
 export interface OptionFeedback {
-  /** The option's text. */
   readonly say: string
   readonly right: boolean
   readonly chosen: boolean
@@ -36,8 +35,9 @@ export interface AnswerGrade {
   /** The explanation to show first: why the answer is right, or why the mistake is tempting. */
   readonly explanation: string
   /**
-   * The feedback on each option. For an `order` question these are its steps, and `chosen` means "put in the right
-   * place". For an `estimate` they are the learner's number, if it was wrong, and the right one.
+   * One entry for each option of the question. Questions without options use the same form:
+   * - An `order` question has an entry for each step, and `chosen` means that the step was put in the right place.
+   * - An `estimate` has an entry for the right number, after one for the learner's number if that was wrong.
    */
   readonly options: readonly OptionFeedback[]
 }
@@ -45,8 +45,8 @@ export interface AnswerGrade {
 type ChoiceItem = Extract<QuizItem, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
- * The texts of a question's options, or of an `order` question's steps, in file order. An `estimate` or `run` question
- * has none.
+ * The texts of a question's options, or of an `order` question's steps, in file order. An `estimate` has none. Nor does
+ * a `run` question, which takes its options from one of the lab's predictions.
  */
 export const optionTexts = (item: QuizItem): readonly string[] => {
   switch (item.kind) {
@@ -71,7 +71,8 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
 }
 
 /**
- * Grades an answer. Questions of kind `run`, which ask a prediction of the lab, are graded by that prediction instead.
+ * Grades an answer. A `run` question only refers to one of the lab's predictions, so it must first be converted with
+ * `resolveQuizItem`.
  */
 export const gradeAnswer = (item: Exclude<QuizItem, { kind: 'run' }>, answer: Answer): AnswerGrade => {
   switch (item.kind) {

@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { sortBySimilarity } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { readYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile } from '../loading/yaml-file.ts'
 
-/** `misconceptions.yaml`: common false beliefs, keyed by the names that lessons use for them. */
+/** `misconceptions.yaml`: common misconceptions, keyed by the names that lessons use for them. */
 export const misconceptionsSchema = z.record(
   z.string().regex(/^[a-z0-9-]+$/, 'a name may contain only lower-case letters, digits and dashes'),
   z.strictObject({
@@ -50,7 +50,7 @@ export const checkMisconceptions = (
   if (unknown === undefined) return
   const similar = sortBySimilarity(unknown.name, Object.keys(known)).slice(0, 3)
   throw new ContentError(
-    readYaml(file, text).locate(unknown.path),
+    parseYamlFile(file, text).locate(unknown.path),
     `there is no misconception "${unknown.name}"; use one of misconceptions.yaml or add it there${similar.length === 0 ? '' : ` (similar: ${similar.join(', ')})`}`,
   )
 }

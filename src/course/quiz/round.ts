@@ -1,29 +1,30 @@
 import type { CourseIndex } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
-import { GUESS } from './grade.ts'
+import { CERTAINTY_GUESS } from './grade.ts'
 import { type AnswerEvent, answersTo } from './latest-pass.ts'
-import { type LessonQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
-import { RETRY_QUIZ_ID, topicOfQuestion } from './scores.ts'
+import { type HandWrittenQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
+import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
 interface Candidate {
-  readonly source: LessonQuestionSource
+  readonly source: HandWrittenQuestionSource
   /** The id of the lesson that teaches the question. */
   readonly lesson: string
+  /** `missed` means that the latest answer was wrong. */
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attempts: number
   /**
-   * Whether the question is a diagnosis, such as "Which fallacy is behind it?": one whose right answer is the title of
-   * the lesson that teaches it. Only a quiz on a single track treats them specially.
+   * Whether the question describes a situation and offers lesson titles as answers, such as "Which fallacy is behind
+   * it?". These questions are in a track's own `quiz.yaml`, and get this flag only in the quiz on that track.
    */
-  readonly isDiagnosis: boolean
+  readonly isWhichLessonQuestion: boolean
 }
 
 const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
-  const diagnoses = course.tracks.find(({ id }) => id === topic.id)?.diagnoses ?? []
-  return topic.lessons.flatMap(({ id, quizItems }) =>
+  const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestions ?? []
+  return topic.handWrittenSets.flatMap(({ id, quizItems }) =>
     quizItems.map((item): Candidate => {
       const source = { kind: 'lesson', lesson: id, item } as const
       const history = answers.filter(
@@ -32,58 +33,67 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
       const last = history.at(-1)
       return {
         source,
-        lesson: topicOfQuestion(course, source).id,
-        status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === GUESS ? 'guessed' : 'known',
+        lesson: teachingLessonOf(course, source).id,
+        status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESS ? 'guessed' : 'known',
         attempts: history.length,
-        isDiagnosis: id === topic.id && diagnoses.includes(item),
+        isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(item),
       }
     }),
   )
 }
 
 /**
- * How many more questions must be picked until half of the round are diagnoses (or all diagnoses are picked, if there
- * are fewer), and every lesson that is the answer to a diagnosis has a question. One diagnosis can count towards both.
+ * How many more questions the round needs to meet two quotas. Both concern "which lesson" questions, whose answer is a
+ * lesson's title:
+ * - They make up half of the round, or are all picked if there are fewer.
+ * - Every lesson whose title is such an answer has a question of some kind in the round.
+ *
+ * One question can count towards both quotas.
  */
-const requiredQuestionCount = (diagnoses: readonly Candidate[], picked: readonly Candidate[]): number => {
-  const uncovered = new Set(diagnoses.map(({ lesson }) => lesson))
+const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
+  const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
   for (const { lesson } of picked) uncovered.delete(lesson)
   return Math.max(
     uncovered.size,
-    Math.min(HALF_ROUND, diagnoses.length) - picked.filter(candidate => candidate.isDiagnosis).length,
+    Math.min(HALF_ROUND, whichLessonQuestions.length) -
+      picked.filter(candidate => candidate.isWhichLessonQuestion).length,
   )
 }
 
 /**
- * How soon a question of each status is asked, lowest first. `penaltiesOf` gives the unused rank 1 to further missed
- * questions once these fill half of a round.
+ * How soon a question of each status is asked, lowest first. `missed` means answered wrongly. Rank 1 is reserved for
+ * the missed questions that exceed half of a round (see `penaltiesOf`).
  */
 const RANKS = { missed: 0, unseen: 0, guessed: 2, known: 3 } as const
 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
-/** The penalties for asking this question next, most significant first. The lexicographically smallest list wins. */
+/**
+ * Rates `candidate` as the next question of a round. The result is a list of penalties, most significant first, and the
+ * candidate with the lexicographically smallest list is picked.
+ */
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
-  diagnoses: readonly Candidate[],
+  whichLessonQuestions: readonly Candidate[],
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
   const isMissed = candidate.status === 'missed'
-  // While there are unseen questions, mistakes fill at most half of a round. Otherwise a bad round would be repeated in
-  // full.
+  // Once missed questions fill half of the round, further ones rank behind unseen questions. Otherwise a bad round
+  // would be repeated in full.
   const rank = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND ? 1 : RANKS[candidate.status]
-  // Spread the round over tracks and lessons, but not if it has diagnoses: if every lesson came up exactly once, the
-  // last diagnoses could be answered by elimination.
+  // Spread the round over tracks and lessons, unless some questions have a lesson's title as their answer. If every
+  // lesson came up exactly once, the learner could find the last of those answers by elimination.
   const spread =
-    diagnoses.length > 0
+    whichLessonQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Diagnoses are scarce, so once they fill half of the round the rest are saved for later rounds.
-  const wantsDiagnosis = count(({ isDiagnosis }) => isDiagnosis) < HALF_ROUND
+  // A track has few questions whose answer is a lesson's title. Once they fill half of the round, save the rest for
+  // later rounds.
+  const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
   const leavesTooFewSlots =
-    requiredQuestionCount(diagnoses, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
-  const isWrongKind = candidate.isDiagnosis !== wantsDiagnosis
+    questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
+  const isWrongKind = candidate.isWhichLessonQuestion !== wantsWhichLessonQuestion
   return [Number(leavesTooFewSlots), rank, ...spread, Number(!isMissed), Number(isWrongKind), candidate.attempts]
 }
 
@@ -91,23 +101,25 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
 /**
- * Picks the questions of a round for a learner who has given `answers`. It prefers, and puts first, those that they
- * missed or have not seen, then those that they guessed. Within each of these groups the order is shuffled by `seed`,
- * so that it does not reveal which lesson a question comes from.
+ * Picks the questions of a round for a learner who has given `answers`. Questions that they got wrong or have not seen
+ * are preferred and come first, then those that they guessed. Within each of these groups the order is shuffled by
+ * `seed`, so that it does not reveal which lesson a question comes from.
+ *
+ * In a quiz on one track, about half of the round is reserved for any questions whose answer is a lesson's title.
  */
 export const pickQuizRound = (
   course: CourseIndex,
   topic: QuizTopic,
   answers: readonly AnswerEvent[],
   seed: string,
-): readonly LessonQuestionSource[] => {
+): readonly HandWrittenQuestionSource[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
-  const diagnoses = all.filter(({ isDiagnosis }) => isDiagnosis)
+  const whichLessonQuestions = all.filter(({ isWhichLessonQuestion }) => isWhichLessonQuestion)
   const picked: Candidate[] = []
   while (picked.length < Math.min(QUESTIONS_PER_ROUND, all.length)) {
     const ranked = all
       .filter(candidate => !picked.includes(candidate))
-      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, diagnoses) }))
+      .map(candidate => ({ candidate, penalties: penaltiesOf(candidate, picked, whichLessonQuestions) }))
       .sort((a, b) => compareLexicographically(a.penalties, b.penalties))
     picked.push(...ranked.slice(0, 1).map(({ candidate }) => candidate))
   }
@@ -116,13 +128,15 @@ export const pickQuizRound = (
     .map(({ source }) => source)
 }
 
-/** A round of a quiz, with its answered and its remaining questions. */
+/** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions picked from its topic. */
 export interface QuizRound {
-  /** Saved with each answer, and used as the round's seed: `cap#2` is the second round on `cap`. */
+  /**
+   * The topic's id and the round's number, such as `fallacies#2`. It is saved with each answer, and seeds the choice of
+   * questions.
+   */
   readonly id: string
-  readonly done: readonly AnswerEvent[]
-  /** The questions that remain to be asked. */
-  readonly open: readonly LessonQuestionSource[]
+  readonly givenAnswers: readonly AnswerEvent[]
+  readonly remainingQuestions: readonly HandWrittenQuestionSource[]
 }
 
 /**
@@ -130,7 +144,7 @@ export interface QuizRound {
  * reconstructed from the round id that is saved with each answer.
  */
 export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
-  const answers = answersTo(topic.lessons, progress)
+  const answers = answersTo(topic.handWrittenSets, progress)
   const numberOf = ({ quiz }: AnswerEvent): number => {
     const [, name, number] = /^(.*)#(\d{1,9})$/.exec(quiz ?? '') ?? []
     return name === topic.id ? Number(number) : 0
@@ -140,10 +154,15 @@ export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Pr
   const [first] = latestAnswers
   const isUnfinished = first !== undefined && latestAnswers.length < QUESTIONS_PER_ROUND
   const id = `${topic.id}#${isUnfinished ? latest : latest + 1}`
-  const done = isUnfinished ? latestAnswers : []
-  // Pick from the answers given before the round started, so that a resumed round has the same questions.
-  const open = pickQuizRound(course, topic, isUnfinished ? answers.slice(0, answers.indexOf(first)) : answers, id)
-    .filter(({ lesson, item }) => !done.some(answer => answer.lesson === lesson && answer.item === item))
-    .slice(0, QUESTIONS_PER_ROUND - done.length)
-  return { id, done, open }
+  const givenAnswers = isUnfinished ? latestAnswers : []
+  // Choose the questions from what was known when the round started, so that a resumed round has the same questions.
+  const remainingQuestions = pickQuizRound(
+    course,
+    topic,
+    isUnfinished ? answers.slice(0, answers.indexOf(first)) : answers,
+    id,
+  )
+    .filter(({ lesson, item }) => !givenAnswers.some(answer => answer.lesson === lesson && answer.item === item))
+    .slice(0, QUESTIONS_PER_ROUND - givenAnswers.length)
+  return { id, givenAnswers, remainingQuestions }
 }

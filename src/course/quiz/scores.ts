@@ -1,10 +1,10 @@
 import { lookup } from '../../kernel/lookup.ts'
 import { type CourseIndex, questionSets, type TeachingPage } from '../catalogue/course.ts'
-import { GENERATED_KINDS } from '../generated/kinds.ts'
+import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { type Certainty, GUESS } from './grade.ts'
+import { CERTAINTY_GUESS, type Certainty } from './grade.ts'
 import { type AnswerEvent, answersTo } from './latest-pass.ts'
-import type { LessonQuestionSource, QuestionSource } from './quiz-topic.ts'
+import type { HandWrittenQuestionSource, QuestionSource } from './quiz-topic.ts'
 
 /** The `quiz` id saved with an answer when mistakes are retried straight away. */
 export const RETRY_QUIZ_ID = 'retry'
@@ -16,29 +16,24 @@ export interface ScoredAnswer {
   readonly certainty: Certainty
 }
 
-/**
- * The learner's score on the questions that one lesson teaches. In scores, a "topic" is such a lesson, not a
- * `QuizTopic`.
- */
-export interface TopicScore {
+/** The learner's score on the questions that one lesson teaches. */
+export interface LessonScore {
   /** The lesson's id, or the track's id for standalone questions that name no page. */
   readonly id: string
   readonly title: string
   readonly asked: number
   readonly right: number
-  /** How many answers were right and not marked as a guess. */
-  readonly known: number
+  readonly rightWithoutGuessing: number
   /** The page that teaches the largest number of the missed questions; undefined if no missed question has a page. */
   readonly page: TeachingPage | undefined
 }
 
-/** Converts a saved answer to the form in which it is scored. */
 export const toScoredAnswer = ({
   lesson,
   item,
   right,
   certainty,
-}: AnswerEvent): ScoredAnswer & { readonly source: LessonQuestionSource } => ({
+}: AnswerEvent): ScoredAnswer & { readonly source: HandWrittenQuestionSource } => ({
   source: { kind: 'lesson', lesson, item },
   right,
   certainty,
@@ -51,78 +46,87 @@ const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnTy
 }
 
 /**
- * The topic under which a question is scored (see `TopicScore`), and the page that teaches it. The topic is the lesson
- * of that page, or else the lesson or track that asks the question. A generated question is treated like the written
- * one that its kind names in `taughtLike`.
+ * The lesson under which a question is scored, and the page that teaches the question. If no page does, the question is
+ * scored under the lesson or track that asks it.
+ *
+ * Each kind of generated question names a similar hand-written question (`taughtLike`), and is scored under the same
+ * lesson.
  */
-export const topicOfQuestion = (
+export const teachingLessonOf = (
   course: CourseIndex,
   source: QuestionSource,
-): Pick<TopicScore, 'id' | 'title' | 'page'> => {
+): Pick<LessonScore, 'id' | 'title' | 'page'> => {
   const { lesson, item } =
     source.kind === 'lesson'
       ? source
-      : (GENERATED_KINDS.find(({ name }) => name === source.generatedKind) ?? GENERATED_KINDS[0]).taughtLike
+      : (GENERATED_QUESTION_KINDS.find(({ name }) => name === source.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
+          .taughtLike
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === lesson)?.taughtOn ?? {}, item)
   const id = page?.lesson ?? lesson
-  // A teacher's course may lack the lesson that explains a kind of generated question.
-  const kind = GENERATED_KINDS.find(({ name }) => source.kind === 'run' && name === source.generatedKind)
+  // A teacher's own course may lack the lesson that explains a generated question. Use the title of the question's kind
+  // then.
+  const kind = GENERATED_QUESTION_KINDS.find(({ name }) => source.kind === 'run' && name === source.generatedKind)
   return { id, title: sets.find(set => set.id === id)?.title ?? kind?.title ?? id, page }
 }
 
-/** The score of each topic that these answers cover, in order of first appearance. */
-export const topicScores = (course: CourseIndex, answers: readonly ScoredAnswer[]): readonly TopicScore[] => {
-  const all = answers.map(answer => ({ ...answer, ...topicOfQuestion(course, answer.source) }))
+/** The score of each lesson that these answers cover, in order of first appearance. */
+export const lessonScores = (course: CourseIndex, answers: readonly ScoredAnswer[]): readonly LessonScore[] => {
+  const all = answers.map(answer => ({ ...answer, ...teachingLessonOf(course, answer.source) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
-    const topicAnswers = all.filter(answer => answer.id === id)
-    const pages = topicAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
+    const lessonAnswers = all.filter(answer => answer.id === id)
+    const pages = lessonAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
     const mistakesOn = (page: TeachingPage): number => pages.filter(other => other.id === page.id).length
-    const right = topicAnswers.filter(answer => answer.right)
+    const right = lessonAnswers.filter(answer => answer.right)
     return {
       id,
       title,
-      asked: topicAnswers.length,
+      asked: lessonAnswers.length,
       right: right.length,
-      known: right.filter(({ certainty }) => certainty !== GUESS).length,
+      rightWithoutGuessing: right.filter(({ certainty }) => certainty !== CERTAINTY_GUESS).length,
       page: pages.toSorted((a, b) => mistakesOn(b) - mistakesOn(a))[0],
     }
   })
 }
 
-/** The topics with a mistake, the weakest first. */
-export const weakTopics = (scores: readonly TopicScore[]): readonly TopicScore[] =>
+/** The scores of the lessons with a mistake, the weakest first. */
+export const weakLessons = (scores: readonly LessonScore[]): readonly LessonScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
-/** The topic scores for the whole course, based on the latest answer to each question. */
-export const courseScores = (course: CourseIndex, progress: Progress): readonly TopicScore[] =>
-  topicScores(course, latestScoredAnswers(answersTo(questionSets(course.tracks), progress)))
+/** The lesson scores for the whole course, based on the latest answer to each question. */
+export const courseScores = (course: CourseIndex, progress: Progress): readonly LessonScore[] =>
+  lessonScores(course, latestScoredAnswers(answersTo(questionSets(course.tracks), progress)))
 
 /**
- * How many known answers (right, and not marked as a guess) make it safe to skip a lesson. Blind guessing among three
- * options gets one question right one time in 3, but three questions only one time in 27.
+ * How many of a lesson's questions the learner must get right, without saying that they guessed, before it is safe to
+ * skip the lesson. Blind guessing among three options gets one question right one time in 3, but three questions only
+ * one time in 27.
  */
-export const MIN_KNOWN_TO_SKIP = 3
+export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * Those of `topics` (the scores of one quiz) that are lessons which the learner has not started, and on which they have
- * never missed or guessed an answer. They are returned with their scores over the whole course. Getting a question
- * right at the second attempt does not count, because its answer had been shown. The caller must still check
- * `MIN_KNOWN_TO_SKIP`.
+ * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them. A lesson
+ * qualifies if the learner has never got one of its questions wrong, or flagged an answer as a guess.
+ *
+ * The returned scores cover all quizzes so far. A score may rest on a single answer, so compare it with
+ * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
  */
-export const skippableLessons = (
+export const unstartedLessonsWithPerfectScore = (
   course: CourseIndex,
   progress: Progress,
-  topics: readonly TopicScore[],
-): readonly TopicScore[] => {
+  quizScores: readonly LessonScore[],
+): readonly LessonScore[] => {
   const answers = answersTo(questionSets(course.tracks), progress)
-  const flawless = topicScores(course, answers.map(toScoredAnswer)).filter(({ asked, known }) => known === asked)
-  return topicScores(course, latestScoredAnswers(answers)).filter(
+  // Look at every attempt, because a right answer at the second attempt only repeats a solution that was shown.
+  const flawless = lessonScores(course, answers.map(toScoredAnswer)).filter(
+    ({ asked, rightWithoutGuessing }) => rightWithoutGuessing === asked,
+  )
+  return lessonScores(course, latestScoredAnswers(answers)).filter(
     ({ id }) =>
       flawless.some(score => score.id === id) &&
-      topics.some(score => score.id === id && score.known === score.asked) &&
+      quizScores.some(score => score.id === id && score.rightWithoutGuessing === score.asked) &&
       !course.tracks.some(track => track.id === id) &&
       lessonProgress(progress, id).status === 'new',
   )

@@ -40,26 +40,26 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
 }
 
 /**
- * The fields of the course index that describe `items`, the questions in a track's own `quiz.yaml`: their ids, the
- * pages that teach them, and which are "diagnoses", whose right answer is the title of the lesson that teaches them.
+ * Describes the questions in a track's own `quiz.yaml` for the course index. The result has their ids, the pages that
+ * teach them, and the ids of those whose answer is a lesson's title, such as "Which fallacy is behind it?".
  */
 export const trackQuestionsOf = (
   track: string,
   items: readonly QuizItem[],
   courseLessons: readonly Lesson[],
-): Required<Pick<Track, 'quizItems' | 'diagnoses' | 'taughtOn'>> => {
+): Required<Pick<Track, 'quizItems' | 'whichLessonQuestions' | 'taughtOn'>> => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
   const linked = items.flatMap(item => {
     const lesson = lessons.find(candidate => linkedPageId(item, candidate) !== undefined)
     return lesson === undefined ? [] : { item, lesson }
   })
-  const diagnoses = linked.filter(
+  const whichLessonQuestions = linked.filter(
     ({ item, lesson }) =>
       item.kind === 'single' && item.options.some(({ say, right }) => right && say === lesson.title),
   )
   return {
     quizItems: items.map(({ id }) => id),
-    diagnoses: diagnoses.map(({ item }) => item.id),
+    whichLessonQuestions: whichLessonQuestions.map(({ item }) => item.id),
     taughtOn: Object.fromEntries(
       linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, linkedPageId(item, lesson))]),
     ),

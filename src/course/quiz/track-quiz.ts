@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { Misconceptions } from './misconceptions.ts'
 import { checkMisconceptions } from './misconceptions.ts'
 import { checkQuestionPage } from './parse-quiz.ts'
@@ -11,7 +11,7 @@ import type { StandaloneItem } from './quiz-item.ts'
 import { quizSchema } from './quiz-item.ts'
 import { linkedPageId } from './teaching-pages.ts'
 
-/** The questions in each track's own `quiz.yaml`, which belong to no lesson, by track id. */
+/** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
 export type TrackQuizzes = { readonly [track: string]: readonly StandaloneItem[] }
 
 /** Parses `TRACK/quiz.yaml`, given the names of the track's lessons. Throws ContentError at the first error. */
@@ -20,7 +20,7 @@ export const parseTrackQuiz = (
   lessons: readonly string[],
   misconceptions: Misconceptions,
 ): readonly StandaloneItem[] => {
-  const yaml = readYaml(file.file, file.text)
+  const yaml = parseYamlFile(file.file, file.text)
   const { items } = validateYaml(yaml, quizSchema)
   checkMisconceptions(file, 'items', items, misconceptions)
   return items.map((item, at) => {
@@ -44,7 +44,7 @@ export const parseTrackQuiz = (
 export const checkTrackQuizLinks = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   for (const [at, item] of validateYaml(yaml, quizSchema).items.entries()) {
     const page = linkedPageId(item, lesson)
     if (page !== undefined) checkQuestionPage(yaml, at, page, lesson.pages)

@@ -6,10 +6,10 @@ import type { QuestionSource } from '../quiz/quiz-topic.ts'
 export interface ScheduledQuestion {
   readonly lesson: string
   readonly item: string
-  /** A day number, as from `dayNumberOf`. */
+  /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
-  /** Whether the learner was wrong although sure, on the last day on which they answered the question. */
-  readonly urgent: boolean
+  /** Whether the learner was sure of a wrong answer on the day that they last answered the question. */
+  readonly wasConfidentlyWrong: boolean
 }
 
 /** Five questions take about two minutes. A review never has more, however long the learner was away. */
@@ -27,7 +27,6 @@ export const dayNumberOf = (time: number | string): number => {
   return date.getHours() < DAY_STARTS_AT_HOUR ? day - 1 : day
 }
 
-/** The questions that are due today or overdue. */
 export const dueQuestions = (schedule: readonly ScheduledQuestion[], nowMs: number): readonly ScheduledQuestion[] =>
   schedule.filter(({ dueDay }) => dueDay <= dayNumberOf(nowMs))
 
@@ -45,15 +44,15 @@ const interleaveBy = (
     .map(({ question }) => question)
 
 /**
- * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review. It alternates between tracks and between lessons,
- * and within each takes first the mistakes that the learner was sure of (`urgent`), then the longest overdue.
+ * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review. It alternates between tracks and between lessons.
+ * Within each, it takes first the mistakes that the learner was sure of, then the longest overdue.
  */
 export const pickReviewQuestions = (
   schedule: readonly ScheduledQuestion[],
   nowMs: number,
 ): readonly QuestionSource[] => {
   const due = dueQuestions(schedule, nowMs).toSorted(
-    (a, b) => Number(b.urgent) - Number(a.urgent) || a.dueDay - b.dueDay,
+    (a, b) => Number(b.wasConfidentlyWrong) - Number(a.wasConfidentlyWrong) || a.dueDay - b.dueDay,
   )
   const byLesson = interleaveBy(due, ({ lesson }) => lesson)
   return interleaveBy(byLesson, ({ lesson }) => lesson.split('/')[0])

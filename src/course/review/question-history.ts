@@ -1,6 +1,6 @@
 import type { QuestionSet } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { type Certainty, GUESS } from '../quiz/grade.ts'
+import { CERTAINTY_GUESS, type Certainty } from '../quiz/grade.ts'
 
 /** One answer to a question or prediction, as the review schedule sees it. `at` is an ISO 8601 time. */
 export interface AnswerAttempt {
@@ -42,4 +42,4 @@ export const questionHistories = (lessons: readonly QuestionSet[], progress: Pro
 
 /** Whether any attempt was wrong or a guess. Lucky guesses are reviewed just like mistakes. */
 export const needsReview = ({ attempts }: QuestionHistory): boolean =>
-  attempts.some(({ right, certainty }) => !right || certainty === GUESS)
+  attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESS)

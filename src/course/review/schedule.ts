@@ -1,7 +1,7 @@
 import { type FSRSState, fsrs, Rating } from 'ts-fsrs'
 import { type CourseIndex, questionSets } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
-import { SURE } from '../quiz/grade.ts'
+import { CERTAINTY_SURE } from '../quiz/grade.ts'
 import { dayNumberOf, type ScheduledQuestion } from './due.ts'
 import { type AnswerAttempt, needsReview, type QuestionHistory, questionHistories } from './question-history.ts'
 
@@ -11,14 +11,17 @@ import { type AnswerAttempt, needsReview, type QuestionHistory, questionHistorie
  */
 const scheduler = fsrs({ enable_short_term: false })
 
-/** The FSRS rating of a right answer, by its `Certainty`. */
+/**
+ * Maps the `Certainty` of a right answer (1 a guess, 2 fairly sure, 3 sure) to the spaced-repetition scheduler's
+ * rating.
+ */
 const RATINGS = { 1: Rating.Hard, 2: Rating.Good, 3: Rating.Easy } as const
 
 /**
- * The attempt that counts for each day number: the first wrong one, or else the first. A later right one is ignored,
- * because repeating a solution that was just shown proves nothing.
+ * Keeps one attempt per calendar day: the day's first wrong attempt, or its first attempt if all were right. A right
+ * answer after a wrong one is ignored, because repeating a solution that was just shown proves nothing.
  */
-const byDay = (attempts: readonly AnswerAttempt[]): ReadonlyMap<number, AnswerAttempt> => {
+const oneAttemptPerDay = (attempts: readonly AnswerAttempt[]): ReadonlyMap<number, AnswerAttempt> => {
   const days = new Map<number, AnswerAttempt>()
   for (const attempt of attempts.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
     const day = dayNumberOf(attempt.at)
@@ -31,11 +34,14 @@ const byDay = (attempts: readonly AnswerAttempt[]): ReadonlyMap<number, AnswerAt
 const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): ScheduledQuestion => {
   let memory: FSRSState | null = null
   let dayBefore: number | undefined
-  let next = { dueDay: 0, urgent: false }
-  for (const [day, { right, certainty }] of byDay(attempts)) {
+  let next = { dueDay: 0, wasConfidentlyWrong: false }
+  for (const [day, { right, certainty }] of oneAttemptPerDay(attempts)) {
     const elapsed = day - (dayBefore ?? day)
     memory = scheduler.next_state(memory, elapsed, right ? RATINGS[certainty] : Rating.Again)
-    next = { dueDay: day + scheduler.next_interval(memory.stability, elapsed), urgent: !right && certainty === SURE }
+    next = {
+      dueDay: day + scheduler.next_interval(memory.stability, elapsed),
+      wasConfidentlyWrong: !right && certainty === CERTAINTY_SURE,
+    }
     dayBefore = day
   }
   return { lesson, item, ...next }

@@ -1,12 +1,12 @@
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
-import type { ScreenRules } from '../loading/check-lesson.ts'
+import type { UiConstraints } from '../loading/check-lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import { estimatedMinutes } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
-import { excerptForStop, type Route } from './route.ts'
+import { type Route, routeExcerptOf } from './route.ts'
 
 /**
  * Extra time for each stop (a lesson that a route visits) and each quiz question, because a lesson's estimate covers
@@ -17,7 +17,7 @@ const MINUTES_PER_QUESTION = 1
 
 const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext): number => {
   const onPages = stops.map(stop => {
-    const lesson = excerptForStop(stop, context.lesson(stop.lesson))
+    const lesson = routeExcerptOf(stop, context.lesson(stop.lesson))
     return estimatedMinutes(
       lesson,
       lesson.pages.filter(({ skipped }) => !skipped),
@@ -26,19 +26,23 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
   return Math.ceil(sum(onPages) + stops.length * MINUTES_PER_STOP + questions.length * MINUTES_PER_QUESTION)
 }
 
-const routeErrors = (name: string, context: RouteContext, { crowded }: ScreenRules): readonly ContentError[] => {
+const routeErrors = (
+  name: string,
+  context: RouteContext,
+  { findOverflowingPages: findCrowdedPages }: UiConstraints,
+): readonly ContentError[] => {
   const { route, errorAt } = readRoute(name, context)
   const overflows = route.stops.flatMap((stop, at) => {
     const fullLesson = context.lesson(stop.lesson)
-    const lesson = excerptForStop(stop, fullLesson)
+    const lesson = routeExcerptOf(stop, fullLesson)
     const additionsTo = ({ id }: Page): string => {
-      const part = stop.parts.find(({ page }) => page === id)
+      const part = stop.shownPages.find(({ page }) => page === id)
       return (['scene', 'closing'] as const).filter(key => part?.[key] !== undefined).join(' and ')
     }
-    // `crowded` ignores skipped pages. Skip those to which the route adds no text, because the lesson's own check
-    // covers them.
+    // Check only whether the pages to which the route adds text still fit the screen; the lesson's own check covers the
+    // others. Marking a page as skipped excludes it.
     const pages = lesson.pages.map(page => ({ ...page, skipped: additionsTo(page) === '' }))
-    return crowded({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
+    return findCrowdedPages({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
       errorAt(
         ['stops', at],
         `with the ${additionsTo(page)} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${additionsTo(page)}`,
@@ -54,10 +58,13 @@ const routeErrors = (name: string, context: RouteContext, { crowded }: ScreenRul
 }
 
 /**
- * Checks the route in the file `name` for errors in that file, too optimistic a duration, and a `scene` or `closing`
- * (the text that a route adds above or below a page's prose) that does not fit on its page.
+ * Checks the route file `name`. It reports:
+ * - invalid content;
+ * - a stated duration that is too short;
+ * - a page that no longer fits the screen with the text that the route adds above (`scene`) or below (`closing`) its
+ *   prose.
  */
-export const checkRoute = (name: string, context: RouteContext, rules: ScreenRules): readonly ContentError[] => {
+export const checkRoute = (name: string, context: RouteContext, rules: UiConstraints): readonly ContentError[] => {
   const errors = catchContentError(() => routeErrors(name, context, rules))
   return errors instanceof ContentError ? [errors] : errors
 }

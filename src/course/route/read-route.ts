@@ -8,9 +8,9 @@ import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseFile } from '../loading/course-file.ts'
 import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
-import type { BrokenRoute, Route, RouteRecommendation, RouteStop } from './route.ts'
+import type { BrokenRoute, Route, RouteLesson, RouteRecommendation } from './route.ts'
 import { type RouteFile, routeSchema } from './route-file.ts'
 
 /** What the routes of a course can refer to. */
@@ -26,7 +26,6 @@ export interface RouteContext {
 /** Creates a ContentError for a YAML path in a route's file. */
 export type RouteErrorFactory = (path: readonly (string | number)[], sentence: string) => ContentError
 
-/** The names of the files in the `routes/` folder of a course, sorted. */
 export const routeFiles = (folder: string): readonly string[] => fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
 
 /** A route's id is the name of its file without the extension. */
@@ -37,7 +36,7 @@ const readRouteFile = (
   name: string,
 ): { readonly definition: RouteFile; readonly errorAt: RouteErrorFactory } => {
   const { file, text } = readContentFile(join(folder, 'routes'), name)
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   return {
     definition: validateYaml(yaml, routeSchema),
     errorAt: (path, message) => new ContentError(yaml.locate(path), message),
@@ -48,7 +47,7 @@ const stopOf = (
   definition: RouteFile['stops'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
-): RouteStop => {
+): RouteLesson => {
   const known = listedLessonIds(context)
   if (!known.includes(definition.lesson))
     throw errorAt(
@@ -73,7 +72,7 @@ const stopOf = (
     lesson: lesson.id,
     title: definition.title ?? lesson.title,
     remedy: definition.remedy,
-    parts: shownPages.map(({ id }) => parts.find(({ page }) => page === id) ?? { page: id }),
+    shownPages: shownPages.map(({ id }) => parts.find(({ page }) => page === id) ?? { page: id }),
   }
 }
 

@@ -5,8 +5,8 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 const quoteIfSpaced = (path: string): string => (/\s/.test(path) ? `"${path}"` : path)
 
 /**
- * Throws ContentError if a file given as a workshop is really a route (it has `stops` and no `lessons`), which can only
- * be opened through its course.
+ * Throws ContentError if the user has passed a route file where a workshop file is expected. A route file has `stops`
+ * and no `lessons`. Routes are opened by name, through their course.
  */
 export const rejectRouteFile = (path: string, { file, value }: YamlFile): void => {
   if (typeof value !== 'object' || value === null || !('stops' in value) || 'lessons' in value) return

@@ -22,7 +22,7 @@ export const pageToResume = (route: Route, progress: Progress): RoutePage | null
   const pages = routePages(route)
   const saved = progress.routes.get(route.id)
   const at = routePageIndex(route, saved)
-  // If the route no longer has the saved page, restart that page's stop.
+  // If the route no longer has the saved page, go back to the first page that it shows of the same lesson.
   if (saved === undefined || at < 0) return pages.find(({ lesson }) => lesson === saved?.lesson) ?? pages[0] ?? null
   const isOver = at === pages.length - 1 && lessonProgress(progress, saved.lesson).pagesRead.includes(saved.page)
   return isOver ? null : saved

@@ -3,15 +3,15 @@ import type { ExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ContentError } from '../loading/content-error.ts'
 
-/** The pages that a route takes from one lesson. */
-export interface RouteStop {
+/** One lesson that a route visits, with the pages that the route shows of it. */
+export interface RouteLesson {
   readonly lesson: string
-  /** Shown in place of the lesson's title. */
+  /** The title that the lesson has on this route, in place of its own. */
   readonly title: string
-  /** The fix that this stop teaches, for the summary after the route's last page. */
+  /** The remedy for the problem that these pages show. It appears in the summary after the route's last page. */
   readonly remedy?: string | undefined
-  /** Every page that is shown, in order, including the answer pages of predictions. */
-  readonly parts: readonly ExcerptPage[]
+  /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
+  readonly shownPages: readonly ExcerptPage[]
 }
 
 /** Something that the end of a route recommends. */
@@ -29,23 +29,21 @@ export interface Route {
   readonly about: string
   /** The duration, including the quiz. */
   readonly minutes: number
-  /** At most one stop per lesson. */
-  readonly stops: readonly RouteStop[]
+  /** The lessons that the route visits, in order. No lesson appears twice. */
+  readonly stops: readonly RouteLesson[]
   /**
-   * The quiz: `item` is the id of a question, and `lesson` the id of its lesson, or of its track if it belongs to no
-   * lesson.
+   * The questions of the closing quiz. `item` is a question's id, and `lesson` is the id of the lesson or track whose
+   * `quiz.yaml` holds it.
    */
   readonly questions: readonly { readonly lesson: string; readonly item: string }[]
   readonly next: readonly RouteRecommendation[]
 }
 
-/** A route whose file is invalid. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError
 }
 
-/** A page of a route, by the ids of its lesson and of the page. */
 export interface RoutePage {
   readonly lesson: string
   readonly page: string
@@ -57,20 +55,23 @@ export const findRoute = (
 ): Route | undefined => routes.find(route => route.id === id)
 
 export const routePages = ({ stops }: Route): readonly RoutePage[] =>
-  stops.flatMap(({ lesson, parts }) => parts.map(({ page }) => ({ lesson, page })))
+  stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ page }) => ({ lesson, page })))
 
 /** The 0-based index of a page in the route, or -1 if the route does not have it. */
 export const routePageIndex = (route: Route, wanted: RoutePage | undefined): number =>
   routePages(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
-/** The lesson as a stop shows it: under the stop's title, and with the other pages marked as skipped. */
-export const excerptForStop = ({ title, parts }: RouteStop, lesson: Lesson): Lesson => ({
-  ...excerptOf(lesson, parts),
+/**
+ * The lesson as a route shows it: under the route's title for it, and with the pages that the route omits marked as
+ * skipped.
+ */
+export const routeExcerptOf = ({ title, shownPages }: RouteLesson, lesson: Lesson): Lesson => ({
+  ...excerptOf(lesson, shownPages),
   title,
 })
 
 /** The lesson as it is shown on this route. A lesson that the route does not visit is returned unchanged. */
 export const lessonOnRoute = (route: Route | undefined, lesson: Lesson): Lesson => {
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
-  return route && stop ? { ...excerptForStop(stop, lesson), route: route.id } : lesson
+  return route && stop ? { ...routeExcerptOf(stop, lesson), route: route.id } : lesson
 }

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
-import type { RunChoice } from '../../lab/run/run-state.ts'
+import type { RunInputs } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
 import { advanceRun } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
@@ -18,17 +18,17 @@ export interface ObservedNames {
 }
 
 /** The runs that the lab itself describes: those of its goals, predictions, claims and puzzle. */
-export const describedRunsOf = ({ goals, predictions, claims, puzzle }: Lab): readonly RunChoice[] => [
-  ...goals.flatMap(({ solution, wrong }) => [solution, ...wrong]),
+export const describedRunsOf = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
+  ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
   ...predictions.map(({ run }) => run),
-  ...claims.flatMap(({ runs }) => runs),
-  ...(puzzle ? [puzzle.solution, ...puzzle.wrong] : []).flatMap(({ settings }) =>
-    (puzzle?.days ?? []).map(({ run }) => ({ ...run, settings: { ...settings, ...run.settings } })),
+  ...claims.flatMap(({ variants }) => variants),
+  ...(puzzle ? [puzzle.solution, ...puzzle.wrongAttempts] : []).flatMap(({ settings }) =>
+    (puzzle?.scenarios ?? []).map(({ run }) => ({ ...run, settings: { ...settings, ...run.settings } })),
   ),
 ]
 
 /** For each value of each knob, a run that presses the lab's keys one after the other. */
-const keyRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunChoice[] => {
+const keyRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
   const presses = keys.map(({ letter }, index) => `${letter}@${Math.round(openAtMs + (index + 0.5) * gapMs)}`)
   const commands = parseScript(presses.join(' '), names)
@@ -52,9 +52,9 @@ const record = (names: ObservedNames, { cause, effects }: TraceEvent, run: RunVi
 /** Bounds the time that a lab with a very long run takes to check. */
 const MAX_STEPS_PER_RUN = 100_000
 
-const observeRun = (names: ObservedNames, lab: Lab, choice: RunChoice): void => {
+const observeRun = (names: ObservedNames, lab: Lab, choice: RunInputs): void => {
   const untilUs = choice.untilUs ?? lab.untilUs
-  const run = startRun(lab, { ...choice, untilUs }, { findings: [], judging: false })
+  const run = startRun(lab, { ...choice, untilUs }, { findings: [], incrementalChecks: false })
   for (let step = 0; step < MAX_STEPS_PER_RUN; step++) {
     const event = advanceRun(run, untilUs)
     if (event === undefined) return
@@ -68,7 +68,7 @@ const observeRun = (names: ObservedNames, lab: Lab, choice: RunChoice): void => 
  */
 export const observeNames = (
   lab: Lab,
-  extraRuns: readonly RunChoice[],
+  extraRuns: readonly RunInputs[],
   isEnough: (names: ObservedNames) => boolean,
 ): ObservedNames => {
   const names: ObservedNames = { facts: new Set(), keys: new Set(), notes: new Set(), faults: new Set() }

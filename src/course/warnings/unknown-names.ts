@@ -1,7 +1,7 @@
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { RunChoice } from '../../lab/run/run-state.ts'
+import type { RunInputs } from '../../lab/run/run-state.ts'
 import { DEFAULT_SENTENCES, FINDING_SENTENCES } from '../../lab/story/default-sentences.ts'
 import type { NameReference } from './name-references.ts'
 import { type ObservedNames, observeNames } from './observed-names.ts'
@@ -54,7 +54,7 @@ const COMPLAINTS: Readonly<Record<Reference['kind'], string>> = {
 export const findUnknownNames = <T extends Reference>(
   lab: Lab,
   references: readonly T[],
-  extraRuns: readonly RunChoice[],
+  extraRuns: readonly RunInputs[],
 ): readonly (T & { readonly message: string })[] => {
   const isEnough = (observed: ObservedNames): boolean => {
     const known = knownNames(lab, observed)

@@ -4,7 +4,7 @@ import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
-import { type GroupHistory, pageTimes, type TimedPage } from './page-times.ts'
+import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /**
@@ -42,7 +42,7 @@ export const totalMinutes = (parts: readonly { readonly minutes: number }[]): nu
  * The exercises that do not belong to a project, which is a series of exercises that build on each other. A project
  * takes hours, so it is planned only if a workshop file names its exercises.
  */
-const singleExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
+const standaloneExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
 /** The exercises as activities, each with added time for discussing it afterwards. */
@@ -55,17 +55,17 @@ const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): 
 
 /**
  * All activities of a course, regardless of the time available: each lesson, followed by its puzzle and its exercises.
- * Exercises that follow no lesson come first. A page takes as long as it took the earlier `group`, where that is known.
+ * Exercises that follow no lesson come first. A page takes as long as it did in `pastWorkshop`, where that is known.
  */
-export const agendaOf = (course: ChosenCourse, group: GroupHistory): readonly Activity[] => {
+export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercisesAfter = (id: string): readonly Activity[] =>
     exercisesOf(
       course,
-      (course.assigned ?? singleExercises(course)).filter(({ after }) => after === id),
+      (course.prescribedExercises ?? standaloneExercises(course)).filter(({ after }) => after === id),
     )
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
-    const timed = pageTimes(lesson, group)
+    const timed = pageTimes(lesson, pastWorkshop)
     const parts = (['lesson', 'puzzle'] as const).flatMap(kind => {
       const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
       return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: totalMinutes(pages) }
@@ -76,15 +76,17 @@ export const agendaOf = (course: ChosenCourse, group: GroupHistory): readonly Ac
 }
 
 /**
- * The exercises whose `after` is `lesson` or a lesson before it, those of the latest lessons first, and without the
- * stages of projects. The order of the lessons comes from `fullIndex`, the course before it was narrowed.
+ * The exercises that a group is ready for once it has done `lesson`: those that follow it or any earlier lesson. The
+ * exercises of later lessons come first, and multi-part projects are left out.
+ *
+ * `course` may list only the workshop's lessons, so the order of lessons comes from `fullIndex`, which lists them all.
  */
 export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: CourseIndex): readonly Activity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
   return exercisesOf(
     course,
-    coveredIds.flatMap(id => singleExercises(course).filter(({ after }) => after === id)),
+    coveredIds.flatMap(id => standaloneExercises(course).filter(({ after }) => after === id)),
   )
 }
 

@@ -1,10 +1,10 @@
 import { sum } from '../../kernel/sum.ts'
 import { allLessons } from '../catalogue/course.ts'
-import { bodyPagesOf } from '../lesson/core.ts'
+import { corePageCandidates } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { type Activity, totalMinutes } from './activities.ts'
-import { type GroupHistory, pageTimes } from './page-times.ts'
+import { type PastWorkshopEvents, pageTimes } from './page-times.ts'
 import { type LessonSelection, shortenLesson, type WorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
@@ -18,33 +18,39 @@ interface NumberedLesson {
 const numberedLessons = (course: Course): readonly NumberedLesson[] =>
   allLessons(course.index).map(({ id }, at) => ({ lesson: course.lesson(id), number: at + 1 }))
 
-/** The lessons that are not supplementary, or all of them if there are no such lessons. */
-const mainLessons = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
-  const main = lessons.filter(({ lesson }) => !lesson.supplementary)
-  return main.length > 0 ? main : lessons
+/**
+ * The lessons that a short workshop should cover: those not marked `supplementary`. If every lesson is marked, it
+ * returns them all.
+ */
+const essentialLessons = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
+  const essential = lessons.filter(({ lesson }) => !lesson.supplementary)
+  return essential.length > 0 ? essential : lessons
 }
 
-const minutesFor = (lesson: Lesson, selection: LessonSelection, group: GroupHistory): number =>
-  totalMinutes(pageTimes(shortenLesson(lesson, selection), group))
+const minutesFor = (lesson: Lesson, selection: LessonSelection, pastWorkshop: PastWorkshopEvents): number =>
+  totalMinutes(pageTimes(shortenLesson(lesson, selection), pastWorkshop))
 
 /**
- * How long a group needs for the cores of all `mainLessons`. A lesson's core is the pages that a short workshop shows.
+ * How many minutes a group needs for the core pages (those shown in a short workshop) of all lessons that are not
+ * marked `supplementary`.
  */
-export const coreMinutes = (course: Course, group: GroupHistory): number =>
+export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
   sum(
-    mainLessons(numberedLessons(course)).map(({ lesson, number }) => minutesFor(lesson, { number, core: true }, group)),
+    essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
+      minutesFor(lesson, { number, includesCorePages: true }, pastWorkshop),
+    ),
   )
 
-/** Builds up a selection within a time budget. */
+/** Collects the lessons and exercises for a workshop, without exceeding a time budget. */
 class SelectionBuilder {
   readonly #budgetMinutes: number
-  readonly #group: GroupHistory
-  readonly #lessons = new Map<number, { readonly cut: LessonSelection; readonly minutes: number }>()
+  readonly #pastWorkshop: PastWorkshopEvents
+  readonly #lessons = new Map<number, { readonly selection: LessonSelection; readonly minutes: number }>()
   readonly #exercises = new Set<ExerciseActivity>()
 
-  constructor(budgetMinutes: number, group: GroupHistory) {
+  constructor(budgetMinutes: number, pastWorkshop: PastWorkshopEvents) {
     this.#budgetMinutes = budgetMinutes
-    this.#group = group
+    this.#pastWorkshop = pastWorkshop
   }
 
   get minutesLeft(): number {
@@ -52,80 +58,89 @@ class SelectionBuilder {
   }
 
   /**
-   * Sets how much of a lesson is selected (an empty `depth` means all of it), provided that this fits the budget and
-   * adds at least `minAddedMinutes`. Returns whether it did.
+   * Selects the given pages of a lesson, in place of any selected before. An empty `extent` selects the whole lesson.
+   * Returns false, and changes nothing, if that exceeds the budget or adds less than `minAddedMinutes`.
    */
-  take({ lesson, number }: NumberedLesson, depth: Omit<LessonSelection, 'number'>, minAddedMinutes = 0): boolean {
-    const cut = { number, ...depth }
-    const minutes = minutesFor(lesson, cut, this.#group)
+  trySelect({ lesson, number }: NumberedLesson, extent: Omit<LessonSelection, 'number'>, minAddedMinutes = 0): boolean {
+    const selection = { number, ...extent }
+    const minutes = minutesFor(lesson, selection, this.#pastWorkshop)
     const addedMinutes = minutes - (this.#lessons.get(number)?.minutes ?? 0)
     const fits = addedMinutes >= minAddedMinutes && addedMinutes <= this.minutesLeft
-    if (fits) this.#lessons.set(number, { cut, minutes })
+    if (fits) this.#lessons.set(number, { selection, minutes })
     return fits
   }
 
   /**
-   * Takes as many opening pages as fit, but never a prediction without its answer. With `core`, the lesson's core is
-   * kept as well. Returns false, and takes nothing, if that would add less than `ACTIVITY_MINUTES.minLessonPart`.
+   * Selects as many pages from the start of a lesson as the time budget allows, but never a prediction without its
+   * answer. Returns false, and changes nothing, if that would add less than `ACTIVITY_MINUTES.minLessonPart`.
    */
-  takeOpening(entry: NumberedLesson, core: boolean): boolean {
-    return bodyPagesOf(entry.lesson.pages)
+  trySelectFirstPages(entry: NumberedLesson, includesCorePages: boolean): boolean {
+    return corePageCandidates(entry.lesson.pages)
       .toReversed()
       .some(
         ({ task, number }) =>
-          task.kind !== 'predict' && this.take(entry, { core, upTo: number }, ACTIVITY_MINUTES.minLessonPart),
+          task.kind !== 'predict' &&
+          this.trySelect(entry, { includesCorePages, upToPage: number }, ACTIVITY_MINUTES.minLessonPart),
       )
   }
 
-  takeExercise(exercise: ExerciseActivity): void {
+  selectExerciseIfItFits(exercise: ExerciseActivity): void {
     if (exercise.minutes <= this.minutesLeft) this.#exercises.add(exercise)
   }
 
   get selection(): WorkshopSelection {
     return {
-      lessons: [...this.#lessons.values()].map(({ cut }) => cut).sort((a, b) => a.number - b.number),
+      lessons: [...this.#lessons.values()].map(({ selection }) => selection).sort((a, b) => a.number - b.number),
       exercises: [...this.#exercises].map(({ number }) => number).sort((a, b) => a - b),
     }
   }
 }
 
 /**
- * Selects from an agenda that exceeds the time budget. In order of priority: the core of every lesson that is not
- * supplementary, one exercise, the cores of the supplementary lessons, and then full lessons with their puzzles and
- * exercises.
+ * Chooses what to keep of an agenda that exceeds the time budget. It prefers a little of every lesson to all of a few.
+ * In order of priority:
+ * 1. the core pages of each lesson (those that its author chose for a short workshop);
+ * 2. one exercise;
+ * 3. the core pages of lessons marked `supplementary`, which the subject can do without;
+ * 4. full lessons, with their puzzles and exercises.
  */
 export const selectBreadthFirst = (
   course: Course,
   agenda: readonly Activity[],
   budgetMinutes: number,
-  group: GroupHistory,
+  pastWorkshop: PastWorkshopEvents,
 ): WorkshopSelection => {
-  const builder = new SelectionBuilder(budgetMinutes, group)
+  const builder = new SelectionBuilder(budgetMinutes, pastWorkshop)
   const lessons = numberedLessons(course)
-  const main = mainLessons(lessons)
+  const essential = essentialLessons(lessons)
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
     agenda.flatMap(activity => (activity.kind === 'exercise' && activity.after === lesson.id ? activity : []))
 
-  // Stops at the first core that is too long, because later lessons build on earlier ones.
-  const missing = main.find(entry => !builder.take(entry, { core: true }))
-  if (missing !== undefined) {
-    if (missing === main[0]) builder.takeOpening(missing, false)
+  // Select each lesson's core pages (its short version). Stop at the first lesson that exceeds the time budget, because
+  // later lessons build on earlier ones.
+  const firstOverBudget = essential.find(entry => !builder.trySelect(entry, { includesCorePages: true }))
+  if (firstOverBudget !== undefined) {
+    if (firstOverBudget === essential[0]) builder.trySelectFirstPages(firstOverBudget, false)
     return builder.selection
   }
-  // The shortest exercise is the easiest for people who have seen only a core. If there is only one lesson, completing
-  // it takes priority over its exercise.
-  const [shortest] = main.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
-  if (shortest !== undefined && lessons.length > 1) builder.takeExercise(shortest)
-  const included = lessons.filter(entry => main.includes(entry) || builder.take(entry, { core: true }))
+  // The shortest exercise is the easiest for people who have seen only the short version of its lesson. If there is
+  // only one lesson, completing it takes priority over its exercise.
+  const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
+  if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
+  const included = lessons.filter(
+    entry => essential.includes(entry) || builder.trySelect(entry, { includesCorePages: true }),
+  )
 
-  const shortened = included.filter(entry => {
-    // Try the whole lesson, and then the lesson without its puzzle.
+  const incompleteLessons = included.filter(entry => {
+    // Try the whole lesson, and then the lesson without its puzzle. Either counts as complete.
     const isComplete =
-      builder.take(entry, {}) || builder.take(entry, { upTo: bodyPagesOf(entry.lesson.pages).at(-1)?.number })
-    if (isComplete) for (const exercise of exercisesOf(entry)) builder.takeExercise(exercise)
+      builder.trySelect(entry, {}) ||
+      builder.trySelect(entry, { upToPage: corePageCandidates(entry.lesson.pages).at(-1)?.number })
+    if (isComplete) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
     return !isComplete
   })
-  // The remaining time goes to the opening pages of one shortened lesson: the first for which enough of them fit.
-  shortened.some(entry => builder.takeOpening(entry, true))
+  // Spend the remaining time on one lesson that has only its core pages so far, by adding pages from its start. Use the
+  // first lesson that gains at least `minLessonPart` minutes.
+  incompleteLessons.some(entry => builder.trySelectFirstPages(entry, true))
   return builder.selection
 }

@@ -20,10 +20,10 @@ import {
   readSharedContent,
 } from '../loading/parse-course.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { readYaml, validateYaml } from '../loading/yaml-file.ts'
+import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
 import { rejectRouteFile } from '../route/reject-route-file.ts'
-import { excerptForStop, findRoute, type Route } from '../route/route.ts'
+import { findRoute, type Route, routeExcerptOf } from '../route/route.ts'
 import { parseSelection } from './selection.ts'
 import { splitSelection } from './split-selection.ts'
 
@@ -42,24 +42,26 @@ const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lesson
 type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
 
-/** A course narrowed to what the user named: a track, a route, a lesson or a workshop file. */
+/** The part of a course that the user named on the command line: a track, a route, a lesson or a workshop file. */
 export interface ChosenCourse extends Course {
-  /**
-   * Set only if the content is fixed, which means that a workshop file, a route or a selection prescribes it. A
-   * workshop with only exercises has no track to take a title from.
-   */
+  /** The title to use in place of the tracks' titles. It is set whenever `prescribedExercises` is. */
   readonly title?: string
   /**
-   * The exercises, set only if the content is fixed. Each one's `after` is the lesson listed before it, or empty if
-   * there is none.
+   * Set if the user has listed exactly which pages and exercises to do, in a workshop file, a route or a selection such
+   * as `fallacies:1-3`. A workshop plan then follows that list rather than choosing for itself.
+   *
+   * Each exercise's `after` is the lesson listed before it, or empty if there is none.
    */
-  readonly assigned?: readonly ExerciseSummary[]
+  readonly prescribedExercises?: readonly ExerciseSummary[]
   /** The ids of the exercises that were loaded from beside the workshop file. */
   readonly localExerciseIds?: readonly string[]
 }
 
-/** A course that lists only these lessons. The gallery and run codes still find the others. */
-const courseWith = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
+/**
+ * A copy of the course whose index lists only these lessons. The others can still be loaded by id, as run codes and the
+ * lab gallery require.
+ */
+const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
   index: {
     ...course.index,
@@ -70,17 +72,19 @@ const courseWith = (course: Course, title: string, lessons: readonly Lesson[]): 
 })
 
 /**
- * The code that unlocks a page: three digits, the same on every machine. It only keeps a group in step, and is not a
- * secret.
+ * The three digits that the instructor announces to unlock a page. They are the same on every participant's computer.
+ * Locking pages only keeps a group in step, so the code is not a secret.
  */
 const unlockCodeOf = (lesson: Lesson, page: Page): string =>
   shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
 
 /**
- * Moves a group of optional pages onto the main path (the pages that everybody sees) if the entry names one of them.
- * The pages are returned in file order, so that a lock covers the same pages whether or not they are optional.
+ * Makes optional pages mandatory if the workshop file's entry for the lesson lists them under `pages` or `locked`.
+ *
+ * The result has its pages in file order. An unlock code also protects the pages that follow, and these must be the
+ * same whether or not they are optional.
  */
-const withNamedPages = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
+const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
     lesson,
     [...wanted, ...locked].flatMap(name => findPage(lesson, name) ?? []),
@@ -90,24 +94,33 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Attaches each exercise whose `after` is not a lesson of `fullCourse` to the last chosen lesson, so that a plan has a
- * place for it. If no lesson is chosen, the exercises become the course's fixed content.
+ * Gives every exercise a place in the workshop. An exercise normally follows the lesson named in its `after` field. If
+ * `fullCourse` has no such lesson, the exercise follows the last chosen lesson instead. If no lesson is chosen, the
+ * workshop consists of the exercises alone.
  */
-const withLooseExercises = (chosen: ChosenCourse, fullCourse: Course): ChosenCourse => {
+const withOrphanExercisesAtEnd = (chosen: ChosenCourse, fullCourse: Course): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? ''
   const exercises = chosen.index.exercises.map(exercise =>
     hasLesson(fullCourse, exercise.after) ? exercise : { ...exercise, after },
   )
   const index = { ...chosen.index, exercises }
-  return after === '' ? { ...chosen, index, title: 'Your exercises', assigned: exercises } : { ...chosen, index }
+  return after === ''
+    ? { ...chosen, index, title: 'Your exercises', prescribedExercises: exercises }
+    : { ...chosen, index }
 }
 
 /**
- * Reads the exercises that a workshop file names from the folders beside it. A course's exercise with the same id takes
- * precedence.
+ * Loads the exercises that a workshop file lists but the course does not have. They are looked for in the workshop
+ * file's own folder.
  */
-const exercisesBeside = (path: string, entries: readonly Entry[], known: readonly Exercise[]): readonly Exercise[] => {
-  const wanted = entries.map(({ exercise }) => exercise).filter(id => !known.some(exercise => exercise.id === id))
+const readLocalExercises = (
+  path: string,
+  entries: readonly Entry[],
+  courseExercises: readonly Exercise[],
+): readonly Exercise[] => {
+  const wanted = entries
+    .map(({ exercise }) => exercise)
+    .filter(id => !courseExercises.some(exercise => exercise.id === id))
   return exerciseFolders(dirname(path)).flatMap(folder =>
     wanted.includes(basename(folder)) ? readExercise(folder) : [],
   )
@@ -138,20 +151,21 @@ const exerciseOf = (
 
 const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const { file, text } = readContentFile('', path)
-  const yaml = readYaml(file, text)
+  const yaml = parseYamlFile(file, text)
   rejectRouteFile(path, yaml)
   const { title, lessons } = validateYaml(yaml, workshopSchema)
   const sources = course.bundled ? [course, course.bundled] : [course]
   const courseExercises = sources.flatMap(source => source.exercises())
-  const beside = exercisesBeside(path, lessons, courseExercises)
-  const known = [...courseExercises, ...beside]
-  // A lock also covers the pages after it, in later lessons too, until the next lock, so that nobody can jump over it.
-  let lock: Pick<Page, 'code'> = {}
-  const assigned: ExerciseSummary[] = []
+  const localExercises = readLocalExercises(path, lessons, courseExercises)
+  const known = [...courseExercises, ...localExercises]
+  // A page listed under `locked` opens only with a code from the instructor. All later pages need the same code, in
+  // later lessons too, until the next locked page. That way nobody can skip past it.
+  let currentUnlockCode: Pick<Page, 'code'> = {}
+  const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
     const errorAt: ErrorFactory = (key, sentence) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
     if (entry.exercise !== undefined) {
-      assigned.push(exerciseOf(entry, lessons.slice(0, index), known, errorAt))
+      prescribedExercises.push(exerciseOf(entry, lessons.slice(0, index), known, errorAt))
       return []
     }
     if (entry.lesson === undefined) throw errorAt('lesson', 'this entry names nothing; add "lesson" or "exercise"')
@@ -162,7 +176,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
       throw errorAt('lesson', `there is no lesson "${entry.lesson}"; "netsplit list" shows them all`)
     if (lessons.findIndex(other => other.lesson === entry.lesson) < index)
       throw errorAt('lesson', `${entry.lesson} is listed twice; put its pages into one entry`)
-    const lesson = withNamedPages(source.lesson(entry.lesson), entry)
+    const lesson = withListedPagesOnMainPath(source.lesson(entry.lesson), entry)
     const [wanted, locked] = (['pages', 'locked'] as const).map(key =>
       entry[key]?.map(name => {
         const page = findPage(lesson, name)
@@ -173,17 +187,17 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     )
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageChosen(page, at, wanted)
-      if (!locked?.includes(at)) return { ...page, ...lock, skipped }
+      if (!locked?.includes(at)) return { ...page, ...currentUnlockCode, skipped }
       if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
-      lock = { code: unlockCodeOf(lesson, page) }
-      return { ...page, ...lock }
+      currentUnlockCode = { code: unlockCodeOf(lesson, page) }
+      return { ...page, ...currentUnlockCode }
     })
     return { ...lesson, pages: inReadingOrder(pages) }
   })
-  const workshop = { ...courseWith(course, title, chosen), title, assigned }
-  if (assigned.length === 0) return withLooseExercises(workshop, course)
-  const index = { ...workshop.index, exercises: assigned }
-  return { ...workshop, index, exercises: () => known, localExerciseIds: beside.map(({ id }) => id) }
+  const workshop = { ...courseWithOnlyLessons(course, title, chosen), title, prescribedExercises }
+  if (prescribedExercises.length === 0) return withOrphanExercisesAtEnd(workshop, course)
+  const index = { ...workshop.index, exercises: prescribedExercises }
+  return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
 }
 
 /** Reads a single lesson. Its folder can be anywhere, so its id comes from the file and not from the path. */
@@ -195,12 +209,12 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   const shared = readSharedContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
   checkSharedContentReferences(lesson, files, shared)
   const index = { ...course.index, misconceptions: shared.misconceptions }
-  return courseWith({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
+  return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
 
 /**
- * The path that a command-line name refers to, without any `:selection`. For a lesson.md or course.yaml, this is the
- * folder that contains it.
+ * The path that a command-line argument refers to, without a suffix that selects lessons, such as `:1-3`. For a
+ * lesson.md or course.yaml, this is the folder that contains it.
  */
 export const contentPathOf = (name: string): string => {
   const { base } = splitSelection(name)
@@ -208,32 +222,33 @@ export const contentPathOf = (name: string): string => {
 }
 
 /**
- * A route as a course, without exercises. Its content is fixed, like a workshop file's, because the text that it adds
- * above a page (`scene`) assumes the pages before it.
+ * A route as a course, without exercises. A workshop plan may not pick among its pages, because the text that a route
+ * adds above a page (`scene`) assumes that the pages before it were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
-  const lessons = stops.map(stop => excerptForStop(stop, course.lesson(stop.lesson)))
+  const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
   return {
-    ...courseWith({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
+    ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
     title,
-    assigned: [],
+    prescribedExercises: [],
   }
 }
 
 const namedCourse = (name: string, course: Course): ChosenCourse => {
   const track = course.index.tracks.find(({ id }) => id === name)
   if (track !== undefined)
-    return withLooseExercises({ ...course, index: { ...course.index, tracks: [track], routes: [] } }, course)
+    return withOrphanExercisesAtEnd({ ...course, index: { ...course.index, tracks: [track], routes: [] } }, course)
   const route = findRoute(course.index, name)
   if (route !== undefined) return routeCourse(route, course)
   const lesson = allLessons(course.index).find(({ id }) => id === name)
-  if (lesson !== undefined) return withLooseExercises(courseWith(course, lesson.title, [course.lesson(name)]), course)
+  if (lesson !== undefined)
+    return withOrphanExercisesAtEnd(courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]), course)
   const path = contentPathOf(name)
   if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
   if (findFile(path, 'lesson.md')) return readSingleLesson(path, course)
   if (findFile(path, 'course.yaml') || exerciseFolders(path).length > 0) {
     const parsed = parseCourse(path, createLabRunner(), { bundled: course })
-    return withLooseExercises(parsed, parsed)
+    return withOrphanExercisesAtEnd(parsed, parsed)
   }
   throw new ContentError(
     { file: name },
@@ -246,31 +261,38 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to a selection such as `1c.3-5c` (see `formatSelection`). An exercise whose lesson is not selected
- * follows the last one that is. `name` is what the user typed, for error messages. Throws ContentError if the selection
- * is invalid or the course's content is already fixed.
+ * Narrows a course to the lessons and exercises in `selection`. For example, `1.3-5` selects lesson 1 and lessons 3 to
+ * 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
+ *
+ * Throws ContentError if the selection is invalid, or if the course already lists its exact pages, as a workshop file
+ * or route does. `name` is what the user typed, for the error message.
  */
 export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
-  if (course.assigned !== undefined)
+  if (course.prescribedExercises !== undefined)
     throw new ContentError({ file: name }, `this already says which pages it has; leave out ":${selection}"`)
   const { lessons, exercises } = parseSelection(selection, course, name)
   const ids = lessons.map(({ id }) => id)
-  const assigned = ids.flatMap(after =>
+  const prescribedExercises = ids.flatMap(after =>
     exercises.flatMap(exercise =>
       (ids.find(id => id === exercise.after) ?? ids.at(-1)) === after ? { ...exercise, after } : [],
     ),
   )
   const title = titleOfCourse(course)
   return {
-    ...courseWith({ ...course, index: { ...course.index, exercises: assigned, isPlan: true } }, title, lessons),
+    ...courseWithOnlyLessons(
+      { ...course, index: { ...course.index, exercises: prescribedExercises, isWorkshopSelection: true } },
+      title,
+      lessons,
+    ),
     title,
-    assigned,
+    prescribedExercises,
   }
 }
 
 /**
- * Resolves a name to a course. The name is a track, a route, a lesson, a workshop file, or the folder of a lesson or
- * course, optionally followed by a colon and a selection, as printed by `netsplit teach`.
+ * Resolves a command-line argument to the part of the course that it names: a track, a route, a lesson, a workshop
+ * file, or the folder of a lesson or course. A suffix can narrow that further, as in `fallacies:1-3` for the track's
+ * first three lessons (see `formatSelection`).
  */
 export const resolveChosenCourse = (name: string, course: Course): ChosenCourse => {
   const { base, selection } = splitSelection(name)

@@ -3,7 +3,7 @@ import type { ProgressEvent } from '../learner/progress-event.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath, questionsOn } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
-import { countedPages, displayedPageNumber } from './counted-pages.ts'
+import { displayedPageNumber, numberedPages } from './counted-pages.ts'
 import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 
 /** A page, with the time that a group needs for it. */
@@ -13,12 +13,15 @@ export interface TimedPage {
   readonly position: number
   /** An integer of at least 1, because no group gets through a page faster. */
   readonly minutes: number
-  /** Whether `minutes` comes from an earlier workshop's events rather than from an estimate. */
+  /** Whether `minutes` was measured from the progress events of an earlier workshop, rather than estimated. */
   readonly isMeasured: boolean
 }
 
-/** The events of an earlier workshop, one list for each participant. Empty if there was none. */
-export type GroupHistory = readonly (readonly ProgressEvent[])[]
+/**
+ * The progress events that the participants of an earlier workshop exported, one list for each person. Empty if there
+ * was no such workshop.
+ */
+export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
 /**
  * Estimates the time for some pages as a share of the lesson's `minutes`, which cover only the pages that are not
@@ -34,19 +37,23 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
 }
 
-/** How long a single reader needs for a lesson, or for the pages that a shortened lesson shows. */
+/**
+ * How many minutes a learner needs to do a lesson on their own. If a route or workshop shows only part of the lesson,
+ * only those pages count.
+ */
 export const readingMinutes = (lesson: Lesson): number =>
-  lesson.isShortened ? Math.round(estimatedMinutes(lesson, countedPages(lesson))) : lesson.minutes
+  lesson.isShortened ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
 
 /**
- * How long a group needs for each page that is neither optional nor skipped: the median time of the earlier `group` if
- * any of them finished the page, and otherwise an estimate. A prediction gets added time for discussion, unless the
- * measured time includes one already.
+ * How long a workshop needs for each page that is neither optional nor skipped. This is the median time that the
+ * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
+ * for discussion, unless the measured time includes a discussion already.
  */
-export const pageTimes = (lesson: Lesson, group: GroupHistory): readonly TimedPage[] => {
-  const people = group.map(events => ({
+export const pageTimes = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
+  const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson.id),
-    // The second vote on a prediction comes after the discussion.
+    // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote
+    // therefore shows that the discussion took place.
     discussed: events.flatMap(event =>
       event.kind === 'predicted' && event.lesson === lesson.id && event.vote === 2 ? event.prediction : [],
     ),

@@ -8,9 +8,9 @@ import {
   type PagesActivity,
   totalMinutes,
 } from './activities.ts'
-import { coreMinutes, selectBreadthFirst } from './breadth-first.ts'
+import { minutesForCorePages, selectBreadthFirst } from './breadth-first.ts'
 import { applySelection, type ChosenCourse } from './chosen-course.ts'
-import type { GroupHistory } from './page-times.ts'
+import type { PastWorkshopEvents } from './page-times.ts'
 import { formatSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
@@ -25,17 +25,19 @@ export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly slots: readonly WorkshopSlot[]
-  /** The activities of the agenda that the plan omits. It may hold the rest of a lesson that was split. */
+  /** The course's activities for which there is no time. If a lesson was split, its second part is among them. */
   readonly leftOut: readonly Activity[]
-  /** The minutes that are left unplanned. */
-  readonly spare: number
+  readonly spareMinutes: number
   /**
-   * Set only if pages were left out to fit the time, and the course's content is not fixed: the text that opens the
-   * planned pages, as in `TRACK:SELECTION` (see `formatSelection`).
+   * Which lessons and pages the plan keeps, in the form that follows the colon in `netsplit learn fallacies:1c.3-5c`
+   * (see `formatSelection`). Set only if the planner itself chose pages to leave out.
    */
   readonly selection?: string
-  /** Set only if even the lessons' cores do not fit: the length of the shortest workshop in which they all do. */
-  readonly minutesToCover?: number
+  /**
+   * The length that the workshop would need to show the core pages (the short version) of every essential lesson. Set
+   * only if the workshop is shorter than that.
+   */
+  readonly minutesToCoverAllLessons?: number
 }
 
 interface AgendaSplit {
@@ -132,9 +134,11 @@ const shortestWorkshopFor = (neededMinutes: number, minutes: number): number => 
   return length
 }
 
-/** The length of the shortest workshop that covers the whole course. */
-export const minutesForWholeCourse = (course: ChosenCourse, group: GroupHistory): number =>
-  shortestWorkshopFor(totalMinutes(agendaOf(course, group)), 1)
+/**
+ * The length of the shortest workshop that covers the whole course, including the welcome, the breaks and the closing.
+ */
+export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
+  shortestWorkshopFor(totalMinutes(agendaOf(course, pastWorkshop)), 1)
 
 const schedule = (minutes: number, { taken, leftOut }: AgendaSplit, extras: readonly Activity[] = []): WorkshopPlan => {
   const slots = withBreaks([...taken, ...extras], breaksFor(minutes), usableMinutes(minutes)).map(
@@ -148,13 +152,13 @@ const schedule = (minutes: number, { taken, leftOut }: AgendaSplit, extras: read
     minutes,
     slots,
     leftOut,
-    spare: minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(slots),
+    spareMinutes: minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(slots),
   }
 }
 
 /**
- * Identifies a lesson, puzzle or exercise regardless of its number and its pages. All incidents share one key, as do
- * all breaks.
+ * Identifies an activity by its kind and the id of its lesson or exercise, so that a shortened lesson matches the full
+ * one. Incidents and breaks have no id, so only their kind is compared.
  */
 const keyOf = (activity: Activity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
@@ -166,17 +170,19 @@ const pageCount = (activities: readonly Activity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. Fixed content is taken in order; otherwise `selectBreadthFirst`
- * chooses what to keep. Unless that leaves out pages, spare time is filled with incidents, and with the exercises of
- * the last planned lesson and of those before it in `fullIndex`, the course before it was narrowed.
+ * Plans as much of `course` as fits into `minutes`. If the user has listed the exact pages, as in a workshop file or
+ * route, they are taken in order. Otherwise `selectBreadthFirst` chooses what to keep.
+ *
+ * Spare time is filled with incidents and with exercises on the lessons covered, unless `selectBreadthFirst` had to
+ * drop pages. `fullIndex` lists every lesson, including those outside `course`.
  */
 export const planWorkshop = (
   course: ChosenCourse,
   fullIndex: CourseIndex,
   minutes: number,
-  group: GroupHistory,
+  pastWorkshop: PastWorkshopEvents,
 ): WorkshopPlan => {
-  const agenda = agendaOf(course, group)
+  const agenda = agendaOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
   const withExtras = (choice: AgendaSplit): WorkshopPlan => {
     const latest = choice.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
@@ -184,19 +190,20 @@ export const planWorkshop = (
     const minutesLeft = choice.taken.length > 0 ? budgetMinutes - totalMinutes(choice.taken) : 0
     return schedule(minutes, choice, takeWhatFits([...exercises, ...incidentsNotOnAgenda(agenda)], minutesLeft).taken)
   }
-  if (course.assigned !== undefined || totalMinutes(agenda) <= budgetMinutes)
+  if (course.prescribedExercises !== undefined || totalMinutes(agenda) <= budgetMinutes)
     return withExtras(takeWhatFits(agenda, budgetMinutes))
 
-  const chosen = selectBreadthFirst(course, agenda, budgetMinutes, group)
+  const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
   const selection = formatSelection(chosen)
-  // Build the plan from the same selection text that the printed commands contain, so that the two cannot disagree.
-  const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), group)
+  // Participants open these pages with a command that contains `selection`. Build the plan by parsing the same string,
+  // so that their pages always match the plan.
+  const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
   const leftOut = without(agenda, taken)
   if (pageCount(taken) === pageCount(agenda)) return withExtras({ taken: without(agenda, leftOut), leftOut })
-  const cores = coreMinutes(course, group)
+  const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
     ...schedule(minutes, { taken, leftOut }),
     selection,
-    ...(cores > budgetMinutes && { minutesToCover: shortestWorkshopFor(cores, minutes) }),
+    ...(corePageMinutes > budgetMinutes && { minutesToCoverAllLessons: shortestWorkshopFor(corePageMinutes, minutes) }),
   }
 }

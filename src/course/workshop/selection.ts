@@ -1,30 +1,30 @@
 import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
-import { bodyPagesOf, coreOf } from '../lesson/core.ts'
+import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * How much of a lesson a plan includes. `core` and `upTo` each add pages. With neither, it includes the whole lesson
- * and its puzzle.
+ * Which pages of a lesson a workshop includes: its core pages, its first pages, or both together. If neither is
+ * specified, the workshop includes the whole lesson and its puzzle.
  */
 export interface LessonSelection {
-  /** The lesson's 1-based position in its track or course. */
+  /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
-  /** Whether to include the lesson's core, the pages that a short workshop shows. */
-  readonly core?: boolean
+  /** Whether to include the lesson's core pages, those that its author chose for a short workshop. */
+  readonly includesCorePages?: boolean
   /**
-   * Includes the pages from the first to the one with this `Page.number`, which may differ from the number on the
-   * screen.
+   * Includes the lesson's first pages, up to and including this one. The number is the page's `Page.number`, which
+   * stays the same when a shortened lesson is renumbered for the screen.
    */
-  readonly upTo?: number | undefined
+  readonly upToPage?: number | undefined
 }
 
 /**
- * The lessons and exercises that a plan takes from a track. It contains no times, so it opens the same pages even if
- * the estimates change.
+ * The lessons and exercises that a workshop takes from a track. They are named by position, not by duration, so a
+ * printed selection keeps its meaning if the estimated reading times change.
  */
 export interface WorkshopSelection {
   readonly lessons: readonly LessonSelection[]
@@ -32,34 +32,41 @@ export interface WorkshopSelection {
   readonly exercises: readonly number[]
 }
 
-const depthText = ({ core, upTo }: LessonSelection): string =>
-  `${core ? 'c' : ''}${upTo === undefined ? '' : `p${upTo}`}`
+const pageSuffixOf = ({ includesCorePages, upToPage }: LessonSelection): string =>
+  `${includesCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
 
 /**
- * Formats a selection. `1.2cp5.3-5c.e3` means all of lesson 1, the core of lesson 2 and its pages up to number 5, the
- * cores of lessons 3 to 5, and exercise 3. It uses no character that a shell interprets.
+ * Formats a selection for the command line, without any character that a shell interprets. `1.2c.3-5cp4.e3` has four
+ * parts:
+ * - `1`: all of lesson 1;
+ * - `2c`: the core pages (the short version) of lesson 2;
+ * - `3-5cp4`: the core pages of lessons 3 to 5, plus pages 1 to 4 of each;
+ * - `e3`: exercise 3.
  */
 export const formatSelection = ({ lessons, exercises }: WorkshopSelection): string => {
-  const ranges: { from: number; to: number; depth: string }[] = []
+  const ranges: { from: number; to: number; suffix: string }[] = []
   for (const lesson of lessons) {
-    const [last, depth] = [ranges.at(-1), depthText(lesson)]
-    if (last?.to === lesson.number - 1 && last.depth === depth) last.to = lesson.number
-    else ranges.push({ from: lesson.number, to: lesson.number, depth })
+    const [last, suffix] = [ranges.at(-1), pageSuffixOf(lesson)]
+    if (last?.to === lesson.number - 1 && last.suffix === suffix) last.to = lesson.number
+    else ranges.push({ from: lesson.number, to: lesson.number, suffix })
   }
   return [
-    ...ranges.map(({ from, to, depth }) => `${from}${to > from ? `-${to}` : ''}${depth}`),
+    ...ranges.map(({ from, to, suffix }) => `${from}${to > from ? `-${to}` : ''}${suffix}`),
     ...exercises.map(number => `e${number}`),
   ].join('.')
 }
 
 /** The lesson with every page outside the selection marked as skipped. Only a whole lesson keeps its puzzle. */
-export const shortenLesson = (lesson: Lesson, { core, upTo }: LessonSelection): Lesson => {
-  if (!core && upTo === undefined) return lesson
-  const body = bodyPagesOf(lesson.pages)
-  // List the opening pages first, because the first entry for a page wins, and they need no `scene` (the text with
-  // which a core makes up for skipped pages).
-  const opening = body.slice(0, body.findIndex(({ number }) => number === upTo) + 1).map(({ id }) => ({ page: id }))
-  const parts = [...opening, ...(core ? coreOf(lesson) : [])]
+export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
+  if (!includesCorePages && upToPage === undefined) return lesson
+  const body = corePageCandidates(lesson.pages)
+  // A core page (part of the lesson's short version) may come with a `scene`, a text that recaps the skipped pages
+  // before it. Nothing is skipped among the lesson's first pages, so they need no recap. List them first, because the
+  // first entry for a page wins.
+  const firstPages = body
+    .slice(0, body.findIndex(({ number }) => number === upToPage) + 1)
+    .map(({ id }) => ({ page: id }))
+  const parts = [...firstPages, ...(includesCorePages ? corePagesOf(lesson) : [])]
   if (!body.every(({ id }) => parts.some(({ page }) => page === id))) return excerptOf(lesson, parts)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
@@ -69,13 +76,14 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Parses the text that `formatSelection` writes, and returns the shortened lessons and the exercises that it takes from
- * a course. Throws ContentError, which quotes `name`, if it does not fit the course.
+ * Parses a selection such as `1.3-5c` (see `formatSelection`), and returns the selected lessons and exercises of
+ * `course`. Throws ContentError if the selection does not match the course. The error quotes `argument`, the whole
+ * command-line argument.
  */
 export const parseSelection = (
   text: string,
   course: Course,
-  name: string,
+  argument: string,
 ): { readonly lessons: readonly Lesson[]; readonly exercises: readonly ExerciseSummary[] } => {
   const all = allLessons(course.index)
   const lessons: Lesson[] = []
@@ -83,7 +91,7 @@ export const parseSelection = (
   let previousLesson = 0
   for (const word of text.toLowerCase().split('.')) {
     const error = new ContentError(
-      { file: name },
+      { file: argument },
       `"${word}" does not match these lessons; compare the command with the handout, or print that again with "netsplit teach"`,
     )
     const exercise = course.index.exercises[Number(EXERCISE.exec(word)?.[1]) - 1]
@@ -92,12 +100,13 @@ export const parseSelection = (
       continue
     }
     const [, first = '0', last = first, core, page] = LESSON_RANGE.exec(word) ?? []
-    const [from, to, upTo] = [Number(first), Number(last), page === undefined ? undefined : Number(page)]
+    const [from, to, upToPage] = [Number(first), Number(last), page === undefined ? undefined : Number(page)]
     if (from <= previousLesson || to < from || to > all.length) throw error
     for (const [at, { id }] of all.slice(from - 1, to).entries()) {
       const lesson = course.lesson(id)
-      if (upTo !== undefined && !bodyPagesOf(lesson.pages).some(({ number }) => number === upTo)) throw error
-      lessons.push(shortenLesson(lesson, { number: from + at, core: core !== undefined, upTo }))
+      if (upToPage !== undefined && !corePageCandidates(lesson.pages).some(({ number }) => number === upToPage))
+        throw error
+      lessons.push(shortenLesson(lesson, { number: from + at, includesCorePages: core !== undefined, upToPage }))
     }
     previousLesson = to
   }

@@ -2,17 +2,20 @@ import { compareEvents } from '../learner/progress.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
 import { migrateEvent } from '../migrations/progress/migrate-events.ts'
 
-/** The time that a plan allows for activities that have no estimate of their own. */
+/** The minutes that a workshop plan allows for activities that have no estimate of their own. */
 export const ACTIVITY_MINUTES = {
   welcome: 5,
   // For discussing a prediction with a neighbour.
   discussion: 2,
-  // `goal` and `puzzle` are the minimum for such a page.
+  // A page with a goal gets at least this long, even if its share of the lesson's estimated time is less.
   goal: 2,
+  // The same minimum for a page with a puzzle.
   puzzle: 6,
   // Added to each exercise, for discussing it afterwards.
   debrief: 5,
-  /** The shortest part of a lesson that is worth planning. */
+  /**
+   * If only the first pages of a lesson fit into a workshop, they are included only if they take at least this long.
+   */
   minLessonPart: 5,
   incident: 8,
   break: 5,
@@ -23,7 +26,7 @@ export const ACTIVITY_MINUTES = {
 /** A longer gap between two events counts as a break, not as time spent on a page. */
 export const MAX_IDLE_MINUTES = 10
 
-/** The events that this version supports, migrated and sorted by time. */
+/** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
 export const chronologicalEvents = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
   events.filter(isSupportedEvent).map(migrateEvent).sort(compareEvents)
 
@@ -41,7 +44,8 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
       open = null
       continue
     }
-    // A `position` event means that a page was opened. After the lesson is finished, that starts a second reading.
+    // A `position` event is saved whenever a page is opened. Once the lesson is finished, it means that the learner is
+    // rereading, and only the first reading is measured.
     if (isFinished && event.kind === 'position') break
     if (open !== null) {
       const minutes = (Date.parse(event.at) - Date.parse(open.at)) / 60_000

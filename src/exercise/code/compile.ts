@@ -4,7 +4,7 @@ import { transform } from 'sucrase'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { toShortLine, UnusableCode } from './code-error.ts'
 import { findPasteError } from './paste-error.ts'
-import { SUPPLIED_MODULE_NAMES } from './supplied/node-modules.ts'
+import { IMPORTABLE_MODULE_NAMES } from './supplied/node-modules.ts'
 
 /** Imports that provide only types, and so are harmless even without the `type` keyword. */
 const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[jt]s)?$/
@@ -15,8 +15,8 @@ const ECMA_VERSION = 2024
 const lineOf = (node: Node): number => node.loc?.start.line ?? 0
 
 /**
- * Inserts calls to the `MeterProbes` into every loop, function, expression statement, `catch` and `return`, and
- * preserves the line numbers. `onImport` is called for each `require` of a literal name.
+ * Inserts calls to the `InstrumentationHooks` into every loop, function, expression statement, `catch` and `return`,
+ * and preserves the line numbers. `onImport` is called for each `require` of a literal name.
  */
 const instrument = (code: string, onImport: (name: string, line: number) => void): string => {
   // The text to insert at each offset: `before` the node that starts there, and `after` the one that ends there.
@@ -66,16 +66,20 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
         onImport(String(name.value), lineOf(callee))
     },
   })
-  const cuts = [...new Set([0, ...before.keys(), ...after.keys()])].sort((a, b) => a - b)
-  return cuts.map((at, i) => (after.get(at) ?? '') + (before.get(at) ?? '') + code.slice(at, cuts[i + 1])).join('')
+  const offsets = [...new Set([0, ...before.keys(), ...after.keys()])].sort((a, b) => a - b)
+  return offsets
+    .map((at, i) => (after.get(at) ?? '') + (before.get(at) ?? '') + code.slice(at, offsets[i + 1]))
+    .join('')
 }
 
 /**
- * Turns a TypeScript or JavaScript module into CommonJS with the same line numbers, which reports its steps to the
- * `Meter`. Throws UnusableCode for a syntax error, or for an import that `canImport` refuses. Imports of netsplit's
- * typings are always allowed.
+ * Turns a TypeScript or JavaScript module into CommonJS with the same line numbers. The result reports every loop
+ * iteration and function call to the `ExecutionMonitor`, which stops endless loops.
+ *
+ * Throws UnusableCode for a syntax error, or for an import that `canImport` refuses. Imports of netsplit's typings are
+ * always allowed.
  */
-export const compileWithMeter = ({ file, text }: TextFile, canImport: (name: string) => boolean): string => {
+export const compileAndInstrument = ({ file, text }: TextFile, canImport: (name: string) => boolean): string => {
   const fail = (line: number | null, sentence: string): never => {
     throw new UnusableCode({ file, line, text: sentence })
   }
@@ -87,7 +91,7 @@ export const compileWithMeter = ({ file, text }: TextFile, canImport: (name: str
     const { code } = transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true })
     return instrument(code, (name, line) => {
       if (TYPINGS.test(name) || canImport(name)) return
-      const remedy = `import only ${SUPPLIED_MODULE_NAMES.filter(known => !known.endsWith('/strict')).join(', ')}`
+      const remedy = `import only ${IMPORTABLE_MODULE_NAMES.filter(known => !known.endsWith('/strict')).join(', ')}`
       fail(
         line,
         `A simulated machine cannot import "${toShortLine(name, 60)}"; keep the code in one file, and ${remedy}.`,

@@ -48,7 +48,8 @@ const findStrayCharacter = (text: string): PasteError | null => {
   const [rest = ''] = text.slice(offset).split('\n', 1)
   const [character = ''] = rest
   const syntaxError = (reason: string): PasteError => ({ line: before.length, text: `Syntax error: ${reason}.` })
-  // A string that begins with a straight quote and ends with a curly one is reported at its start.
+  // For a string that begins with a straight quote and ends with a curly one, the tokenizer points at the straight
+  // quote. In that case, search the rest of the line.
   if (CURLY_QUOTE.test(/['"]/.test(character) ? rest : character))
     return syntaxError('this line has curly quotes; replace them with straight ones')
   const where = `(${formatCodePoint(character || ' ')}) in column ${before.at(-1)!.length + 1}`

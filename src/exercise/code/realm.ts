@@ -4,13 +4,13 @@ import type { Data } from '../../../lessons/exercises/netsplit.d.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type CodeError, type CodeLocation, toShortLine, UnusableCode } from './code-error.ts'
-import { compileWithMeter } from './compile.ts'
-import { Meter, type MeterProbes } from './meter.ts'
+import { compileAndInstrument } from './compile.ts'
+import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'
 import { formatCodePoint } from './paste-error.ts'
-import { sealBuiltIns, watchHandledRejections } from './supplied/built-ins.ts'
+import { sealAndSnapshotBuiltIns, watchHandledRejections } from './supplied/built-ins.ts'
 import { MISSING_GLOBAL_HINTS } from './supplied/globals.ts'
-import { copyIntoRealm, createSuppliedModule, installGlobals } from './supplied/install.ts'
-import { type AmbientMachine, createRealmHost, type RealmHost } from './supplied/realm-host.ts'
+import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './supplied/install.ts'
+import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
 /**
  * A compiled file. `evaluate` runs it and returns its exports. Every evaluation has its own variables and its own
@@ -22,15 +22,17 @@ export interface CompiledModule {
 }
 
 /**
- * The realm's own built-ins, and helpers that create functions in it. This is evaluated inside the realm, from its
- * source text. A promise reaction is queued in the realm of its callback, so callbacks have to be created there.
- * `globals` lists the names that `load` binds as constants.
+ * Returns built-ins and helpers that belong to the realm (the `node:vm` context of an exercise's code). This function
+ * is copied into the realm as source text, and called there.
  */
 const natives = () => ({
   Promise,
   Error,
   parse: JSON.parse,
+  // The names of the globals that `Realm.load` makes constant in each file.
   globals: Object.freeze(Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name))),
+  // Wraps a host function in a function of the realm. This matters for promise callbacks, which are queued in the
+  // microtask queue of the realm that created them.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -52,16 +54,18 @@ const EMPTY_SCRIPT = new Script('')
  * not a security boundary.
  */
 export class Realm {
-  readonly meter: Meter
+  readonly monitor: ExecutionMonitor
   readonly natives: ReturnType<typeof natives>
-  /** The machine whose code is running, on which the global timers, clocks, `Math.random` and console act. */
-  ambient: AmbientMachine | null = null
+  /**
+   * The runtime of the machine whose code is running. The global timers, clocks, `Math.random` and console act on it.
+   */
+  currentRuntime: MachineRuntime | null = null
   /** Undoes a run's assignments to built-in objects. */
   readonly restoreBuiltIns: () => void
   /**
-   * The context is not contextified, because on a contextified global Node lets an assignment to an undeclared name
-   * succeed once it has thrown about ten times. A typo would then fail the first runs only, and become a variable that
-   * all machines share.
+   * `DONT_CONTEXTIFY` gives the context an ordinary global object. With Node's default global, assigning to an
+   * undeclared name throws only about ten times, and then succeeds. A mistyped name would fail a few runs, and then
+   * become a variable that all machines share.
    */
   readonly #context = createContext(constants.DONT_CONTEXTIFY, {
     microtaskMode: 'afterEvaluate',
@@ -73,17 +77,17 @@ export class Realm {
   #solutionFile = ''
 
   constructor(watchdogMemory: Int32Array) {
-    this.meter = new Meter(watchdogMemory)
-    const ambient = (): AmbientMachine => {
-      if (this.ambient === null) throw new Error('only machines have timers, clocks, Math.random and a console')
-      return this.ambient
+    this.monitor = new ExecutionMonitor(watchdogMemory)
+    const currentRuntime = (): MachineRuntime => {
+      if (this.currentRuntime === null) throw new Error('only machines have timers, clocks, Math.random and a console')
+      return this.currentRuntime
     }
-    this.#host = createRealmHost(ambient)
+    this.#host = createRealmHost(currentRuntime)
     installGlobals(this.#context, this.#host)
     const [watchInRealm, sealInRealm, createNatives] = copyIntoRealm(
       this.#context,
       watchHandledRejections,
-      sealBuiltIns,
+      sealAndSnapshotBuiltIns,
       natives,
     )
     watchInRealm(this.#onCaught)
@@ -98,26 +102,26 @@ export class Realm {
   load(source: TextFile, isSolution: boolean, imports: Readonly<Record<string, CompiledModule>> = {}): CompiledModule {
     const { file } = source
     if (isSolution) this.#solutionFile = file
-    // Node's modules are created up front, because evaluating anything in the middle of a run would also run its
-    // pending microtasks.
-    const supplied = new Map<string, object>()
-    const code = compileWithMeter(source, name => {
-      const moduleExports = createSuppliedModule(this.#context, this.#host, name)
-      if (moduleExports !== undefined) supplied.set(name, moduleExports)
+    // Create the stand-ins for imported `node:` modules now, rather than when they are required. Creating one evaluates
+    // a script, which in the middle of a run would also drain the realm's microtask queue.
+    const nodeModules = new Map<string, object>()
+    const code = compileAndInstrument(source, name => {
+      const moduleExports = createNodeModuleStandIn(this.#context, this.#host, name)
+      if (moduleExports !== undefined) nodeModules.set(name, moduleExports)
       return moduleExports !== undefined || Object.hasOwn(imports, name)
     })
     const filename = `exercise-file-${this.#files.push(file) - 1}`
-    // As constants, the globals cannot be replaced.
+    // The wrapper redeclares every global with `const`, so that the loaded code cannot replace one by assigning to it.
     const names = this.natives.globals.join()
     const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__meter, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
     try {
       const [globals, bind] = runInContext(wrapped, this.#context, { filename })
-      const probes: MeterProbes = { ...this.meter.probesFor(file, isSolution), caught: this.#onCaught }
-      const require = (name: string): unknown => supplied.get(name) ?? lookup(imports, name)?.evaluate() ?? {}
+      const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), caught: this.#onCaught }
+      const require = (name: string): unknown => nodeModules.get(name) ?? lookup(imports, name)?.evaluate() ?? {}
       const evaluate = (): Data => {
         const module = { exports: {} }
         const moduleGlobal = Object.create(globals)
-        bind(probes, module, module.exports, require, moduleGlobal, moduleGlobal)()
+        bind(hooks, module, module.exports, require, moduleGlobal, moduleGlobal)()
         return module.exports
       }
       return { file, evaluate }
@@ -126,7 +130,10 @@ export class Realm {
     }
   }
 
-  /** Runs the realm's pending microtasks, which Node does after evaluating any script in it. */
+  /**
+   * Runs the realm's pending microtasks. Node does that after evaluating any script in the context, so an empty script
+   * is enough.
+   */
   drain(): void {
     EMPTY_SCRIPT.runInContext(this.#context)
   }
@@ -138,11 +145,11 @@ export class Realm {
   }
 
   /**
-   * The ReferenceError or TypeError that the solution has caught in this run (see `Meter.swallowed`), worded for the
-   * learner. Null if there is none.
+   * An error that the solution has caught in this run but that probably shows a bug, worded for the learner. Only a
+   * ReferenceError or TypeError counts. Null if there is none.
    */
-  get swallowed(): CodeError | null {
-    const error = this.meter.swallowed
+  get swallowedError(): CodeError | null {
+    const error = this.monitor.swallowedError
     if (error === null) return null
     const remedy = remedyFor(error)
     const text = `The code swallows a ${summaryOf(error)}.${remedy === null ? '' : ` ${remedy}`}`
@@ -150,9 +157,9 @@ export class Realm {
   }
 
   readonly #onCaught = (error: unknown): void => {
-    if (!this.ambient?.isSolution || !this.meter.recordCaught(error)) return
+    if (!this.currentRuntime?.isSolution || !this.monitor.recordCaught(error)) return
     const text = `A "catch" hides the same error on every try: ${toShortLine(error.message)}.`
-    this.meter.report(this.locationOf(error, this.#solutionFile), text)
+    this.monitor.report(this.locationOf(error, this.#solutionFile), text)
   }
 }
 

@@ -1,60 +1,62 @@
 import { CODE_ERROR_RULE } from '../../course/exercises/exercise.ts'
-import type { RunPlan } from '../run/run-plan.ts'
-import { planSizeOf, shrinkFailure } from './shrink-failure.ts'
-import { GOOD_DAY_COUNT, type RunOutcome, type SolutionRunner } from './solution-runner.ts'
+import type { ExerciseScenario } from '../run/scenario.ts'
+import { scenarioSizeOf, shrinkFailure } from './shrink-failure.ts'
+import { FAULT_FREE_RUN_COUNT, type RunOutcome, type SolutionRunner } from './solution-runner.ts'
 import type { ExerciseVerdict, Replay } from './verdict.ts'
 
 export interface JudgeOptions {
   readonly seed: number
   /** How many runs a solution has to survive. */
   readonly runs: number
-  /** The plan (requests and faults) that the previous version of the file failed on. It is tried first. */
-  readonly suspect?: RunPlan | undefined
-  /** The maximum number of failing runs to return (default 1). */
-  readonly replays?: number
+  /** The scenario that the previous version of the solution failed. The judge tries it first. */
+  readonly lastFailedScenario?: ExerciseScenario | undefined
+  /** The maximum number of failing runs in the verdict (default 1). */
+  readonly maxReplays?: number
 }
 
-/** Workers on other cores that try runs ahead of the judge, to speed up the search for a failing run. */
+/** Workers on other cores that try upcoming runs in parallel, to speed up the judge's search for a failing run. */
 export interface SearchWorkers {
   start(): void
   stop(): void
   /**
-   * The cost of the run with this index (see `SolutionRunner.work`) if a worker has found that it breaks no rule.
-   * Otherwise null, and the judge has to make the run itself.
+   * The cost of the run with this index, if a worker has found that the run passes. The judge charges that cost to its
+   * budgets as if it had made the run. Null means that the judge has to make the run itself.
    */
-  workOfCleanRun(index: number): Promise<number | null>
+  costOfPassingRun(index: number): Promise<number | null>
 }
 
 interface Failure extends RunOutcome {
-  /** The plan as it was generated, with faults that strike at random. `plan` has the individual strikes instead. */
-  readonly originalPlan: RunPlan
+  /**
+   * The scenario as it was generated, with random faults. In the inherited `scenario`, the faults are deterministic.
+   */
+  readonly originalScenario: ExerciseScenario
 }
 
 /**
- * The budget for further runs after the first failure, in runs and in `SolutionRunner.work`. The judge makes them
- * before it shows a failure, because they may yield a simpler one.
+ * After the first failure, the judge goes on for this many runs or simulated events, in case it finds a simpler failure
+ * to show.
  */
-const EXTRA_SEARCH_BUDGET = { runs: 30, work: 20_000 }
-/** How much `SolutionRunner.work` may go into shrinking several failures in search of the smallest. */
-const SELECTION_BUDGET = 15_000
-/** How much `SolutionRunner.work` may go into counting failures once the verdict is certain. */
-const COUNTING_BUDGET = 250_000
+const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
+/** How many simulated events may go into shrinking several failures in search of the smallest. */
+const SHRINKING_BUDGET_EVENTS = 15_000
+/** Once a solution has failed, how many more simulated events may go into counting the runs that break each rule. */
+const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
- * Workers are slow to start, so they are started only after `runs` runs, and only if the remaining runs are estimated
- * to cost more than `work` (see `SolutionRunner.work`).
+ * Workers are slow to start. They are started only after this many runs, and only if the remaining runs are estimated
+ * to cost more than this many simulated events.
  */
-const WORKER_THRESHOLD = { runs: 15, work: 200_000 }
+const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Pinning the faults (fixing where each one strikes) can reorder events within a microsecond. If the rule then holds,
-  // fall back to the original plan.
-  return replay.rule === rule ? replay : runner.reproduce(failure.originalPlan, rule)
+  // Making the random faults deterministic can reorder events within a microsecond, and so hide the failure. In that
+  // case, record the original scenario.
+  return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
 /**
- * Shrinks up to eight of the smallest failures of a rule, as the budget allows, and returns their replays, simplest
+ * Shrinks a few of the smallest failures of a rule, within `SHRINKING_BUDGET_EVENTS`. Returns their replays, smallest
  * first.
  */
 const smallestReplays = async (
@@ -62,33 +64,37 @@ const smallestReplays = async (
   failures: readonly Failure[],
   rule: string,
 ): Promise<Replay[]> => {
-  const limit = runner.work + SELECTION_BUDGET
+  const limit = runner.totalCostInEvents + SHRINKING_BUDGET_EVENTS
   const candidates = failures
     .filter(({ breaches }) => breaches.has(rule))
-    .sort((a, b) => planSizeOf(a.plan) - planSizeOf(b.plan))
+    .sort((a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario))
   const replays: Replay[] = []
   for (const failure of candidates.slice(0, 8))
-    if (runner.work < limit) replays.push(await shrinkAndRecord(runner, failure, rule))
-  return replays.sort((a, b) => planSizeOf(a.plan) - planSizeOf(b.plan) || a.steps.length - b.steps.length)
+    if (runner.totalCostInEvents < limit) replays.push(await shrinkAndRecord(runner, failure, rule))
+  return replays.sort(
+    (a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario) || a.steps.length - b.steps.length,
+  )
 }
 
-/** Replays with the same signature are so alike that only one of them is shown. */
-const signatureOf = ({ rule, plan, steps }: Replay): string =>
-  `${rule} ${plan.faults.map(({ kind }) => kind)} ${steps.length}`
+/** Replays with the same key are so alike that only one of them is shown. */
+const similarityKeyOf = ({ rule, scenario, steps }: Replay): string =>
+  `${rule} ${scenario.faults.map(({ kind }) => kind)} ${steps.length}`
 
 const distinctReplays = (replays: readonly Replay[]): Replay[] =>
-  replays.filter((replay, index) => replays.findIndex(other => signatureOf(other) === signatureOf(replay)) === index)
+  replays.filter(
+    (replay, index) => replays.findIndex(other => similarityKeyOf(other) === similarityKeyOf(replay)) === index,
+  )
 
 /**
- * Finds a short run with faults, for the learner to watch after a pass: the smallest among ten, or one without faults
- * if none has any.
+ * Finds a scenario for the learner to watch once their solution has passed. It tries a few, and picks the smallest (by
+ * `scenarioSizeOf`) in which a fault strikes, or else the smallest of all.
  */
-const findShortFaultyPlan = async (runner: SolutionRunner, seed: number): Promise<RunPlan> => {
-  const plans: RunPlan[] = []
+const findSmallFaultyScenario = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
+  const scenarios: ExerciseScenario[] = []
   for (let index = 0; index < 10; index++)
-    plans.push((await runner.run(runner.generatePlan(seed, GOOD_DAY_COUNT + index))).plan)
-  plans.sort((a, b) => planSizeOf(a) - planSizeOf(b))
-  return plans.find(({ faults }) => faults.length > 0) ?? plans[0]!
+    scenarios.push((await runner.run(runner.generateScenario(seed, FAULT_FREE_RUN_COUNT + index))).scenario)
+  scenarios.sort((a, b) => scenarioSizeOf(a) - scenarioSizeOf(b))
+  return scenarios.find(({ faults }) => faults.length > 0) ?? scenarios[0]!
 }
 
 /**
@@ -101,57 +107,61 @@ export async function* judge(
   options: JudgeOptions,
   workers?: SearchWorkers,
 ): AsyncGenerator<Partial<ExerciseVerdict>> {
-  const { seed, runs, suspect, replays: maxReplays = 1 } = options
+  const { seed, runs, lastFailedScenario, maxReplays = 1 } = options
   const failures: Failure[] = []
   const broken: Record<string, number> = {}
   const brokenRules = (): string[] =>
     [CODE_ERROR_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
   let runCount = 0
-  const countRun = (originalPlan: RunPlan, outcome: RunOutcome): void => {
+  const countRun = (originalScenario: ExerciseScenario, outcome: RunOutcome): void => {
     runCount++
     for (const id of outcome.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
     // Only the first 100 failures of each rule are kept as candidates for shrinking.
-    if ([...outcome.breaches.keys()].some(id => broken[id]! <= 100)) failures.push({ ...outcome, originalPlan })
+    if ([...outcome.breaches.keys()].some(id => broken[id]! <= 100)) failures.push({ ...outcome, originalScenario })
   }
   async function* runWhile(shouldContinue: () => boolean): AsyncGenerator<Partial<ExerciseVerdict>> {
     while (runCount < runs && !(CODE_ERROR_RULE in broken) && shouldContinue()) {
       const isLongSearch =
-        runCount >= WORKER_THRESHOLD.runs && (runner.work / runCount) * (runs - runCount) > WORKER_THRESHOLD.work
+        runCount >= WORKER_THRESHOLD.runs &&
+        (runner.totalCostInEvents / runCount) * (runs - runCount) > WORKER_THRESHOLD.events
       if (failures.length > 0) workers?.stop()
       else if (isLongSearch) workers?.start()
-      const work = await workers?.workOfCleanRun(runCount)
-      if (work) {
-        runner.work += work
+      const cost = await workers?.costOfPassingRun(runCount)
+      if (cost) {
+        runner.totalCostInEvents += cost
         runCount++
       } else {
-        const plan = runner.generatePlan(seed, runCount)
-        countRun(plan, await runner.run(plan))
+        const scenario = runner.generateScenario(seed, runCount)
+        countRun(scenario, await runner.run(scenario))
       }
       if (runCount % 20 === 0) yield { runs: runCount, broken }
     }
   }
 
-  const suspectOutcome = suspect && (await runner.run(suspect))
-  if (suspect && suspectOutcome?.breaches.size) countRun(suspect, suspectOutcome)
+  const retryOutcome = lastFailedScenario && (await runner.run(lastFailedScenario))
+  if (lastFailedScenario && retryOutcome?.breaches.size) countRun(lastFailedScenario, retryOutcome)
   else {
     yield* runWhile(() => failures.length === 0)
-    const until = { runs: runCount + EXTRA_SEARCH_BUDGET.runs, work: runner.work + EXTRA_SEARCH_BUDGET.work }
-    yield* runWhile(() => runCount < until.runs && runner.work < until.work)
+    const until = {
+      runs: runCount + EXTRA_SEARCH_BUDGET.runs,
+      events: runner.totalCostInEvents + EXTRA_SEARCH_BUDGET.events,
+    }
+    yield* runWhile(() => runCount < until.runs && runner.totalCostInEvents < until.events)
   }
   const [rule] = brokenRules()
   if (rule === undefined) {
-    const survived = await runner.record(suspect ?? (await findShortFaultyPlan(runner, seed)))
+    const survived = await runner.record(lastFailedScenario ?? (await findSmallFaultyScenario(runner, seed)))
     return yield { status: 'passed', runs: runCount, replays: survived.rule === null ? [survived] : [] }
   }
   const replays = await smallestReplays(runner, failures, rule)
   yield { runs: runCount, broken, replays: replays.slice(0, 1), codeError: replays[0]?.codeError ?? null }
 
-  const limit = runner.work + COUNTING_BUDGET
-  yield* runWhile(() => runner.work < limit)
+  const limit = runner.totalCostInEvents + COUNTING_BUDGET_EVENTS
+  yield* runWhile(() => runner.totalCostInEvents < limit)
   for (const id of rule === CODE_ERROR_RULE ? [] : brokenRules())
     if (maxReplays > 1 || id === CODE_ERROR_RULE)
       replays.push(...(await smallestReplays(runner, failures, id)).slice(0, 3))
-  // A code error that only turned up during the counting overrides the verdict, so its run comes first.
+  // A code error that turned up in the later runs matters more than a broken rule, so its run is shown first.
   replays.sort((a, b) => Number(b.codeError !== null) - Number(a.codeError !== null))
   const codeError = replays[0]?.codeError ?? null
   yield { status: 'failed', runs: runCount, broken, codeError, replays: distinctReplays(replays).slice(0, maxReplays) }

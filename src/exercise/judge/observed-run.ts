@@ -26,8 +26,8 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
  * What an exercise's rules get to see of a finished run: its requests, calls, messages, notes and faults, and a
  * linearizability check. This is the `Run` of `netsplit-judge.d.ts`, not that of a lab.
  */
-export const observedRunOf = ({ plan, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
-  setup: plan.setup,
+export const observedRunOf = ({ scenario, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
+  setup: scenario.setup,
   endMs: simulation.nowMs,
   requests: [...requests.started],
   calls: network.calls,
@@ -36,7 +36,7 @@ export const observedRunOf = ({ plan, simulation, requests, network, notes, faul
   },
   messages: network.packets,
   notes: notes.all,
-  faults: faults.struck,
+  faults: faults.occurrences,
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
     // Only a recorded run shows the explanation, so the others do not ask for evidence.

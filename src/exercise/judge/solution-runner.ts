@@ -9,59 +9,61 @@ import { type CompiledModule, describeThrown, type Realm } from '../code/realm.t
 import { INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { Cluster } from '../run/cluster.ts'
 import type { CompiledExercise, CreateWatcher } from '../run/compiled-exercise.ts'
-import { callErrorSourceOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
-import { dayToRunPlan, findPlanProblem, type RunPlan } from '../run/run-plan.ts'
-import { createDaysModule } from './days-module.ts'
+import { callErrorSiteOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
+import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
 import { observedRunOf } from './observed-run.ts'
+import { createScenarioHelpersModule } from './scenario-helpers-module.ts'
 import type { Replay } from './verdict.ts'
 
-/** What an exercise's judge.ts exports. */
+/** What an exercise's judge.ts exports. Its API calls a scenario (the requests and faults of one run) a "day". */
 interface JudgeModule {
-  /** Generates the requests and faults of one run. */
+  /** Generates a random scenario. */
   day(random: Random): Day
-  /** Generates each of the first `GOOD_DAY_COUNT` runs (default: `day` without its faults). */
+  /**
+   * Generates a fault-free scenario, for the first few runs. By default, `day` is called and its faults are dropped.
+   */
   goodDay?(random: Random): Day
   readonly rules?: Rules
   /** Creates the watcher, which checks invariants after each event. */
   readonly watch?: CreateWatcher
 }
 
-/** The result of running a solution through one plan. */
+/** The result of running a solution through one scenario of requests and faults. */
 export interface RunOutcome {
   /**
-   * The plan as it was executed: one fault for each time a fault struck, pinned to that message or action, and each
-   * request with its actual start time.
+   * The scenario as it turned out, without randomness. Each request has its actual start time, and each random fault is
+   * replaced by one deterministic fault for every time that it struck.
    */
-  readonly plan: RunPlan
+  readonly scenario: ExerciseScenario
   /**
-   * The broken rules by id, in the exercise's order. After a code error, the only key is `CODE_ERROR_RULE`. After a
-   * broken invariant, which ends the run early, it is that invariant's rule.
+   * How each broken rule was broken, by rule id, in the exercise's order. A code error or a broken invariant ends the
+   * run early, and is then the only entry. The id for a code error is `CODE_ERROR_RULE`.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeError | null
-  /** A ReferenceError or TypeError that the solution has caught. Always null unless the run was recorded. */
-  readonly swallowed: CodeError | null
-  /** The cost of this run; see `SolutionRunner.work`. */
-  readonly work: number
+  /**
+   * A ReferenceError or TypeError that the solution has caught, which may hide a typo. Only runs that are recorded for
+   * replay report it.
+   */
+  readonly swallowedError: CodeError | null
+  /** The computing effort that the run took, roughly in simulated events. */
+  readonly costInEvents: number
 }
 
-/**
- * The judge starts with this many "good days", which are runs without faults, so that simple mistakes show up in simple
- * runs.
- */
-export const GOOD_DAY_COUNT = 5
+/** The judge starts with this many runs without faults, so that simple mistakes show up in simple runs. */
+export const FAULT_FREE_RUN_COUNT = 5
 
 /**
- * Runs one solution through an exercise's days: the plans of requests and faults that its judge.ts generates. The
- * constructor and every method throw UnusableCode for a file that cannot be used.
+ * Runs one solution through the scenarios (requests and faults) that the exercise's judge.ts generates. The constructor
+ * and every method throw UnusableCode for a file that cannot be used.
  */
 export class SolutionRunner {
   readonly exercise: Exercise
   /**
-   * The cost of all runs so far, roughly in events. Budgets use it instead of time, so that a verdict is the same on
-   * every computer.
+   * The computing effort of all runs so far, roughly in simulated events. Budgets use it instead of time, so that a
+   * verdict is the same on every computer.
    */
-  work = 0
+  totalCostInEvents = 0
   readonly #program: CompiledExercise
   readonly #judge: JudgeModule
 
@@ -69,27 +71,29 @@ export class SolutionRunner {
     const solution = realm.load(source, true)
     const machines = realm.load(exercise.files.machines, false)
     this.exercise = exercise
-    this.#program = { exercise, realm, solution, machines, source: source.text }
+    this.#program = { exercise, realm, solution, machines, solutionText: source.text }
     const imports: Record<string, CompiledModule> = {
       './machines': machines,
-      './netsplit-days': createDaysModule(realm),
+      './netsplit-days': createScenarioHelpersModule(realm),
     }
-    for (const { id, judge } of exercise.earlier) imports[`../${id}/judge`] = realm.load(judge, false, { ...imports })
-    this.#judge = this.#runJudgeCode(realm.load(exercise.files.judge, false, imports).evaluate)
+    for (const { id, judge } of exercise.earlierProjectStages)
+      imports[`../${id}/judge`] = realm.load(judge, false, { ...imports })
+    this.#judge = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
     const { day, rules = {}, watch } = this.#judge
     this.#program = { ...this.#program, watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
-    // A watcher checks the rules that have no function.
+    // Every rule of exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
+    // rest.
     if (implemented.some(id => !declared.includes(id)) || (watch === undefined && implemented.length < declared.length))
       this.#throwJudgeError(`Export "rules" with exactly the rules of exercise.yaml: ${declared.join(', ')}.`)
   }
 
   /**
-   * Generates the requests and faults of the run with this 0-based index. The first `GOOD_DAY_COUNT` runs are good
-   * days.
+   * Generates the requests and faults of the run with this 0-based index. The first `FAULT_FREE_RUN_COUNT` runs have no
+   * faults.
    */
-  generatePlan(seed: number, index: number): RunPlan {
+  generateScenario(seed: number, index: number): ExerciseScenario {
     const generator = new SeededRandom(seed, `day ${index}`)
     const random: Random = {
       int: (min, max) => generator.between(min, max),
@@ -97,71 +101,76 @@ export class SolutionRunner {
       chance: probability => generator.next() < probability,
     }
     const { day, goodDay = () => ({ ...day(random), faults: [] }) } = this.#judge
-    const plan = this.#runJudgeCode(() =>
-      dayToRunPlan((index < GOOD_DAY_COUNT ? goodDay : day)(random), generator.between(0, 2 ** 31)),
+    const scenario = this.#runAuthorCode(() =>
+      toExerciseScenario((index < FAULT_FREE_RUN_COUNT ? goodDay : day)(random), generator.between(0, 2 ** 31)),
     )
-    const problem = findJsonProblem(plan)
+    const problem = findJsonProblem(scenario)
     if (problem !== null) this.#throwJudgeError(`The day contains ${problem}.`)
-    return this.validatePlan(JSON.parse(JSON.stringify(plan)))
+    return this.validateScenario(JSON.parse(JSON.stringify(scenario)))
   }
 
-  /** Returns the plan, or throws UnusableCode, blaming judge.ts, if the plan has a mistake. */
-  validatePlan(plan: RunPlan): RunPlan {
-    const problem = findPlanProblem(plan, this.exercise)
-    return problem === null ? plan : this.#throwJudgeError(problem)
+  /** Returns the scenario if it is valid. Otherwise throws UnusableCode, blaming judge.ts. */
+  validateScenario(scenario: ExerciseScenario): ExerciseScenario {
+    const problem = findScenarioProblem(scenario, this.exercise)
+    return problem === null ? scenario : this.#throwJudgeError(problem)
   }
 
-  /** Runs the plan and checks the rules, without making a recording. */
-  run(plan: RunPlan): Promise<RunOutcome> {
-    return this.#outcomeOf(new Cluster(this.#program, plan, false))
+  /** Runs the scenario and checks the rules, without making a recording. */
+  run(scenario: ExerciseScenario): Promise<RunOutcome> {
+    return this.#outcomeOf(new Cluster(this.#program, scenario, false))
   }
 
   /**
-   * Runs the plan and returns a recording that ends where `preferredRule` is broken. If that rule holds, it ends where
-   * the first of the other broken rules is, in the exercise's order, or else at the end of the run.
+   * Runs the scenario and returns a recording that ends where a rule is broken: `preferredRule` if possible, or else
+   * the first broken rule in the exercise's order. If every rule holds, the recording covers the whole run.
    */
-  async record(plan: RunPlan, preferredRule = ''): Promise<Replay> {
-    const cluster = new Cluster(this.#program, plan, true)
-    const { breaches, codeError, swallowed } = await this.#outcomeOf(cluster)
+  async record(scenario: ExerciseScenario, preferredRule = ''): Promise<Replay> {
+    const cluster = new Cluster(this.#program, scenario, true)
+    const { breaches, codeError, swallowedError } = await this.#outcomeOf(cluster)
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
     const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
     const line = codeError?.file === this.#program.solution.file ? codeError.line : null
-    // A swallowed error is reported only for a failing run. One that is caught and rethrown has the line of the run's
-    // code error, and is not reported twice.
-    const isCause = rule !== null && swallowed?.line !== codeError?.line
+    // An error that the solution has caught may explain a failure. If the run's code error is on the same line, the
+    // solution has rethrown the error, and it is not reported twice.
+    const reportsSwallowedError = rule !== null && swallowedError?.line !== codeError?.line
     const recording = cluster.recorder!.finish(toShortLine(text, 400), atMs ?? cluster.simulation.nowMs, line, rule)
     return {
       ...recording,
-      plan,
+      scenario,
       rule,
       codeError,
-      swallowed: isCause ? swallowed : null,
-      markedItem: cluster.watch?.violation?.item,
+      swallowedError: reportsSwallowedError ? swallowedError : null,
+      markedItem: cluster.invariantMonitor?.breach?.markedItem,
     }
   }
 
   /**
-   * Adds the inspected variables to a replay by running it once more. Only this extra run calls the callbacks of
-   * `machine.inspect`, and it is discarded if it diverges, so nothing that they do can affect a verdict or its story.
+   * Reruns a replay to add the variables that the solution exposes through `machine.inspect`. Only this rerun reads
+   * them, and it is discarded if it diverges, so a `machine.inspect` callback cannot affect the verdict or the story.
    */
   async inspect(replay: Replay): Promise<Replay> {
-    const cluster = new Cluster(this.#program, replay.plan, true)
+    const cluster = new Cluster(this.#program, replay.scenario, true)
     const recorder = cluster.recorder!
     recorder.inspector = new VariableInspector()
     await collectRejections(() => cluster.run())
     this.#program.realm.restoreBuiltIns()
     const { text, atUs, line } = replay.steps.at(-1)!
-    const recording = recorder.finish(text, atUs / 1000, line ?? cluster.watch?.violation?.line ?? null, replay.rule)
+    const recording = recorder.finish(
+      text,
+      atUs / 1000,
+      line ?? cluster.invariantMonitor?.breach?.line ?? null,
+      replay.rule,
+    )
     if (recording.fingerprint === replay.fingerprint) return { ...replay, ...recording }
     return { ...replay, inspectProblem: INSPECT_PROBLEMS.effect }
   }
 
   /**
-   * Records a run that has broken `rule` before. Throws UnusableCode if it does not break it again, because then no
-   * verdict can be trusted.
+   * Reruns and records a scenario that is known to break `rule`. Throws UnusableCode if the rule now holds, because
+   * then no verdict can be trusted.
    */
-  async reproduce(plan: RunPlan, rule: string): Promise<Replay> {
-    const replay = await this.record(plan, rule)
+  async reproduce(scenario: ExerciseScenario, rule: string): Promise<Replay> {
+    const replay = await this.record(scenario, rule)
     if (replay.rule === rule) return replay
     const remedy = "look for state that outlives a run, in this file or in the exercise's judge.ts"
     const text = `The same run gave two different results, so there is no verdict; ${remedy}.`
@@ -172,34 +181,41 @@ export class SolutionRunner {
     const { realm, solution } = this.#program
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
-    const swallowed = cluster.recorder && realm.swallowed
+    const swallowedError = cluster.recorder && realm.swallowedError
     const { simulation, network, quota } = cluster
-    // A heuristic: a fixed cost for each run, plus its events and packets, plus fractions of the code's steps (loop
-    // iterations and calls) and of the characters that count towards its quota.
-    const work =
-      20 + simulation.world.nextIndex + network.packets.length + realm.meter.steps / 50 + quota.used.characters / 500
-    this.work += work
+    // Estimates the computing effort of the run, in simulated events. The weights are heuristic. Steps are the code's
+    // loop iterations and calls, and characters are those of the JSON that it sends or stores.
+    const costInEvents =
+      20 + simulation.world.nextIndex + network.packets.length + realm.monitor.steps / 50 + quota.used.characters / 500
+    this.totalCostInEvents += costInEvents
     const startTimesMs = new Map(cluster.requests.started.map(({ id, atMs }) => [id, atMs]))
-    const requests = cluster.plan.requests.map(request => ({
+    const requests = cluster.scenario.requests.map(request => ({
       ...request,
       atMs: startTimesMs.get(request.id) ?? request.atMs ?? 0,
     }))
-    const plan = { ...cluster.plan, requests, faults: cluster.faults.pinned }
+    const scenario = { ...cluster.scenario, requests, faults: cluster.faults.deterministicFaults }
     const codeError =
-      realm.meter.codeError ?? (rejections.length > 0 ? uncaughtErrorOf(rejections[0], realm, solution.file) : null)
-    if (codeError === null) return { plan, codeError, swallowed, work, breaches: this.#breachesOf(cluster) }
-    const atMs = realm.meter.codeError === null ? (callErrorSourceOf(rejections[0])?.atMs ?? null) : null
-    return { plan, codeError, swallowed, work, breaches: new Map([[CODE_ERROR_RULE, { text: codeError.text, atMs }]]) }
+      realm.monitor.codeError ?? (rejections.length > 0 ? uncaughtErrorOf(rejections[0], realm, solution.file) : null)
+    if (codeError === null)
+      return { scenario, codeError, swallowedError, costInEvents, breaches: this.#breachesOf(cluster) }
+    const atMs = realm.monitor.codeError === null ? (callErrorSiteOf(rejections[0])?.atMs ?? null) : null
+    return {
+      scenario,
+      codeError,
+      swallowedError,
+      costInEvents,
+      breaches: new Map([[CODE_ERROR_RULE, { text: codeError.text, atMs }]]),
+    }
   }
 
   #breachesOf(cluster: Cluster): RunOutcome['breaches'] {
-    const { violation } = cluster.watch ?? {}
-    // The run was cut short, so the other rules cannot be judged.
-    if (violation) return new Map([[violation.rule, violation]])
+    const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
+    // A broken invariant has ended the run early, so the other rules cannot be judged.
+    if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])
     const run = observedRunOf(cluster)
     const breaches = new Map<string, Breach>()
     for (const id of Object.keys(this.exercise.rules)) {
-      const breach = this.#runJudgeCode(() => this.#judge.rules?.[id]?.(run))
+      const breach = this.#runAuthorCode(() => this.#judge.rules?.[id]?.(run))
       if (!breach) continue
       if (typeof breach.text !== 'string')
         this.#throwJudgeError(`The rule "${id}" must return { text, atMs } or nothing.`)
@@ -208,15 +224,15 @@ export class SolutionRunner {
     return breaches
   }
 
-  /** Runs code from the exercise's judge.ts. Its errors are blamed on the author, not on the learner. */
-  #runJudgeCode<Result>(action: () => Result): Result {
+  /** Runs code from the exercise's judge.ts, and blames any error on that file rather than on the solution. */
+  #runAuthorCode<Result>(action: () => Result): Result {
     const { realm } = this.#program
-    realm.meter.startRun(false)
+    realm.monitor.startRun(false)
     try {
       return action()
     } catch (error) {
       const location = realm.locationOf(error, this.exercise.files.judge.file)
-      throw new UnusableCode(realm.meter.codeError ?? { ...location, text: describeThrown(error) })
+      throw new UnusableCode(realm.monitor.codeError ?? { ...location, text: describeThrown(error) })
     }
   }
 

@@ -2,13 +2,14 @@ import type { Exercise, SampleSolution } from '../../course/exercises/exercise.t
 import { formatCount } from '../../kernel/plural.ts'
 import { type CodeError, formatCodeError } from '../code/code-error.ts'
 import type { Realm } from '../code/realm.ts'
-import { findPlanProblem, withKeyFault } from '../run/run-plan.ts'
-import { GOOD_DAY_COUNT, SolutionRunner } from './solution-runner.ts'
+import { findScenarioProblem, withKeyPressFault } from '../run/scenario.ts'
+import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
+/** The options of `validateJudge`, which tests that an exercise accepts right solutions and rejects wrong ones. */
 export interface JudgeValidationOptions {
   readonly seed: number
-  /** The minimum number of runs in which a wrong solution must break its rule. */
-  readonly minFailures: number
+  /** In how many runs, at least, a deliberately wrong solution must break the rule that it is meant to break. */
+  readonly minFailingRuns: number
 }
 
 /**
@@ -18,21 +19,21 @@ export interface JudgeValidationOptions {
 const findMismatch = async (
   runner: SolutionRunner,
   breaks: string | null,
-  { seed, minFailures }: JudgeValidationOptions,
+  { seed, minFailingRuns }: JudgeValidationOptions,
   runs: number,
 ): Promise<string | null> => {
   const otherBrokenRules = new Set<string>()
   let failures = 0
   for (let index = 0; index < runs; index++) {
-    const plan = runner.generatePlan(seed, index)
-    const { breaches, codeError } = await runner.run(plan)
+    const scenario = runner.generateScenario(seed, index)
+    const { breaches, codeError } = await runner.run(scenario)
     if (breaks !== null && breaches.has(breaks)) {
-      if (++failures === minFailures) return null
+      if (++failures === minFailingRuns) return null
       continue
     }
     for (const id of breaches.keys()) otherBrokenRules.add(id)
     if (codeError === null && (breaks !== null || breaches.size === 0)) continue
-    const replay = await runner.record(plan)
+    const replay = await runner.record(scenario)
     const outcome = replay.codeError
       ? `ends with ${formatCodeError(replay.codeError)}`
       : `breaks "${replay.rule}": ${replay.steps.at(-1)?.text}`
@@ -40,14 +41,16 @@ const findMismatch = async (
   }
   if (breaks === null) return null
   if (failures > 0)
-    return `it does so in only ${failures} of ${formatCount(runs, 'run')} of seed ${seed}, not in ${minFailures}`
+    return `it does so in only ${failures} of ${formatCount(runs, 'run')} of seed ${seed}, not in ${minFailingRuns}`
   return `in ${formatCount(runs, 'run')} of seed ${seed} it ${otherBrokenRules.size === 0 ? 'passes' : `only breaks ${[...otherBrokenRules].join(', ')}`}`
 }
 
 /**
- * Tests an exercise's judge against its starter, its solution and its sample solutions: each must pass or break the
- * rule that it declares. The starter must also pass the good days, unless it is marked `empty`, and the solution must
- * survive each fault that the learner can inject by pressing one of the exercise's `keys`. Returns the problems found.
+ * Tests an exercise's judge, and returns the problems found. It checks that:
+ * - the model solution passes
+ * - the starter and each sample solution get the verdict that they declare
+ * - the starter passes the fault-free runs, unless exercise.yaml sets `starter.empty`
+ * - the model solution survives each fault that the learner can inject with a key press
  */
 export const validateJudge = async (
   realm: Realm,
@@ -65,7 +68,7 @@ export const validateJudge = async (
     report(
       files.starter.file,
       'it must work on a good day',
-      await findMismatch(starterRunner, null, options, GOOD_DAY_COUNT),
+      await findMismatch(starterRunner, null, options, FAULT_FREE_RUN_COUNT),
     )
   for (const sample of [
     { ...files.starter, breaks: starter.breaks },
@@ -81,8 +84,9 @@ export const validateJudge = async (
   }
   const solutionRunner = new SolutionRunner(realm, exercise, files.solution)
   for (const key of keys) {
-    const plan = withKeyFault(solutionRunner.generatePlan(options.seed, 0), key, 0)
-    const problem = findPlanProblem(plan, exercise) ?? [...(await solutionRunner.run(plan)).breaches.values()][0]?.text
+    const scenario = withKeyPressFault(solutionRunner.generateScenario(options.seed, 0), key, 0)
+    const problem =
+      findScenarioProblem(scenario, exercise) ?? [...(await solutionRunner.run(scenario)).breaches.values()][0]?.text
     report(
       files.solution.file,
       `it must survive the key "${key.key}" of exercise.yaml`,

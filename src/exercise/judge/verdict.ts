@@ -1,16 +1,16 @@
 import type { CodeError } from '../code/code-error.ts'
 import type { ExerciseRecording } from '../run/recording.ts'
-import type { RunPlan } from '../run/run-plan.ts'
+import type { ExerciseScenario } from '../run/scenario.ts'
 
 /** A recorded run that can be watched, and rerun with more faults or different code. */
 export interface Replay extends ExerciseRecording {
-  readonly plan: RunPlan
+  readonly scenario: ExerciseScenario
   /** The id of the rule that the run breaks, `CODE_ERROR_RULE`, or null if it passes. */
   readonly rule: string | null
   readonly codeError: CodeError | null
   /** In a failing run, a ReferenceError or TypeError that the code has caught, and that may be the cause. */
-  readonly swallowed: CodeError | null
-  /** The 1-based position of the item in the exercise's panel that the broken rule is about. */
+  readonly swallowedError: CodeError | null
+  /** The item to mark as the culprit in the exercise's list panel, such as an entry of a Raft log. It counts from 1. */
   readonly markedItem?: number | undefined
 }
 
@@ -27,8 +27,8 @@ export interface ExerciseVerdict {
   readonly broken: Readonly<Record<string, number>>
   readonly codeError: CodeError | null
   /**
-   * Shrunk failing runs, in the order in which to show them. After a pass, it holds at most one run that the code
-   * survives, with faults if possible.
+   * The runs for the learner to watch, in order. After a failure, they are shrunk failing runs. After a pass, there is
+   * at most one: a passing run, preferably with faults.
    */
   readonly replays: readonly Replay[]
 }

@@ -4,20 +4,20 @@ import type { CodeError } from '../code/code-error.ts'
 import type { JudgeOptions } from '../judge/judge.ts'
 import type { JudgeValidationOptions } from '../judge/validate-judge.ts'
 import type { ExerciseVerdict } from '../judge/verdict.ts'
-import type { RunPlan } from '../run/run-plan.ts'
+import type { ExerciseScenario } from '../run/scenario.ts'
 
 /**
  * A task for the judge's process, which reads it from standard input:
  * - `judge`: judges a solution
- * - `worker`: tries runs ahead for another judge process; see `SearchWorkerPool`
- * - `replay`: records one given plan
+ * - `worker`: makes runs in parallel for another judge process; see `SearchWorkerPool`
+ * - `replay`: records the run of one given scenario
  * - `validate`: tests the exercise itself, with `validateJudge`
  */
 export type JudgeJob = {
   readonly exercise: Exercise
   /**
-   * Whether to leave out the `machine.inspect` callbacks. Set on a retry, when the first process for this job died
-   * after it had begun to call them.
+   * Whether to skip reading the solution's variables for display. The learner's `machine.inspect` callback can hang or
+   * exhaust the memory, so a job whose process dies after calling it is retried with this flag.
    */
   readonly skipsInspect?: boolean
   /** How many cores the search for a failing run may use (default: all, up to three). */
@@ -25,17 +25,18 @@ export type JudgeJob = {
 } & (
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
   | { readonly kind: 'worker'; readonly source: TextFile; readonly seed: number }
-  | { readonly kind: 'replay'; readonly source: TextFile; readonly plan: RunPlan }
+  | { readonly kind: 'replay'; readonly source: TextFile; readonly scenario: ExerciseScenario }
   | ({ readonly kind: 'validate'; readonly samples: readonly SampleSolution[] } & JudgeValidationOptions)
 )
 
 /**
- * What the judge's process has reported about a job so far. It writes each update as one line, serialised by V8 and
- * encoded in Base64, which preserves Maps, Sets and the objects shared between the cluster states of a recording. Only
- * its watchdog thread writes JSON.
+ * What the judge's process has reported about a job so far.
+ *
+ * Each update is a line on standard output, serialised by V8 and encoded in Base64. Unlike JSON, that preserves Maps,
+ * Sets and shared objects in a recording. The exception is the watchdog thread's error report, which is JSON.
  */
 export interface JobReport extends ExerciseVerdict {
-  /** The problems that `validateJudge` has found. */
+  /** For a `validate` job, the mistakes found in the exercise's files. */
   readonly problems?: readonly CodeError[]
   /**
    * Whether the process has begun to call `machine.inspect` callbacks. If it dies after that, the job is retried

@@ -7,7 +7,7 @@ import { NO_VERDICT } from '../judge/verdict.ts'
 import { fileToBlame, type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
 
 interface RunJobOptions {
-  /** Aborts the job. `onChange` is not called again, and the result keeps the status `judging`. */
+  /** Aborts the job. `onChange` is not called again, and the promise resolves with the unfinished report. */
   readonly signal?: AbortSignal
   readonly onChange?: (report: JobReport) => void
 }
@@ -15,7 +15,10 @@ interface RunJobOptions {
 /** The watchdog writes JSON, and all other updates are Base64. */
 const isFromWatchdog = (line: string): boolean => line.startsWith('{')
 
-/** A malformed line is ignored, because the watchdog can kill the process in the middle of one. */
+/**
+ * Parses a line of the child's output. A malformed line is ignored, because the watchdog can kill the child while it is
+ * writing.
+ */
 const parseUpdate = (line: string): Partial<JobReport> => {
   try {
     return isFromWatchdog(line) ? JSON.parse(line) : deserialize(Buffer.from(line, 'base64'))
@@ -36,8 +39,8 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     // Dates and sort orders must not depend on where the learner lives.
     const env = { ...process.env, NODE_OPTIONS: '', TZ: 'UTC', LC_ALL: 'en_US.UTF-8' }
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
-    // The semi-space is fixed, because newer versions of V8 let the young generation grow until garbage alone reaches
-    // the memory limit.
+    // V8's young generation (the semi-spaces) gets a constant size. Newer versions would let it grow until garbage
+    // alone reaches the memory limit.
     const child = spawn(
       process.execPath,
       [
@@ -59,13 +62,15 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errors += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // Once `machine.inspect` callbacks have run, ignore the watchdog's verdict, so that the job is retried below.
+      // The watchdog reports a hang or too much memory. If a `machine.inspect` callback may be the cause, ignore the
+      // report, so that the job is retried below.
       if (!(isFromWatchdog(line) && report.hasInspected)) apply(parseUpdate(line))
     })
     child.stderr.on('data', collect)
     child.stdin.on('error', collect).end(JSON.stringify(job))
     child.on('error', collect).on('close', (code, killedBy) => {
-      // A callback of machine.inspect may be to blame, and must not decide the verdict.
+      // The process has died, perhaps in a `machine.inspect` callback. Those must not decide the verdict, so retry
+      // without them.
       if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)

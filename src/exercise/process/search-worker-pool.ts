@@ -3,35 +3,38 @@ import type { SearchWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
 /**
- * A worker's result for the run with this index. `work` is the run's cost (see `SolutionRunner.work`), or null if the
- * run broke a rule.
+ * What a worker reports about one run in the search for a failing run. `costInEvents` is null if the run failed, and
+ * the judge then repeats the run itself.
  */
 export interface SearchWorkerResult {
   readonly index: number
-  readonly work: number | null
+  readonly costInEvents: number | null
 }
 
-/** Workers claim only runs that are at least this far ahead of the judge, so that the judge seldom waits for them. */
-const LEAD_RUNS = 6
+/**
+ * A worker takes only runs whose index is at least this far beyond the judge's current run, so that the judge seldom
+ * waits for a result.
+ */
+const MIN_RUNS_AHEAD = 6
 /** The number of runs queued at each worker, so that it does not have to wait for the judge. */
 const QUEUED_RUNS = 3
 
 /**
- * Child processes that try runs ahead of the judge. They only ever report that a run is clean, meaning that it breaks
- * no rule. The judge makes every other run itself and in order, so the verdict does not depend on the number of
- * workers, or on whether one dies.
+ * Child processes that try upcoming runs in parallel with the judge. A worker can only spare the judge a run that
+ * passes. The judge makes all remaining runs itself, in order, so the verdict does not depend on the number of workers
+ * or on whether one dies.
  */
 export class SearchWorkerPool implements SearchWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
   readonly #count: number
   readonly #children: ChildProcess[] = []
   /**
-   * For each run that a worker has claimed, by index, the promise of its `SearchWorkerResult.work`. It also resolves to
-   * null if the worker dies.
+   * The cost of each run that has been assigned to a worker, by index. A promise resolves to null if the run fails or
+   * the worker dies.
    */
-  readonly #claims = new Map<number, Promise<number | null>>()
+  readonly #assignedRuns = new Map<number, Promise<number | null>>()
   #judgeIndex = 0
-  #lastClaim = 0
+  #lastAssignedIndex = 0
 
   constructor(job: JudgeJob & { kind: 'judge' }, count: number) {
     this.#job = job
@@ -46,16 +49,18 @@ export class SearchWorkerPool implements SearchWorkers {
     for (const child of this.#children) child.kill('SIGKILL')
   }
 
-  async workOfCleanRun(index: number): Promise<number | null> {
+  async costOfPassingRun(index: number): Promise<number | null> {
     this.#judgeIndex = index
-    return (await this.#claims.get(index)) ?? null
+    return (await this.#assignedRuns.get(index)) ?? null
   }
 
-  /** Claims the next run for a worker. One run in every `#count + 1` is skipped, as the judge's own share. */
-  #claim(): number {
-    this.#lastClaim = Math.max(this.#lastClaim + 1, this.#judgeIndex + LEAD_RUNS)
-    if (this.#lastClaim % (this.#count + 1) === 0) this.#lastClaim++
-    return this.#lastClaim
+  /**
+   * Picks the index of a worker's next run. One run in every `#count + 1` is left to the judge, which has a core too.
+   */
+  #assignNextRun(): number {
+    this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeIndex + MIN_RUNS_AHEAD)
+    if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++
+    return this.#lastAssignedIndex
   }
 
   #spawn(): ChildProcess {
@@ -63,19 +68,19 @@ export class SearchWorkerPool implements SearchWorkers {
       stdio: ['pipe', 'ignore', 'ignore', 'ipc'],
       windowsHide: true,
     })
-    const pending = new Map<number, (work: number | null) => void>()
+    const pending = new Map<number, (costInEvents: number | null) => void>()
     const giveUp = (): void => {
       for (const resolve of pending.values()) resolve(null)
     }
     child.on('error', giveUp).on('exit', giveUp)
     // The first message has no index and only signals that the worker is ready.
-    child.on('message', ({ index, work }: SearchWorkerResult) => {
-      pending.get(index)?.(work)
+    child.on('message', ({ index, costInEvents }: SearchWorkerResult) => {
+      pending.get(index)?.(costInEvents)
       pending.delete(index)
       while (pending.size < QUEUED_RUNS && child.connected && !child.killed) {
-        const next = this.#claim()
+        const next = this.#assignNextRun()
         if (next >= this.#job.runs) return
-        this.#claims.set(next, new Promise(resolve => pending.set(next, resolve)))
+        this.#assignedRuns.set(next, new Promise(resolve => pending.set(next, resolve)))
         child.send(next)
       }
     })

@@ -18,8 +18,8 @@ import { startWatchdog } from './watchdog.ts'
 const report = (change: Partial<JobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
 
 /**
- * Creates a function that reports an update after adding the inspected variables to its replays. That is left until now
- * because the judge records many more runs than it shows.
+ * Creates a function that reports an update of the verdict. It first adds the solution's `machine.inspect` variables to
+ * each replay in the update. That takes a rerun, so it is done only for the few replays that are reported.
  */
 const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partial<JobReport>) => Promise<void>) => {
   const inspected = new Map<Replay, Replay>()
@@ -37,17 +37,20 @@ const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partia
   }
 }
 
-/** The search uses few cores, because each process needs over 100 MB. */
+/** The search for a failing run uses few cores, because each process needs over 100 MB. */
 const MAX_CORES = 3
 
-/** The main loop of a search worker: makes the runs that the judge asks for, until the process is killed. */
+/**
+ * The main loop of a process in `SearchWorkerPool`. It makes each run that the judge asks for, and reports the run's
+ * cost, or null if the run breaks a rule.
+ */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
   // Tells the pool that this worker is ready.
   process.send?.({})
   for await (const [index] of messages) {
-    const { breaches, work } = await runner.run(runner.generatePlan(seed, index))
-    process.send?.({ index, work: breaches.size === 0 ? work : null } satisfies SearchWorkerResult)
+    const { breaches, costInEvents } = await runner.run(runner.generateScenario(seed, index))
+    process.send?.({ index, costInEvents: breaches.size === 0 ? costInEvents : null } satisfies SearchWorkerResult)
   }
 }
 
@@ -59,7 +62,7 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
   const runner = new SolutionRunner(realm, job.exercise, job.source)
   const reportUpdate = createReporter(runner, job)
   if (job.kind === 'replay') {
-    const replay = await runner.record(runner.validatePlan(job.plan))
+    const replay = await runner.record(runner.validateScenario(job.scenario))
     return reportUpdate({ status: replay.rule === null ? 'passed' : 'failed', replays: [replay] })
   }
   if (job.kind === 'worker') return serveAsWorker(runner, job.seed)
@@ -74,7 +77,8 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
 /** The main function of the judge's process: reads one job from standard input and performs it. */
 export const serveJob = async (): Promise<void> => {
   const job = (await json(process.stdin)) as JudgeJob
-  // Every run makes new closures, and a job is too short for inlining them to pay off.
+  // Turns off V8's inlining. Every run creates new closures, and this process is too short-lived for inlining them to
+  // pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
     await perform(job, new Realm(startWatchdog(fileToBlame(job))))

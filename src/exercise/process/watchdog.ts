@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { WATCHDOG_CELLS } from '../code/meter.ts'
+import { WATCHDOG_CELLS } from '../code/execution-monitor.ts'
 import { type JobReport, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
 
 const LIMITS = {
@@ -38,14 +38,17 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
 }
 
 /**
- * Starts a thread that kills this process when its code does what counting steps cannot catch: uses too much memory, or
- * hangs inside a built-in such as a regular expression. The error is blamed on `file`. It also ends the process if its
- * parent dies. Returns the shared memory to which the `Meter` writes its heartbeat.
+ * Starts a thread that kills this process if it uses too much memory or hangs, and blames the error on `file`. The step
+ * counter (`Meter`) stops endless loops, but cannot catch a hang inside a built-in such as a regular expression. The
+ * thread also kills the process if its parent dies.
+ *
+ * Returns the shared memory to which the `Meter` writes its heartbeat.
  */
 export const startWatchdog = (file: string): Int32Array => {
   const sharedMemory = new Int32Array(new SharedArrayBuffer(8))
   const code = `(${watch})(require('node:fs'), ...require('node:worker_threads').workerData)`
-  // Giving the thread its own streams keeps the process's standard output in blocking mode.
+  // Without `stdout` and `stderr`, Node.js would pipe the thread's output to the process's own, which makes that
+  // non-blocking. Reports are written synchronously, and need it to block.
   new Worker(code, { eval: true, workerData: [sharedMemory, file, LIMITS], stdout: true, stderr: true }).unref()
   return sharedMemory
 }

@@ -2,8 +2,8 @@
 const MAX_FRAMES = 12
 
 /**
- * The lines of loaded files on the stack, innermost first, including async frames. It reads the call sites directly,
- * because formatting a stack trace is slow.
+ * The line numbers of the stack frames in the solution and the exercise's files, innermost first, including async
+ * frames. It reads the call sites directly, because formatting a stack trace is slow.
  */
 const linesOnStack = (): readonly number[] => {
   const { prepareStackTrace, stackTraceLimit } = Error
@@ -14,55 +14,68 @@ const linesOnStack = (): readonly number[] => {
   return frames.flatMap(frame => (frame.getFileName()?.startsWith('exercise-file-') && frame.getLineNumber()) || [])
 }
 
-/** Finds the line of the solution that a step of the story should point at. */
+/**
+ * Finds the line of the solution that has called into netsplit, for example to send a message, so that the story can
+ * point at it.
+ */
 export class CallerLineFinder {
   readonly #lines: readonly string[]
+  /** The calling line that was last seen on the stack, by context, literal and innermost line. */
   readonly #lastCallers = new Map<string, number>()
-  /** By task, name and the helper's line: the caller that was last seen on the stack. */
-  readonly #onlyLines = new Map<string, number | null>()
-  /** Cached by task and name: the only line that mentions the name, once the task has been seen to run that line. */
-  readonly #certainLines = new Map<string, number>()
+  /**
+   * For each literal, the only line of the solution that contains it. Null if there are several such lines, or none.
+   */
+  readonly #onlyLineByLiteral = new Map<string, number | null>()
+  /**
+   * Results that need no further stack trace, by context and literal. A line is cached once it has made the call
+   * itself, if no other line contains the literal.
+   */
+  readonly #cachedLines = new Map<string, number>()
 
   constructor(source: string) {
     this.#lines = source.split(/\r\n?|\n/)
   }
 
   /**
-   * The innermost line on the stack that has `name` (a message type or a disk key) as a string literal, or failing that
-   * the innermost line. A generic retry helper only has a variable there, so its caller is found instead. `task`
-   * identifies the machine and the request or event that it is working on.
+   * Returns the innermost line on the stack whose source contains `literal` in quotes, or else the innermost line.
+   * `literal` is a message type or a disk key. For `retry('charge')`, this finds that call rather than a line inside
+   * `retry`.
+   *
+   * `context` identifies the machine and the request or event that it is working on.
    */
-  find(name: string | undefined, task: string): number | null {
+  find(literal: string | undefined, context: string): number | null {
     // Without this cache, a run with minutes of gossip would spend a third of its time on stack traces.
-    const cached = this.#certainLines.get(`${task} ${name}`)
+    const cached = this.#cachedLines.get(`${context} ${literal}`)
     if (cached !== undefined) return cached
     const lines = linesOnStack()
     const [innermost = null] = lines
-    if (name === undefined || innermost === null) return innermost
-    const caller = lines.find(line => this.#mentions(line, name))
-    if (caller === innermost && caller === this.#onlyLine(name)) this.#certainLines.set(`${task} ${name}`, caller)
+    if (literal === undefined || innermost === null) return innermost
+    const caller = lines.find(line => this.#mentions(line, literal))
+    if (caller === innermost && caller === this.#onlyLineWith(literal))
+      this.#cachedLines.set(`${context} ${literal}`, caller)
     if (caller === innermost) return caller
-    // A caller that returns the helper's promise without awaiting it is only on the stack for the first attempt.
-    const key = `${task} ${name} ${innermost}`
+    // The innermost line is in a helper, such as a retry loop. A caller that does not await the helper is on the stack
+    // only for the first attempt, so remember the caller for later attempts.
+    const key = `${context} ${literal} ${innermost}`
     if (caller !== undefined) this.#lastCallers.set(key, caller)
     return this.#lastCallers.get(key) ?? innermost
   }
 
-  #onlyLine(name: string): number | null {
-    if (!this.#onlyLines.has(name)) {
-      const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, name, 0) ? index + 1 : []))
-      this.#onlyLines.set(name, lines.length === 1 ? lines[0]! : null)
+  #onlyLineWith(literal: string): number | null {
+    if (!this.#onlyLineByLiteral.has(literal)) {
+      const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, literal, 0) ? index + 1 : []))
+      this.#onlyLineByLiteral.set(literal, lines.length === 1 ? lines[0]! : null)
     }
-    return this.#onlyLines.get(name) ?? null
+    return this.#onlyLineByLiteral.get(literal) ?? null
   }
 
-  // Whether the line, or the arguments that continue it, have `name` as a string literal. Registering a handler with
-  // `.on(` does not count.
-  #mentions(line: number, name: string, moreLines = 3): boolean {
+  // Whether the line, or the arguments that continue it, contain `literal` in quotes. Registering a handler with `.on(`
+  // does not count.
+  #mentions(line: number, literal: string, moreLines = 3): boolean {
     const text = this.#lines[line - 1] ?? ''
-    if ([`'${name}'`, `"${name}"`, `\`${name}\``].some(literal => text.includes(literal)))
-      return !text.slice(0, text.lastIndexOf(name) - 1).endsWith('.on(')
+    if ([`'${literal}'`, `"${literal}"`, `\`${literal}\``].some(literal => text.includes(literal)))
+      return !text.slice(0, text.lastIndexOf(literal) - 1).endsWith('.on(')
     // The arguments may continue on the next line.
-    return moreLines > 0 && /[(,]$/.test(text.trimEnd()) && this.#mentions(line + 1, name, moreLines - 1)
+    return moreLines > 0 && /[(,]$/.test(text.trimEnd()) && this.#mentions(line + 1, literal, moreLines - 1)
   }
 }

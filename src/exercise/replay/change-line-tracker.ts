@@ -27,14 +27,15 @@ export class ChangeLineTracker {
     if (inspector === null || this.#isReading) return
     this.#isReading = true
     try {
-      for (const [field, value] of Object.entries(realm.meter.runUncounted(MAX_STEPS, inspector).result as object)) {
+      for (const [field, value] of Object.entries(realm.monitor.runUncounted(MAX_STEPS, inspector).result as object)) {
         const [key, fingerprint] = [`${id} ${field}`, fingerprintOf(value)]
         const previous = this.#changes.get(key)
         if (!previous?.fingerprint.every((part, index) => part === fingerprint[index]))
           this.#changes.set(key, { fingerprint, line })
       }
     } catch {
-      // In the middle of an event the state may not be readable yet.
+      // The callback may throw in the middle of an event, when the solution's variables are only half updated. Skip
+      // this reading.
     } finally {
       this.#isReading = false
     }

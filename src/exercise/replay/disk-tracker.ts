@@ -12,22 +12,25 @@ type JsonText = string | undefined
  */
 export class DiskTracker {
   readonly #snapshots: Snapshotter
-  /** Reads the value that would survive a crash from the simulator. */
-  readonly #durable: (key: string) => JsonText
+  /** Asks the simulator for the value that a key would have after a crash. */
+  readonly #readDurable: (key: string) => JsonText
   readonly #values = new Map<string, string>()
   readonly #unsynced = new Set<string>()
-  /** The keys that are shown, at most `MAX_KEYS`. An evicted key returns when it is written again. */
-  readonly #entries = new Map<string, DiskEntry>()
+  /**
+   * The entries that the screen shows, at most `MAX_KEYS`. The oldest synced key is evicted first, and returns when it
+   * is written again.
+   */
+  readonly #shownEntries = new Map<string, DiskEntry>()
 
-  constructor(snapshots: Snapshotter, durable: (key: string) => JsonText) {
+  constructor(snapshots: Snapshotter, readDurable: (key: string) => JsonText) {
     this.#snapshots = snapshots
-    this.#durable = durable
+    this.#readDurable = readDurable
   }
 
-  /** The keys to show, and in `moreKeys` how many others have a value. */
-  get state(): Pick<MachineState, 'disk' | 'moreKeys'> {
-    const disk = [...this.#entries.values()]
-    return { disk, moreKeys: this.#values.size - disk.filter(({ key }) => this.#values.has(key)).length }
+  /** The entries that the screen shows, and how many more keys the disk holds. */
+  get state(): Pick<MachineState, 'disk' | 'omittedKeyCount'> {
+    const disk = [...this.#shownEntries.values()]
+    return { disk, omittedKeyCount: this.#values.size - disk.filter(({ key }) => this.#values.has(key)).length }
   }
 
   /** Records a write, or a deletion if `json` is undefined. Returns false if the key already had this value. */
@@ -38,45 +41,46 @@ export class DiskTracker {
   }
 
   /**
-   * Checks the unsynced keys against the simulator, and clears the mark of those that have become durable. Returns
-   * false if no key was marked as unsynced.
+   * Updates which keys count as unsynced, from what the simulator has made durable. Returns whether any key was
+   * unsynced before the call.
    */
-  sync(): boolean {
+  refreshUnsynced(): boolean {
     const keys = [...this.#unsynced]
     for (const key of keys) this.#put(key, this.#values.get(key))
     return keys.length > 0
   }
 
-  /** Puts the unsynced keys back to their durable values, and returns those keys. */
-  crash(): readonly string[] {
+  /** Reverts the unsynced keys to their durable values, and returns those keys. */
+  recordCrash(): readonly string[] {
     // A sync may have finished unnoticed while the machine was paused.
-    this.sync()
+    this.refreshUnsynced()
     const keys = [...this.#unsynced]
-    for (const key of keys) this.#put(key, this.#durable(key), { value: this.#snapshot(key, this.#values.get(key)) })
+    for (const key of keys)
+      this.#put(key, this.#readDurable(key), { value: this.#snapshot(key, this.#values.get(key)) })
     return keys
   }
 
   #snapshot(key: string, json: JsonText): unknown {
-    return json === undefined ? undefined : this.#snapshots.take(JSON.parse(json), this.#entries.get(key)?.value)
+    return json === undefined ? undefined : this.#snapshots.take(JSON.parse(json), this.#shownEntries.get(key)?.value)
   }
 
   #put(key: string, json: JsonText, lost?: DiskEntry['lost']): void {
-    const durable = this.#durable(key)
+    const durable = this.#readDurable(key)
     if (json === undefined) this.#values.delete(key)
     else this.#values.set(key, json)
     if (json === durable) this.#unsynced.delete(key)
     else this.#unsynced.add(key)
     const unsynced = json === durable ? undefined : { durable: this.#snapshot(key, durable) }
-    if (json === undefined && !unsynced && !lost) this.#entries.delete(key)
+    if (json === undefined && !unsynced && !lost) this.#shownEntries.delete(key)
     else
-      this.#entries.set(key, {
+      this.#shownEntries.set(key, {
         key,
         value: this.#snapshot(key, json),
         ...(unsynced && { unsynced }),
         ...(lost && { lost }),
       })
-    if (this.#entries.size <= MAX_KEYS) return
-    const keys = [...this.#entries.keys()]
-    this.#entries.delete(keys.find(other => other !== key && !this.#unsynced.has(other)) ?? keys[0]!)
+    if (this.#shownEntries.size <= MAX_KEYS) return
+    const keys = [...this.#shownEntries.keys()]
+    this.#shownEntries.delete(keys.find(other => other !== key && !this.#unsynced.has(other)) ?? keys[0]!)
   }
 }

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { DAY_MS } from '../../kernel/time.ts'
@@ -27,15 +27,17 @@ export const formatRoughDurationMs = (ms: number): string => {
 }
 
 /**
- * The label of a reply. One that consists of a single flag, perhaps with numbers such as a term, is labelled `no` if
- * the flag is false, and otherwise with the flag's name, or `yes` if that is long. An empty object is `OK`, and
- * anything else `reply`.
+ * A short label for a reply, ignoring its numeric fields:
+ * - `{ granted: true, term: 2 }` gives `granted`, or `yes` if the field's name is long
+ * - `{ granted: false, term: 2 }` gives `no`
+ * - `{}` gives `OK`
+ * - anything else gives `reply`
  */
 const replyLabelOf = (body: unknown): string => {
   const fields = Object.entries(typeof body === 'object' && body !== null ? body : { yes: body })
   if (fields.length === 0) return 'OK'
-  const flags = fields.filter(([, value]) => typeof value !== 'number')
-  const [name = '', value] = flags.length === 1 ? flags[0]! : []
+  const nonNumericFields = fields.filter(([, value]) => typeof value !== 'number')
+  const [name = '', value] = nonNumericFields.length === 1 ? nonNumericFields[0]! : []
   if (typeof value !== 'boolean') return 'reply'
   return value ? (name.length <= 8 ? toShortLine(name) : 'yes') : 'no'
 }
@@ -56,7 +58,7 @@ export class ExerciseNarrator {
 
   /** A machine's name in a sentence. Clients are named like people, and other machines by their id. */
   nameOf(id: string): string {
-    return lookup(this.#exercise.machines, id)?.client ? formatName(id) : id
+    return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
   }
 
   /** For example `shop's charge to bank`, or for a reply `bank's answer to shop`. */
@@ -64,7 +66,7 @@ export class ExerciseNarrator {
     return `${this.nameOf(from)}'s ${call === null ? type : kind} to ${this.nameOf(to)}`
   }
 
-  /** Whether the exercise keeps this message out of the story, by giving it an empty template. */
+  /** Whether the story omits this message, because its sentence template under `story` in exercise.yaml is empty. */
   isHidden({ kind, type }: ExercisePacket): boolean {
     return lookup(this.#exercise.story, `${kind} ${type}`) === ''
   }
@@ -80,11 +82,12 @@ export class ExerciseNarrator {
   }
 
   /**
-   * Fills in the exercise's template for `key`, such as `call charge`, from `names` and the fields of `body`. Returns
-   * undefined if there is none, or if it names a missing field. A part in [brackets] is optional.
+   * Fills in the exercise's sentence template for `key`, such as `call charge`. Placeholders take their values from
+   * `machineIds` (`from`, `to`, `by`) and from the fields of `body`. A part in [brackets] is optional. Returns
+   * undefined if there is no template, or if a required value is missing.
    */
-  fillTemplate(key: string, names: Readonly<Record<string, string>>, body: unknown): string | undefined {
-    const fields = { ...(typeof body === 'object' ? body : {}), ...names }
+  fillTemplate(key: string, machineIds: Readonly<Record<string, string>>, body: unknown): string | undefined {
+    const fields = { ...(typeof body === 'object' ? body : {}), ...machineIds }
     const valueAt = (path: string): unknown => path.split('.').reduce((value, name) => Object(value)[name], fields)
     const placeholder = /\{([\w.]+)\}/g
     const isComplete = (text: string): boolean =>

@@ -1,8 +1,8 @@
 import type { ExerciseRecording, ReplayStep } from '../run/recording.ts'
 
 /**
- * A line of the folded story, the condensed view of a run. `step` is its index in the recording's steps, or null if the
- * line only says how much time passes.
+ * A line of the folded story, the summary of a run. `step` is an index into the recording's steps, or null if the line
+ * only says how much time passes.
  */
 export interface FoldedLine extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   readonly step: number | null
@@ -17,16 +17,17 @@ const describeGap = (us: number): string => {
 }
 
 /**
- * The lines of the folded story: the condensed view of a run, which counts repeats and leaves out background messages.
+ * The lines of the folded story, a summary of the run. It replaces repeats with a count, and omits background traffic
+ * such as gossip and polling.
  */
 export const foldedStoryOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly FoldedLine[] => {
   const lines: FoldedLine[] = []
-  for (const [step, { atUs, folded, line }] of steps.entries()) {
-    if (folded === null) continue
+  for (const [step, { atUs, foldedText, line }] of steps.entries()) {
+    if (foldedText === null) continue
     const sinceUs = lines.at(-1)?.atUs ?? 0
     if (atUs - sinceUs >= LONG_GAP_US)
       lines.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, step: null })
-    lines.push({ atUs, text: folded, line, step })
+    lines.push({ atUs, text: foldedText, line, step })
   }
   return lines
 }

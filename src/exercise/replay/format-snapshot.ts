@@ -22,8 +22,7 @@ const formatScalar = (value: unknown, isBrief: boolean): string => {
   return toPrintable(UNQUOTED_STRING.test(text) || /^\w{4}\.\.$/.test(text) ? text : JSON.stringify(text))
 }
 
-/** The opening bracket, the formatted items and the closing bracket. */
-const partsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
+const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
   const kind = containerKindOf(value)
   const name = kind === 'object' ? Reflect.get(value, CLASS_NAME_KEY) : undefined
   const items = snapshotEntriesOf(value)
@@ -41,20 +40,20 @@ const partsOf = (value: object, isBrief: boolean): readonly [string, readonly st
  */
 export const formatSnapshot = (value: unknown, isBrief = false): string => {
   if (!isSnapshotContainer(value)) return formatScalar(value, isBrief)
-  const [open, items, close] = partsOf(value, isBrief)
+  const [open, items, close] = bracketsAndItemsOf(value, isBrief)
   return open + items.join(', ') + close
 }
 
 /**
- * Formats a snapshot (see `formatSnapshot`) to fit in about `maxLength` characters. An object keeps its first fields,
- * and an array, Set or Map its last items.
+ * Formats the copy of a variable or a disk value in about `maxLength` characters. An object keeps its first fields, and
+ * an array, Set or Map its last items.
  */
 export const abbreviateSnapshot = (value: unknown, maxLength: number): string => {
   const full = formatSnapshot(value, true)
   if (full.length <= maxLength) return full
   const truncated = `${full.slice(0, Math.max(1, maxLength - 2))}..`
   if (!isSnapshotContainer(value)) return truncated
-  const [open, items, close] = partsOf(value, true)
+  const [open, items, close] = bracketsAndItemsOf(value, true)
   const isRecord = containerKindOf(value) === 'object'
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
   const prefix = open + (items.length > 1 ? `${items.length - 1} more, ` : '')
@@ -76,13 +75,13 @@ const formatItems = (items: readonly unknown[]): string =>
   items.length > 3 ? `${items.length} items` : items.map(item => abbreviateSnapshot(item, MAX_VALUE_LENGTH)).join(', ')
 
 /**
- * The items that are not in `others`. Snapshots share the items that stayed in place, so only the rest are compared by
- * value.
+ * The items that are not in `others`. Consecutive snapshots hold the same object for an unchanged item, so items are
+ * compared by reference first, and only the rest by value.
  */
 const difference = (items: readonly unknown[], others: readonly unknown[]): readonly unknown[] => {
   const [itemSet, otherSet] = [new Set(items), new Set(others)]
-  const moved = new Set(others.filter(other => !itemSet.has(other)).map(other => formatSnapshot(other)))
-  return items.filter(item => !otherSet.has(item) && !moved.has(formatSnapshot(item)))
+  const unmatchedOthersAsText = new Set(others.filter(other => !itemSet.has(other)).map(other => formatSnapshot(other)))
+  return items.filter(item => !otherSet.has(item) && !unmatchedOthersAsText.has(formatSnapshot(item)))
 }
 
 const describeItemChanges = (

@@ -1,17 +1,21 @@
-import type { RecordedEntry } from './recorded-entry.ts'
+import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Restricts the folded story (the condensed view of a run) to the requests and notes of the given types (default: all)
- * and the faults, by marking every other entry as background. The messages lost at a cut or a crashed machine do not
- * count as faults here. This is for exercises whose watcher (invariant checker) summarises a run in a few notes, where
- * showing every message and change would take hundreds of lines.
+ * Applies the `outline` of exercise.yaml, which shortens the summary of a run that would otherwise take hundreds of
+ * lines.
+ *
+ * Only faults, and the requests and notes of the given `types` (default: all), stay in the summary. Every other entry
+ * is marked as background, including messages lost at a cut link or a crashed machine.
  */
 export const restrictToOutline = (
-  entries: readonly RecordedEntry[],
+  entries: readonly RunLogEntry[],
   types: readonly string[] | undefined,
-): readonly RecordedEntry[] =>
+): readonly RunLogEntry[] =>
   entries.map(entry => {
-    const { subject, kind, tally } = entry
-    const isIncluded = subject === undefined ? kind === 'fault' && !tally?.isOutage : (types?.includes(subject) ?? true)
-    return isIncluded ? entry : { ...entry, role: 'background', tally: undefined }
+    const { requestOrNoteType, kind, faultGroup } = entry
+    const isIncluded =
+      requestOrNoteType === undefined
+        ? kind === 'fault' && !faultGroup?.isOutage
+        : (types?.includes(requestOrNoteType) ?? true)
+    return isIncluded ? entry : { ...entry, role: 'background', faultGroup: undefined }
   })

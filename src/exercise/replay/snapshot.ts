@@ -51,7 +51,10 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
   object: pairs => Object.fromEntries(pairs),
 }
 
-/** Reuses the previous placeholder if it has the same text. */
+/**
+ * Creates the boxed string that stands in for a value that cannot be copied, such as a function. It reuses `before` if
+ * the text is the same, because snapshots are compared by reference.
+ */
 const toPlaceholder = (text: string, before: unknown): unknown =>
   isPlaceholder(before) && `${before}` === text ? before : Object(text)
 
@@ -64,8 +67,8 @@ const opaqueText = (value: object): string | null => {
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null
 }
 
-/** The entries of a live value, and their number. */
-const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
+/** The key-value pairs of an original value (not a snapshot), and how many there are. */
+const originalEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
   if (kind === 'array') return [(value as unknown[]).entries(), (value as unknown[]).length]
   if (kind !== 'object') return [(value as Map<unknown, unknown>).entries(), (value as Map<unknown, unknown>).size]
   const pairs: Pair[] = Object.entries(value)
@@ -81,25 +84,30 @@ const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<P
 export class Snapshotter {
   /** Whether any value was too large to be copied in full. */
   hasTruncated = false
-  /** Roughly the number of values visited so far. */
-  work = 0
+  /** Roughly how many values have been visited so far, which callers use to limit the effort. */
+  visitedValueCount = 0
   #totalBytes = 0
   #valuesLeft = 0
 
-  /** Copies `value`. `before` is its previous snapshot, whose unchanged parts are reused. */
+  /**
+   * Makes a deep copy of `value`, truncated if it is too large. It reuses the unchanged parts of `before`, the previous
+   * snapshot.
+   */
   take(value: unknown, before: unknown): unknown {
     this.#valuesLeft = this.#totalBytes < MAX_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
     return this.#copy(value, before, [])
   }
 
   /**
-   * Takes a snapshot of each property of `state` as a separate variable, with its own size limit. Anything but an
-   * ordinary object becomes a single variable named `state`. Returns `before` itself if nothing has changed.
+   * Takes a separate snapshot of each property of `inspected`, so that one large variable cannot crowd out the others.
+   * Anything but an ordinary object becomes a single variable named "state". Returns `before` itself if nothing has
+   * changed.
    */
-  variablesOf(state: unknown, before: InspectedVariables): InspectedVariables {
-    const hasNames = isSnapshotContainer(state) && containerKindOf(state) === 'object' && opaqueText(state) === null
-    const live = Object.entries(hasNames ? state : { state })
-    this.work += live.length
+  variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {
+    const hasNames =
+      isSnapshotContainer(inspected) && containerKindOf(inspected) === 'object' && opaqueText(inspected) === null
+    const live = Object.entries(hasNames ? inspected : { state: inspected })
+    this.visitedValueCount += live.length
     this.hasTruncated ||= live.length > MAX_VARIABLES
     const pairs = live.slice(0, MAX_VARIABLES).map(([name, value]) => [name, this.take(value, before[name])] as const)
     const isSame =
@@ -110,7 +118,7 @@ export class Snapshotter {
 
   #copy(value: unknown, before: unknown, parents: object[]): unknown {
     this.#valuesLeft--
-    this.work++
+    this.visitedValueCount++
     if (typeof value === 'function' || typeof value === 'symbol') return toPlaceholder(typeof value, before)
     if (typeof value === 'string' && value.length > MAX_STRING_LENGTH)
       return `${value.slice(0, MAX_STRING_LENGTH)}... (${value.length} characters)`
@@ -130,7 +138,7 @@ export class Snapshotter {
 
   #copyContainer(value: object, kind: ContainerKind, before: unknown, parents: object[]): unknown {
     const old = isSnapshotContainer(before) && containerKindOf(before) === kind ? snapshotEntriesOf(before) : null
-    const [entries, count] = liveEntriesOf(value, kind)
+    const [entries, count] = originalEntriesOf(value, kind)
     const pairs: Pair[] = []
     for (const [key, item] of entries) {
       if (pairs.length >= MAX_ENTRIES || this.#valuesLeft <= 0) break
@@ -140,7 +148,7 @@ export class Snapshotter {
     }
     if (pairs.length < count) {
       this.hasTruncated = true
-      this.work += count
+      this.visitedValueCount += count
       const key = kind === 'array' || kind === 'set' ? pairs.length : '...'
       pairs.push([key, toPlaceholder(`${count - pairs.length} more`, old?.[pairs.length]?.[1])])
     }

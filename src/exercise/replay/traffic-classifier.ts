@@ -1,102 +1,108 @@
-import { formatName } from '../../check/format.ts'
-import { type Exercise, RUNS_SOLUTION } from '../../course/exercises/exercise.ts'
+import { toDisplayName } from '../../check/format.ts'
+import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
 import type { ExercisePacket } from '../run/packet.ts'
-import type { FaultTally, RecordedEntry } from './recorded-entry.ts'
+import type { FaultGroup, RunLogEntry } from './run-log-entry.ts'
 
-const routeOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
+const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
-const getOrCreateTally = (tallies: Map<string, FaultTally>, predicate: string, isOutage: boolean): FaultTally => {
-  const tally = tallies.get(predicate) ?? { predicate, isOutage }
-  tallies.set(predicate, tally)
-  return tally
+const getOrCreateGroup = (groups: Map<string, FaultGroup>, verbPhrase: string, isOutage: boolean): FaultGroup => {
+  const group = groups.get(verbPhrase) ?? { verbPhrase, isOutage }
+  groups.set(verbPhrase, group)
+  return group
 }
 
 /**
- * Separates the messages that belong in the folded story (the condensed view of a run) from background traffic, such as
- * gossip and polling.
+ * Decides how the summary of a run treats each message. It tells meaningful messages from background traffic, such as
+ * gossip and polling, and groups similar message faults.
  */
 export class TrafficClassifier {
-  /** The messages that `describe` calls late. The recorder adds them. */
+  /** The messages that a fault has delayed. The `Recorder` adds them. */
   readonly delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
-  /** The latest body on each route, which here means a sender, a receiver, and a kind and type of message. */
+  /** The latest body for each combination of sender, receiver, kind and type, to detect messages that repeat. */
   readonly #latestBodies = new Map<string, string>()
-  readonly #outages = new Map<string, FaultTally>()
-  readonly #randomFaults = new Map<string, FaultTally>()
+  readonly #outageGroups = new Map<string, FaultGroup>()
+  readonly #randomFaultGroups = new Map<string, FaultGroup>()
 
   constructor({ machines }: Exercise) {
     this.#machines = machines
   }
 
-  /** Whether both ends run the solution. */
-  isBetweenPeers({ from, to }: ExercisePacket): boolean {
-    return this.#machines[from]?.runs === RUNS_SOLUTION && this.#machines[to]?.runs === RUNS_SOLUTION
+  isBetweenSolutionMachines({ from, to }: ExercisePacket): boolean {
+    return this.#machines[from]?.runs === LEARNER_PROGRAM && this.#machines[to]?.runs === LEARNER_PROGRAM
   }
 
-  /** For example `n2's late gossip`. */
+  /** Names a message in a sentence: `n2's gossip`, or `n2's late gossip` if a fault has delayed it. */
   describe(packet: ExercisePacket): string {
     const { from, kind, type, call } = packet
-    return `${this.#machines[from]?.client ? formatName(from) : from}'s ${this.delayedPackets.has(packet) ? 'late ' : ''}${call === null ? type : kind}`
+    return `${this.#machines[from]?.client ? toDisplayName(from) : from}'s ${this.delayedPackets.has(packet) ? 'late ' : ''}${call === null ? type : kind}`
   }
 
   /**
-   * Records that a message was sent, and returns its role in the folded story. It is background traffic if its body
-   * repeats the previous one on its route, and no request or event of the plan has led to it.
+   * Records a send, and returns how the summary of the run should treat it. A message is background traffic if it
+   * repeats the previous one of its type to that receiver, and the scenario has not prompted it.
    */
-  classifySend(packet: ExercisePacket): RecordedEntry['role'] {
-    const route = routeOf(packet)
-    const isRepeat = this.#latestBodies.get(route) === packet.json
-    this.#latestBodies.set(route, packet.json)
+  classifySend(packet: ExercisePacket): RunLogEntry['role'] {
+    const repeatKey = repeatKeyOf(packet)
+    const isRepeat = this.#latestBodies.get(repeatKey) === packet.json
+    this.#latestBodies.set(repeatKey, packet.json)
     if (isRepeat && this.#isSelfInitiated(packet)) return 'background'
-    return this.isBetweenPeers(packet) ? 'news' : 'main'
+    return this.isBetweenSolutionMachines(packet) ? 'peer-message' : 'main'
   }
 
   /**
-   * Records a timeout and returns its role. It is background if the call is between machines that run the solution, and
-   * no request or event of the plan has led to it. After any other timeout, repeating the call counts as a retry rather
-   * than as background traffic.
+   * Records a timeout, and returns how the summary of the run should treat it. The timeout is background if the call is
+   * between machines that run the solution, and the scenario has not prompted it.
    */
-  classifyTimeout(call: ExercisePacket): RecordedEntry['role'] {
-    if (this.isBetweenPeers(call) && this.#isSelfInitiated(call)) return 'background'
-    this.#latestBodies.delete(routeOf(call))
+  classifyTimeout(call: ExercisePacket): RunLogEntry['role'] {
+    if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
+    // Forget the call, so that its retry is not mistaken for repetitive background traffic.
+    this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * The tally of the messages lost at a cut or at a machine that is down. `predicate` completes the sentence "12
-   * messages ...".
+   * The current group of messages lost at a cut link or a crashed machine. `verbPhrase` is, for example, "are lost at
+   * the cut".
    */
-  outageTally(predicate: string): FaultTally {
-    return getOrCreateTally(this.#outages, predicate, true)
+  outageGroup(verbPhrase: string): FaultGroup {
+    return getOrCreateGroup(this.#outageGroups, verbPhrase, true)
   }
 
   /**
-   * The tally of the random faults with this `predicate` (see `outageTally`) since the latest request or planned fault.
-   * Undefined, so that the fault is listed singly, unless both ends run the solution.
+   * The current group of random faults that `verbPhrase` describes, such as "are delayed". Only messages between
+   * machines that run the solution are grouped. For any other message it returns undefined, and the fault gets its own
+   * sentence.
    */
-  randomFaultTally(packet: ExercisePacket, predicate: string): FaultTally | undefined {
-    return this.isBetweenPeers(packet) ? getOrCreateTally(this.#randomFaults, predicate, false) : undefined
+  randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroup | undefined {
+    return this.isBetweenSolutionMachines(packet)
+      ? getOrCreateGroup(this.#randomFaultGroups, verbPhrase, false)
+      : undefined
   }
 
   /**
-   * Starts new outage tallies when links are cut or healed, or when `machine` goes down, pauses or comes back. Its next
-   * messages then do not count as repeats.
+   * Starts new groups of lost messages. It is called when links are cut or healed, and when `machine` goes down, pauses
+   * or comes back. That machine's next messages are not taken for background traffic, even if they repeat earlier ones.
    */
-  resetOutages(machine?: string): void {
-    this.#outages.clear()
-    for (const route of this.#latestBodies.keys()) if (route.startsWith(`${machine} `)) this.#latestBodies.delete(route)
-  }
-
-  /** Starts new tallies of random faults. Called at each request and planned fault. */
-  resetRandomFaults(): void {
-    this.#randomFaults.clear()
+  startNewOutageGroups(machine?: string): void {
+    this.#outageGroups.clear()
+    for (const repeatKey of this.#latestBodies.keys())
+      if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
 
   /**
-   * Whether the message originates from a machine's start-up code, rather than from a request or an event of the plan.
-   * Its `origin` is then the id of a machine.
+   * Called at each of the scenario's requests and faults, so that a sentence such as "12 messages are lost" covers only
+   * the time between two of them.
    */
-  #isSelfInitiated({ origin }: ExercisePacket): boolean {
-    return Object.hasOwn(this.#machines, origin)
+  startNewRandomFaultGroups(): void {
+    this.#randomFaultGroups.clear()
+  }
+
+  /**
+   * Whether the message traces back to a machine's start-up code, such as a gossip timer, rather than to one of the
+   * scenario's requests or events.
+   */
+  #isSelfInitiated({ rootCause }: ExercisePacket): boolean {
+    return Object.hasOwn(this.#machines, rootCause)
   }
 }

@@ -3,12 +3,13 @@ import { toShortLine } from '../code/code-error.ts'
 import type { RunningCode } from '../run/machine/running-code.ts'
 import { type InspectedVariables, Snapshotter } from './snapshot.ts'
 
+/** The limit on the steps (loop iterations and function calls) of one call of a `machine.inspect` callback. */
+const MAX_STEPS_PER_CALL = 100_000
 /**
- * The limits on the steps (loop iterations and function calls) of one callback invocation, and on the total work (steps
- * plus values copied) of all invocations in a run.
+ * The limit on the effort of inspecting a whole run: the steps of all callbacks, plus the values copied from their
+ * results.
  */
-const MAX_STEPS = 100_000
-const MAX_WORK = 30e6
+const MAX_EFFORT_PER_RUN = 30e6
 
 const CALLBACK = 'The callback of machine.inspect'
 const EXAMPLE = 'write machine.inspect(() => ({ a, b }))'
@@ -26,7 +27,10 @@ export const INSPECT_PROBLEMS = {
 
 type InspectResult = { readonly variables: InspectedVariables } | { readonly problem: string }
 
-/** Calls the `machine.inspect` callbacks of one run. Their exceptions and steps do not count against the solution. */
+/**
+ * Calls the `machine.inspect` callbacks of one run. Their exceptions do not fail the solution, and their loops and
+ * calls do not count towards its step limit.
+ */
 export class VariableInspector {
   #problem: string | null = null
   readonly #snapshots = new Snapshotter()
@@ -34,23 +38,24 @@ export class VariableInspector {
   #isReading = false
   #hasStopped = false
 
-  /** The first problem found with a callback. */
+  /** The first problem found with a `machine.inspect` callback, worded for the learner. */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? INSPECT_PROBLEMS.large : null)
   }
 
   /**
-   * Returns the machine's variables, or null if they cannot be read. With `isMidEvent` a failure is not reported as a
-   * problem, because the code may be between two assignments. If the variables differ from `before`, the previous
-   * reading, they are read again, to detect a callback that changes them.
+   * Reads the machine's variables through its `machine.inspect` callback, or returns null if that fails. With
+   * `isMidEvent`, a failure is not reported as a problem, because the code may be between two assignments. `before` is
+   * the previous result.
    */
   read(code: RunningCode, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (code.inspector === null || this.#isReading || this.#hasStopped) return null
     const first = this.#call(code, before)
     const variables = 'variables' in first ? first.variables : null
     if ('problem' in first && !isMidEvent) this.#problem ??= first.problem
-    if (this.#steps + this.#snapshots.work > MAX_WORK) return this.#stop(INSPECT_PROBLEMS.large)
+    if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN) return this.#stop(INSPECT_PROBLEMS.large)
     if (variables === null || variables === before) return variables
+    // A second call must give the same result. Otherwise the callback has a side effect.
     const second = this.#call(code, variables)
     return 'variables' in second && second.variables === variables ? variables : this.#stop(INSPECT_PROBLEMS.effect)
   }
@@ -63,10 +68,10 @@ export class VariableInspector {
 
   #call(code: RunningCode, before: InspectedVariables): InspectResult {
     this.#isReading = true
-    const { result, steps } = code.realm.meter.runUncounted(MAX_STEPS, () => this.#evaluate(code, before))
+    const { result, steps } = code.realm.monitor.runUncounted(MAX_STEPS_PER_CALL, () => this.#evaluate(code, before))
     this.#isReading = false
     this.#steps += steps
-    if (steps <= MAX_STEPS) return result
+    if (steps <= MAX_STEPS_PER_CALL) return result
     this.#stop(INSPECT_PROBLEMS.loop)
     return { problem: INSPECT_PROBLEMS.loop }
   }

@@ -13,8 +13,7 @@ export interface CompiledExercise {
   readonly exercise: Exercise
   readonly realm: Realm
   readonly solution: CompiledModule
-  /** The text of the solution. */
-  readonly source: string
+  readonly solutionText: string
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
   readonly watch?: CreateWatcher | undefined

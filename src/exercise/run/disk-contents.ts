@@ -1,8 +1,8 @@
-/** The contents of a machine's disk: JSON texts, under the keys that `diskSlotOf` makes. */
+/** The contents of a machine's disk, as JSON texts. The property for each key is `diskPropertyOf(key)`. */
 export type DiskContents = Record<string, string>
 
 /**
- * The property of `DiskContents` that holds a key of the machine's disk. The prefix keeps a key such as "constructor"
- * apart from what every object inherits.
+ * The property of `DiskContents` that stores a key. The prefix keeps a key such as "constructor" apart from what every
+ * object inherits.
  */
-export const diskSlotOf = (key: string): string => `:${key}`
+export const diskPropertyOf = (key: string): string => `:${key}`

@@ -1,21 +1,26 @@
 import type { Note } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
-import type { TriggeredFaults } from './faults/triggered-faults.ts'
+import type { NoteTriggeredFaults } from './faults/note-triggered-faults.ts'
 import type { Recorder } from './recorder.ts'
 import type { Simulation } from './simulation.ts'
 
 /**
- * The notes of a run: things that have happened, such as a charge to an account, which the exercise's machines and its
- * watcher record for the rules and the story. A fault can wait for a note, so the log passes each one on.
+ * The notes of a run: facts such as "an account was charged", which the exercise's code records for its rules and its
+ * story. A note can also trigger faults.
  */
 export class NoteLog {
   readonly all: Note[] = []
   readonly #simulation: Simulation
   readonly #injector: FaultInjector
-  readonly #triggered: TriggeredFaults
+  readonly #triggered: NoteTriggeredFaults
   readonly #recorder: Recorder | null
 
-  constructor(simulation: Simulation, injector: FaultInjector, triggered: TriggeredFaults, recorder: Recorder | null) {
+  constructor(
+    simulation: Simulation,
+    injector: FaultInjector,
+    triggered: NoteTriggeredFaults,
+    recorder: Recorder | null,
+  ) {
     this.#simulation = simulation
     this.#injector = injector
     this.#triggered = triggered
@@ -23,8 +28,8 @@ export class NoteLog {
   }
 
   /**
-   * Records a note by the machine `by`, and sets off the faults that wait for it: a crash or pause aimed at the note
-   * (`FaultInjector`), and those with `when` (`TriggeredFaults`).
+   * Records a note about the machine `by`, and triggers the faults that wait for it: those with `after: 'note'` and
+   * those with `when`.
    */
   add(by: string, type: string, data: unknown, line: number | null = null): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })

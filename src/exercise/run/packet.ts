@@ -1,6 +1,9 @@
 import type { Call, Message } from '../../../lessons/exercises/netsplit-judge.d.ts'
 
-type Header = Pick<ExercisePacket, 'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'origin' | 'line' | 'call'>
+type PacketFields = Pick<
+  ExercisePacket,
+  'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'rootCause' | 'line' | 'call'
+>
 
 /** A message between the machines of an exercise. Its body travels as text, so that machines share nothing. */
 export class ExercisePacket implements Message {
@@ -11,10 +14,10 @@ export class ExercisePacket implements Message {
   declare readonly json: string
   declare readonly atMs: number
   /**
-   * What set off the chain of messages that led to this one: a request (its id), an event of the plan (its type) or a
-   * machine's start-up code (the machine's id).
+   * What set off the sequence of messages that led to this one. It is the id of a request, the type of an `event`
+   * fault, or the id of a machine for its start-up code.
    */
-  declare readonly origin: string
+  declare readonly rootCause: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
   /** For a reply, the call that it answers. */
@@ -22,13 +25,13 @@ export class ExercisePacket implements Message {
   // When its first copy arrived, or null if none has.
   receivedMs: number | null = null
   /**
-   * The reply that was sent to this call, whether or not it arrived. If the call was handled twice, an answer takes
-   * precedence over a refusal.
+   * The reply that was sent to this call, whether or not it arrived. If the call was handled twice, a successful reply
+   * takes precedence over an error reply.
    */
   reply: ExercisePacket | null = null
 
-  constructor(header: Header) {
-    Object.assign(this, header)
+  constructor(fields: PacketFields) {
+    Object.assign(this, fields)
   }
 
   get body(): unknown {
@@ -45,11 +48,11 @@ export interface PacketFate {
   latencyMs: number
   isLost: boolean
   lateMs: number
-  /** The extra delay of each duplicate, in ms. */
-  copies: number[]
+  /** The extra delay of each duplicate. */
+  duplicateDelaysMs: number[]
 }
 
-/** A call and its outcome. Bodies are parsed only if a rule reads them. */
+/** A call and its outcome. Bodies are parsed only if the exercise's judge.ts reads them. */
 export class CallExchange implements Call {
   readonly from: string
   readonly to: string

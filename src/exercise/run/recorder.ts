@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Exercise, RUNS_SOLUTION } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
@@ -10,11 +10,11 @@ import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
 import { restrictToOutline } from '../replay/outline.ts'
-import type { FaultTally, RecordedEntry } from '../replay/recorded-entry.ts'
+import type { FaultGroup, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
 import { TrafficClassifier } from '../replay/traffic-classifier.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
-import { type DiskContents, diskSlotOf } from './disk-contents.ts'
+import { type DiskContents, diskPropertyOf } from './disk-contents.ts'
 import type { RunningCode } from './machine/running-code.ts'
 import type { ExercisePacket, PacketFate } from './packet.ts'
 import { EMPTY_MACHINE_STATE, type ExerciseRecording, type MachineState } from './recording.ts'
@@ -30,15 +30,17 @@ export class Recorder {
   readonly #world: World
   readonly #narrator: ExerciseNarrator
   readonly #traffic: TrafficClassifier
-  readonly #entries: RecordedEntry[] = []
+  readonly #entries: RunLogEntry[] = []
   readonly #snapshots = new Snapshotter()
   readonly #disks = new Map<string, DiskTracker>()
-  #clusterState: RecordedEntry['clusterState'] = { cards: {}, statuses: {}, cuts: [], states: {} }
+  #clusterState: RunLogEntry['clusterState'] = { cards: {}, statuses: {}, cuts: [], machineStates: {} }
   /**
-   * The message or timed-out call that the running code is reacting to. `isUnreported` is set for a message between two
-   * machines that run the solution, until a change of variables has told of its arrival ("n1 gets n2's gossip: ...").
+   * The message that the running code is reacting to, or the call whose timeout it is reacting to.
+   *
+   * The arrival of a message between machines that run the solution gets no sentence of its own. With `needsMention`,
+   * the next change of variables mentions it: "n1 gets n2's gossip: ...".
    */
-  #cause: { readonly packet: ExercisePacket; readonly line: number | null; isUnreported: boolean } | null = null
+  #cause: { readonly packet: ExercisePacket; readonly line: number | null; needsMention: boolean } | null = null
   #usesInspect = false
 
   constructor(exercise: Exercise, world: World) {
@@ -50,9 +52,9 @@ export class Recorder {
   }
 
   /**
-   * Builds the recording up to `atMs`, and appends the finding described by `text` as its last step, at `line` of the
-   * solution. `rule` is the broken rule. If the exercise has an `outline`, the folded (condensed) story keeps only
-   * faults and the types of requests and notes that it lists for this rule.
+   * Builds the recording up to `atMs`. Its last step is the judge's conclusion, `text`, which points at `line` of the
+   * solution. `rule` is the broken rule, if any. The `outline` in exercise.yaml can list, for each rule, what the
+   * summary of the run shows.
    */
   finish(text: string, atMs: number, line: number | null, rule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
@@ -62,10 +64,10 @@ export class Recorder {
     const { steps, ...rest } = abridgeEntries(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
-      if (entry.kind !== 'change') hash.update(`${entry.atUs} ${entry.topic} ${entry.detail}`)
+      if (entry.kind !== 'change') hash.update(`${entry.atUs} ${entry.repeatKey} ${entry.detail}`)
     return {
       ...rest,
-      steps: [...steps, { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'finding', text, folded: text, line }],
+      steps: [...steps, { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'finding', text, foldedText: text, line }],
       fingerprint: hash.digest('hex'),
       usesInspect: this.#usesInspect,
       inspectProblem: this.inspector?.problem ?? null,
@@ -80,24 +82,22 @@ export class Recorder {
   }
 
   /**
-   * Called before a machine's code does something that becomes a step, so that its variable changes so far are logged
-   * first.
+   * Called before the machine's code does something that the story tells, such as a send. It logs the changes of
+   * variables so far, so that the story has them in the right order.
    */
   beforeAction(code: RunningCode): void {
     this.#inspect(code, true)
   }
 
-  /**
-   * Logs something that the machine's code does. `action` is the sentence without the machine's name, such as "prints:
-   * hello".
-   */
-  recordAction(machine: string, action: string, line: number | null): void {
-    const topic = line === null ? action : `${machine} ${line}`
-    this.#log(`${this.#narrator.nameOf(machine)} ${action}`, { machine, line, topic })
+  /** Logs a sentence about the machine, which consists of its name and `verbPhrase`, such as "prints: hello". */
+  recordSentence(machine: string, verbPhrase: string, line: number | null): void {
+    const repeatKey = line === null ? verbPhrase : `${machine} ${line}`
+    this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
   /**
-   * Logs a `disk.set`. `json` is undefined if the key is deleted. A write that changes nothing is logged as background.
+   * Logs a `disk.set`. `json` is undefined if the key is deleted. The summary of the run omits a write that changes
+   * nothing.
    */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
@@ -109,7 +109,7 @@ export class Recorder {
 
   recordSync(machine: string, line: number | null): void {
     const disk = this.#diskOf(machine)
-    const isNew = disk.sync()
+    const isNew = disk.refreshUnsynced()
     if (isNew) this.#setState(machine, disk.state)
     this.#log(`${this.#narrator.nameOf(machine)} has synced its disk`, {
       machine,
@@ -119,78 +119,86 @@ export class Recorder {
   }
 
   /**
-   * Logs a `world.note` of the machine `by`. Like a request, it appears in the story only if the exercise has a
-   * sentence for it.
+   * Logs a fact that the exercise's code has noted about the machine `by`, such as a charge. The note appears in the
+   * story only if exercise.yaml has a sentence template for its type.
    */
   recordNote(by: string, type: string, data: unknown, line: number | null): void {
     const packet = this.#cause?.packet
     const cause = packet?.to === by && this.#traffic.describe(packet)
     const text = this.#narrator.fillTemplate(`note ${type}`, { by }, { ...(cause && { cause }), ...(data as object) })
-    this.#log(text || null, { topic: `note ${by} ${type}`, subject: type, machine: by, line })
+    this.#log(text || null, { repeatKey: `note ${by} ${type}`, requestOrNoteType: type, machine: by, line })
   }
 
-  /** Logs that the plan hands a request or an event to the machine `by`. */
-  recordWorldEvent(kind: 'request' | 'event', by: string, type: string, body: unknown): void {
-    const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by }, body)
-    if (kind === 'event') this.#logPlannedFault(custom ?? `${this.#narrator.nameOf(by)}: ${type}`, by)
-    else this.#logLandmark(custom || null, { machine: by, subject: type })
+  /** Logs that one of the scenario's requests or events is delivered to `machine`. */
+  recordScenarioInput(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
+    const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by: machine }, body)
+    if (kind === 'event') this.#logScenarioFault(custom ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
+    else this.#logScenarioEntry(custom || null, { machine, requestOrNoteType: type })
   }
 
   /**
    * Logs a send, and then its loss or delay if it has one. `isCut` says that the link is cut, which is then the reason
    * for the loss.
    */
-  recordSend(packet: ExercisePacket, { latencyMs, lateMs, isLost, copies }: PacketFate, isCut: boolean): void {
+  recordSend(
+    packet: ExercisePacket,
+    { latencyMs, lateMs, isLost, duplicateDelaysMs }: PacketFate,
+    isCut: boolean,
+  ): void {
     const { kind, from, to, type, json, line } = packet
     this.#log(this.#narrator.isHidden(packet) ? null : () => this.#narrator.describeSend(packet), {
       role: this.#traffic.classifySend(packet),
-      topic: `${kind} ${from} ${to} ${type}`,
+      repeatKey: `${kind} ${from} ${to} ${type}`,
       detail: json,
       packet,
       line,
-      latenciesMs: isLost ? [] : [lateMs, ...copies].map(ms => latencyMs + ms),
+      latenciesMs: isLost ? [] : [lateMs, ...duplicateDelaysMs].map(ms => latencyMs + ms),
       arrow: isLost ? undefined : 'arrives',
     })
-    if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.outageTally('are lost at the cut'))
-    else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultTally(packet, 'are lost'))
+    if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.outageGroup('are lost at the cut'))
+    else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
     else if (lateMs > 0) {
       this.#traffic.delayedPackets.add(packet)
       const packetName = this.#narrator.describePacket(packet)
-      const tally = this.#traffic.randomFaultTally(packet, 'are delayed')
+      const faultGroup = this.#traffic.randomFaultGroup(packet, 'are delayed')
       this.#log(`${packetName} is delayed by ${formatRoughDurationMs(lateMs)}`, {
         kind: 'fault',
-        topic: `late ${packetName}`,
+        repeatKey: `late ${packetName}`,
         lateMs,
         packet,
-        tally,
+        faultGroup,
       })
     }
   }
 
   /**
-   * Notes the packet as the cause of what the code does next. The arrival itself is logged only for a duplicate or a
-   * delayed packet.
+   * Remembers the packet as the cause of what the code does next. The arrival gets a log entry only if the packet is a
+   * duplicate or was delayed.
    */
   recordReceive(packet: ExercisePacket, line: number | null): void {
-    this.#cause = { packet, line, isUnreported: this.#traffic.isBetweenPeers(packet) }
+    this.#cause = { packet, line, needsMention: this.#traffic.isBetweenSolutionMachines(packet) }
     const about = { line, machine: packet.to }
     if (packet.receivedMs !== null) {
-      const tally = this.#traffic.randomFaultTally(packet, 'arrive a second time')
-      this.#log(`${this.#narrator.describePacket(packet)} arrives a second time`, { ...about, kind: 'fault', tally })
+      const faultGroup = this.#traffic.randomFaultGroup(packet, 'arrive a second time')
+      this.#log(`${this.#narrator.describePacket(packet)} arrives a second time`, {
+        ...about,
+        kind: 'fault',
+        faultGroup,
+      })
     } else if (this.#traffic.delayedPackets.has(packet)) {
-      const role = this.#traffic.isBetweenPeers(packet) ? 'news' : 'main'
+      const role = this.#traffic.isBetweenSolutionMachines(packet) ? 'peer-message' : 'main'
       this.#log(`${this.#narrator.describePacket(packet)} arrives at last`, { ...about, role })
     }
   }
 
   recordUndelivered(packet: ExercisePacket): void {
     const reason = `, because ${this.#narrator.nameOf(packet.to)} is down`
-    this.#logLoss(packet, reason, this.#traffic.outageTally(`are lost${reason}`))
+    this.#logLoss(packet, reason, this.#traffic.outageGroup(`are lost${reason}`))
   }
 
   recordTimeout(call: ExercisePacket): void {
     const { from, to, line } = call
-    this.#cause = { packet: call, line, isUnreported: false }
+    this.#cause = { packet: call, line, needsMention: false }
     const role = this.#traffic.classifyTimeout(call)
     this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, role })
   }
@@ -204,7 +212,8 @@ export class Recorder {
   }
 
   /**
-   * Logs a crash, a pause, or the end of either. A crash also clears the machine's card, and loses its unsynced writes.
+   * Logs a crash, a pause, or the end of either. After a crash, the recording shows the machine without its
+   * `machine.show` text, and its unsynced writes as lost.
    */
   recordStatus(machine: string, status: NodeStatus): void {
     const { statuses, cards } = this.#clusterState
@@ -214,29 +223,32 @@ export class Recorder {
       statuses: { ...statuses, [machine]: status },
       cards: status === 'down' ? { ...cards, [machine]: [] } : cards,
     }
-    const lost = status === 'down' ? this.#wipe(machine) : []
+    const lost = status === 'down' ? this.#markCrashed(machine) : []
     const keys = lost.length > 2 ? `${lost.length} unsynced keys` : `the unsynced "${lost.join('" and "')}"`
-    this.#traffic.resetOutages(machine)
-    this.#logPlannedFault(
+    this.#traffic.startNewOutageGroups(machine)
+    this.#logScenarioFault(
       `${this.#narrator.nameOf(machine)} ${verbs[status]}`,
       machine,
       lost.length > 0 ? ` and loses ${keys}` : '',
     )
   }
 
-  /** Logs that links are cut or healed. `verb` says which, as in "can again reach". */
-  recordCut(machines: readonly string[], others: readonly string[], verb: string): void {
+  /**
+   * Logs that links are cut or healed. `verbPhrase` goes between the two lists of machines: "can no longer reach" or
+   * "can again reach", for example.
+   */
+  recordLinkChange(machines: readonly string[], others: readonly string[], verbPhrase: string): void {
     const list = (ids: readonly string[]): string => ids.map(id => this.#narrator.nameOf(id)).join(' and ')
     const cuts = Object.entries(this.#world.links).flatMap(([from, links]) =>
       Object.entries(links).flatMap(([to, { cut }]) => (cut ? { from, to } : [])),
     )
     this.#clusterState = { ...this.#clusterState, cuts }
-    this.#traffic.resetOutages()
-    this.#logPlannedFault(`${list(machines)} ${verb} ${list(others)}`, null)
+    this.#traffic.startNewOutageGroups()
+    this.#logScenarioFault(`${list(machines)} ${verbPhrase} ${list(others)}`, null)
   }
 
   recordSlowDisk(machine: string, syncMs: number): void {
-    this.#logPlannedFault(
+    this.#logScenarioFault(
       `${this.#narrator.nameOf(machine)}'s disk slows down: a sync takes ${formatRoughDurationMs(syncMs)}`,
       machine,
     )
@@ -246,35 +258,35 @@ export class Recorder {
   recordClockStep(machine: string, byMs: number): void {
     const [verb, back] = this.#world.nowUs === 0 ? ['is', 'behind'] : ['jumps', 'back']
     const change = `${verb} ${formatRoughDurationMs(Math.abs(byMs))} ${byMs < 0 ? back : 'ahead'}`
-    this.#logPlannedFault(`${this.#narrator.nameOf(machine)}'s clock ${change}`, machine)
+    this.#logScenarioFault(`${this.#narrator.nameOf(machine)}'s clock ${change}`, machine)
   }
 
   /**
-   * Reads a solution's variables through `machine.inspect`, and logs any change. `isMidEvent` means that the code is
-   * still handling its event, so a failed reading is ignored.
+   * Reads a solution's variables through `machine.inspect`, and logs any change. If the callback fails, the variables
+   * are cleared. With `isMidEvent` they are kept instead, because the code may be between two assignments.
    */
   #inspect(code: RunningCode, isMidEvent: boolean): void {
     if (this.inspector === null || !code.isSolution) return
     const { id } = code
-    const { variables: before, isWiped } = this.#clusterState.states[id] ?? EMPTY_MACHINE_STATE
+    const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const after = this.inspector.read(code, before, isMidEvent) ?? (isMidEvent || isFirst ? null : {})
-    if (after === null || (after === before && !isWiped)) return
-    this.#setState(id, { variables: after, isWiped: false })
+    if (after === null || (after === before && !hasLostVariables)) return
+    this.#setState(id, { variables: after, hasLostVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
     const name = this.#narrator.nameOf(id)
     const cause = this.#cause
-    const arrival = cause?.isUnreported && `${name} gets ${this.#traffic.describe(cause.packet)}`
-    const prefix = isWiped ? `${name} starts with` : `${arrival || name}:`
+    const arrival = cause?.needsMention && `${name} gets ${this.#traffic.describe(cause.packet)}`
+    const prefix = hasLostVariables ? `${name} starts with` : `${arrival || name}:`
     const text = (): string => {
       const change = describeVariableChanges(before, after)
       return change && `${prefix} ${change}`
     }
-    if (cause !== null) cause.isUnreported = false
+    if (cause !== null) cause.needsMention = false
     const isQuiet = names.length === 0 || (isFirst && cause === null)
     this.#log(isQuiet ? null : text, {
       kind: 'change',
-      topic: `change ${id} ${names}`,
+      repeatKey: `change ${id} ${names}`,
       machine: id,
       line: cause?.line ?? null,
       arrow: arrival ? 'arrives' : undefined,
@@ -282,66 +294,66 @@ export class Recorder {
   }
 
   /**
-   * Marks the machine's state as lost in a crash, and returns the disk keys that lose their latest value. Only machines
-   * that run the solution are tracked.
+   * Updates the recorded state of a machine that has crashed, and returns the disk keys whose latest value was lost.
+   * Only machines that run the solution are tracked.
    */
-  #wipe(machine: string): readonly string[] {
+  #markCrashed(machine: string): readonly string[] {
     if (!this.#runsSolution(machine)) return []
     const disk = this.#diskOf(machine)
-    const lost = disk.crash()
-    this.#setState(machine, { ...disk.state, isWiped: true })
+    const lost = disk.recordCrash()
+    this.#setState(machine, { ...disk.state, hasLostVariables: true })
     return lost
   }
 
   #diskOf(machine: string): DiskTracker {
     const durable = (key: string): string | undefined =>
-      (this.#world.nodes[machine]?.durable as DiskContents | undefined)?.[diskSlotOf(key)]
+      (this.#world.nodes[machine]?.durable as DiskContents | undefined)?.[diskPropertyOf(key)]
     const disk = this.#disks.get(machine) ?? new DiskTracker(this.#snapshots, durable)
     this.#disks.set(machine, disk)
     return disk
   }
 
   #setState(machine: string, change: Partial<MachineState>): void {
-    const { states } = this.#clusterState
+    const { machineStates } = this.#clusterState
     this.#clusterState = {
       ...this.#clusterState,
-      states: { ...states, [machine]: { ...EMPTY_MACHINE_STATE, ...states[machine], ...change } },
+      machineStates: { ...machineStates, [machine]: { ...EMPTY_MACHINE_STATE, ...machineStates[machine], ...change } },
     }
   }
 
   #runsSolution(id: string | null | undefined): id is string {
-    return this.#exercise.machines[id ?? '']?.runs === RUNS_SOLUTION
+    return this.#exercise.machines[id ?? '']?.runs === LEARNER_PROGRAM
   }
 
-  #logLoss(packet: ExercisePacket, where: string, tally: FaultTally | undefined): void {
+  #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroup | undefined): void {
     this.#log(`${this.#narrator.describePacket(packet)} is lost${where}`, {
       kind: 'fault',
       packet,
-      tally,
+      faultGroup,
       arrow: 'lost',
     })
   }
 
-  #logPlannedFault(text: string, machine: string | null, foldedSuffix = ''): void {
-    this.#logLandmark(text || null, { kind: 'fault', machine, foldedSuffix })
+  #logScenarioFault(text: string, machine: string | null, foldedSuffix = ''): void {
+    this.#logScenarioEntry(text || null, { kind: 'fault', machine, foldedSuffix })
   }
 
   /**
-   * Logs a request or a planned fault, which is never folded away. The counts of random message faults start again from
-   * here.
+   * Logs one of the scenario's requests or faults. The summary of a run always shows these, and counts lost or delayed
+   * messages separately before and after each.
    */
-  #logLandmark(text: string | null, rest: Partial<RecordedEntry>): void {
-    this.#traffic.resetRandomFaults()
-    this.#log(text, { ...rest, role: 'landmark', packet: null })
+  #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
+    this.#traffic.startNewRandomFaultGroups()
+    this.#log(text, { ...rest, role: 'scenario', packet: null })
   }
 
-  #log(text: RecordedEntry['text'], rest: Partial<RecordedEntry>): void {
+  #log(text: RunLogEntry['text'], rest: Partial<RunLogEntry>): void {
     const { packet = this.#cause?.packet ?? null } = rest
     const plainText = typeof text === 'string' ? text : ''
     this.#entries.push({
       kind: 'machine',
       role: 'main',
-      topic: plainText,
+      repeatKey: plainText,
       detail: plainText,
       line: null,
       ...rest,

@@ -8,7 +8,10 @@ export interface RecordedEnvelope {
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the message is left off the map while the story is folded, that is, condensed. */
+  /**
+   * Whether the map hides the message while the story is folded into a summary, because the summary does not mention
+   * it.
+   */
   readonly isBackground: boolean
 }
 
@@ -16,22 +19,29 @@ export interface RecordedEnvelope {
 export interface MessageBody {
   /** For example `shop's charge to bank`. */
   readonly title: string
-  /** Truncated if the recording had no room for all `length` characters. */
+  /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
-  readonly length: number
+  readonly fullLength: number
 }
 
 /** One sentence in the story of a recorded run. */
 export interface ReplayStep {
   readonly atUs: number
-  /** A `change` is a change of inspected variables. A `gap` stands for steps that the recording had no room for. */
+  /**
+   * What the step describes:
+   * - `machine`: something that a machine does, such as a send
+   * - `fault`: a crash, a lost message or another fault
+   * - `change`: a change of the variables that the solution exposes through `machine.inspect`
+   * - `gap`: steps that the recording had no room for
+   * - `finding`: the judge's conclusion, which is the last step
+   */
   readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'finding'
   readonly text: string
   /**
-   * The step's sentence in the folded (condensed) story, where it may stand for many steps. Null if the folded story
-   * leaves it out.
+   * The step's sentence when the story is folded into a summary, where it may stand for many steps. Null if the summary
+   * omits the step.
    */
-  readonly folded: string | null
+  readonly foldedText: string | null
   /** The line of the solution that the step is about. */
   readonly line: number | null
   /** The machine that the step is about, if that machine runs the solution. */
@@ -59,29 +69,35 @@ export interface DiskEntry {
 export interface MachineState {
   /** What its `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
-  /** The machine has crashed, and `variables` are what it lost. */
-  readonly isWiped: boolean
+  /** Whether the machine has crashed since `variables` were read, so that they show what it lost. */
+  readonly hasLostVariables: boolean
   readonly disk: readonly DiskEntry[]
-  /** The number of keys that `disk` leaves out. */
-  readonly moreKeys: number
+  /** How many keys are missing from `disk`, whose length is capped. */
+  readonly omittedKeyCount: number
 }
 
-export const EMPTY_MACHINE_STATE: MachineState = { variables: {}, isWiped: false, disk: [], moreKeys: 0 }
+export const EMPTY_MACHINE_STATE: MachineState = {
+  variables: {},
+  hasLostVariables: false,
+  disk: [],
+  omittedKeyCount: 0,
+}
 
 /** The state of the machines and links from `atUs` on. */
 export interface ClusterState {
   readonly atUs: number
-  /** How many of the recording's `steps` have happened when this state begins. */
-  readonly steps: number
-  /** For each machine, the lines that `machine.show` has put on its card. */
+  /** How many steps of the recording have happened when this state begins. */
+  readonly stepCount: number
+  /** For each machine, the text that `machine.show` has put in its box on the map. */
   readonly cards: Readonly<Record<string, readonly string[]>>
+  /** Whether each machine is up, paused or down. */
   readonly statuses: Readonly<Record<string, NodeStatus>>
   /** The links that are cut, with one entry for each direction. */
   readonly cuts: readonly { readonly from: string; readonly to: string }[]
-  readonly states: Readonly<Record<string, MachineState>>
+  readonly machineStates: Readonly<Record<string, MachineState>>
 }
 
-/** A run as plain data. The screen plays it in both directions without running any of the learner's code. */
+/** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
   readonly envelopes: readonly RecordedEnvelope[]

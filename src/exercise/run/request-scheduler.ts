@@ -1,18 +1,18 @@
 import type { Run } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { Recorder } from './recorder.ts'
-import type { PlannedRequest } from './run-plan.ts'
+import type { ScenarioRequest } from './scenario.ts'
 import type { Simulation } from './simulation.ts'
 
-/** Hands the requests of a plan to the clients, and keeps track of those that are unfinished. */
+/** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
   /**
    * The requests that have been handed to a client, with their actual start in `atMs`, and their end and result once
    * they finish.
    */
-  readonly started: (Run['requests'][number] & PlannedRequest)[] = []
+  readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */
-  #open: PlannedRequest[] = []
+  #open: ScenarioRequest[] = []
   readonly #machines: Exercise['machines']
   readonly #simulation: Simulation
   readonly #recorder: Recorder | null
@@ -35,7 +35,7 @@ export class RequestScheduler {
    * Schedules each request for its `atMs`, counted from now. It is dropped if its client is down by then, and waits for
    * the earlier ones if the client is `oneAtATime`.
    */
-  schedule(requests: readonly PlannedRequest[]): void {
+  schedule(requests: readonly ScenarioRequest[]): void {
     const simulation = this.#simulation
     for (const request of requests)
       simulation.at(simulation.nowMs + (request.atMs ?? 0), () => {
@@ -51,13 +51,13 @@ export class RequestScheduler {
     this.#open = this.#open.filter(({ by }) => by !== client)
   }
 
-  #firstInQueue(client: string): PlannedRequest | undefined {
+  #firstInQueue(client: string): ScenarioRequest | undefined {
     return this.#machines[client]?.oneAtATime ? this.#open.find(({ by }) => by === client) : undefined
   }
 
-  #start(request: PlannedRequest): void {
+  #start(request: ScenarioRequest): void {
     const simulation = this.#simulation
-    const { id, by, type, body } = request
+    const { id: rootCause, by, type, body } = request
     const observed: RequestScheduler['started'][number] = {
       ...request,
       atMs: simulation.nowMs,
@@ -65,7 +65,7 @@ export class RequestScheduler {
       result: undefined,
     }
     this.started.push(observed)
-    this.#recorder?.recordWorldEvent('request', by, type, body)
+    this.#recorder?.recordScenarioInput('request', by, type, body)
     const done = (result: unknown): void => {
       observed.endMs = simulation.nowMs
       observed.result = result
@@ -76,6 +76,6 @@ export class RequestScheduler {
         if (next !== undefined) this.#start(next)
       })
     }
-    simulation.deliverWorldEvent(by, { id, type, body, done })
+    simulation.deliverScenarioInput(by, { rootCause, type, body, done })
   }
 }

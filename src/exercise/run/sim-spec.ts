@@ -5,10 +5,10 @@ import type { LinkSpec, SimSpec } from '../../sim/spec.ts'
 import type { DiskContents } from './disk-contents.ts'
 
 /**
- * `AimedFaults.fateOf` decides each message's latency, loss and duplicates, so the simulator's network adds none of its
- * own.
+ * A perfect network. The exercise's own `Network` applies latency, loss and duplication, so the simulator must add
+ * none.
  */
-const NETWORK: LinkSpec = {
+const PERFECT_NETWORK: LinkSpec = {
   latencyMs: 0,
   minMs: 0,
   loss: 0,
@@ -22,24 +22,36 @@ const NETWORK: LinkSpec = {
 }
 
 /** The code of one machine, as the simulator sees it. */
-export interface EventHandler {
-  /** Handles one event. Messages and configurations are indexes; see `createProtocolAdapter`. */
-  react(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
+export interface MachineEventHandler {
+  /**
+   * Handles one event. A message is an index into `Network.packets`, and a configuration is an index into
+   * `Simulation.scenarioInputs`.
+   */
+  handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
 
 /**
  * Starts a machine with what is on its disk. `peers` are the others that run the same code, and `restarts` counts its
  * earlier starts in this run.
  */
-export type BootMachine = (id: string, peers: readonly string[], disk: DiskContents, restarts: number) => EventHandler
+export type BootMachine = (
+  id: string,
+  peers: readonly string[],
+  disk: DiskContents,
+  restarts: number,
+) => MachineEventHandler
 
 /**
- * Presents running code to the simulator as a protocol. Closures are not JSON, so a node's memory, messages and
- * configuration are indexes into the run's instances, packets and world events. As a result the world cannot be copied,
- * and the screen uses a recording to step backwards.
+ * Presents running code to the simulator as a protocol. The simulator holds only JSON, and closures are not JSON, so it
+ * gets indexes instead:
+ * - a node's memory is an index into `instances`
+ * - a message is an index into `Network.packets`
+ * - a change of configuration delivers one of `Simulation.scenarioInputs`, by index
+ *
+ * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */
 const createProtocolAdapter = (boot: BootMachine): Protocol<DiskContents, number, number, string, number> => {
-  const instances: { readonly id: string; readonly handler: EventHandler }[] = []
+  const instances: { readonly id: string; readonly handler: MachineEventHandler }[] = []
   return {
     name: 'exercise',
     revision: 1,
@@ -47,15 +59,15 @@ const createProtocolAdapter = (boot: BootMachine): Protocol<DiskContents, number
       const restarts = instances.filter(other => other.id === id).length
       return { disk, memory: instances.push({ id, handler: boot(id, peers, disk, restarts) }) - 1 }
     },
-    on: ({ memory }, event, outbox) => instances[memory]?.handler.react(event, outbox),
+    on: ({ memory }, event, outbox) => instances[memory]?.handler.handleEvent(event, outbox),
     view: () => ({ role: 'server', values: {}, facts: [] }),
     describe: index => ({ label: `${index}`, purpose: 'request', bytes: 0, costUs: 0 }),
   }
 }
 
 /**
- * The simulator's specification for an exercise's machines. `syncMsOf` is asked anew for each sync, because a fault can
- * slow a disk down. A machine's peers are the others that run the same code.
+ * The simulator's specification for an exercise's machines. `syncMsOf` returns how long a machine's disk sync takes
+ * right now, which a fault can change during the run. A machine's peers are the others that run the same code.
  */
 export const exerciseSimSpecOf = (
   exercise: Exercise,
@@ -79,7 +91,7 @@ export const exerciseSimSpecOf = (
       },
       inboxLimit: Infinity,
     })),
-    network: NETWORK,
+    network: PERFECT_NETWORK,
     links: {},
     addresses: {},
     deadlineUs: 0,

@@ -8,23 +8,22 @@ import type { World } from '../../sim/world.ts'
 import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
 
 /**
- * A request or an event from the run's plan, to be delivered to the `world.on` handler of one of the exercise's own
- * machines. That `world` is the judge's API, and not the simulator's `World`.
+ * A request or an `event` fault from the scenario. It is delivered to a machine that the exercise provides, such as a
+ * client, which handles it with `world.on`.
  */
-export interface WorldHandlerInput {
-  /** The request's id, or the event's type. It becomes the `Simulation.origin` of all that follows from it. */
-  readonly id: string
+export interface ScenarioInput {
+  /**
+   * The request's id, or the event's type. Every message and timer that follows from this input is labelled with it.
+   */
+  readonly rootCause: string
   readonly type: string
   readonly body: unknown
-  /** Called with the handler's result when it has finished. */
+  /** Called with the result of the machine's `world.on` handler, once the handler has finished. */
   done(result: unknown): void
 }
 
-/**
- * The limits on steps (loop iterations and function calls) and on resources apply per period of this length; see
- * `periods`.
- */
-const PERIOD_US = 10e6
+/** A solution's limits (on loop iterations, calls, messages and so on) apply per this much simulated time. */
+const LIMIT_PERIOD_US = 10e6
 
 interface SimulationListener {
   readonly boot: BootMachine
@@ -32,30 +31,34 @@ interface SimulationListener {
   onUndelivered(packet: number): void
 }
 
-/** Drives the simulator for one run of an exercise, and runs scheduled actions between its events. */
+/** Drives the simulator for one run of an exercise, and runs scheduled callbacks between its events. */
 export class Simulation {
   readonly world: World
-  /** Every request and event delivered so far. The simulator refers to them by index. */
-  readonly worldEvents: WorldHandlerInput[] = []
-  /** The `slow-disk` faults that are in force. */
-  readonly slowDisks = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * What began the chain of messages, timers and syncs that led to the current event: a request (its id), a planned
-   * event (its type), or a machine's start (the machine's id).
+   * The scenario's requests and events that have been delivered to machines so far. The simulator refers to them by
+   * index.
    */
-  origin = ''
+  readonly scenarioInputs: ScenarioInput[] = []
+  readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * Whether the run has settled, and only its final requests remain. Faults that wait for a message, an action or a
-   * note no longer strike.
+   * A label for what began the sequence of messages, timers and syncs that led to the current event. It is the id of a
+   * request, the type of an `event` fault, or the id of a machine for its start-up code.
    */
-  isFinishing = false
+  rootCause = ''
+  /**
+   * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No new fault strikes
+   * in this phase.
+   */
+  isInFinalPhase = false
   readonly #spec: SimSpec
   readonly #syncMs: number
   readonly #listener: SimulationListener
-  /** The scheduled actions in reverse order of time, so that the next one is last. */
-  readonly #scheduled: { readonly us: number; readonly action: () => void }[] = []
-  /** The time of the last action that has run or, if that is later, the latest time given to `keepBusyUntil`. */
-  #activeUntilUs = 0
+  /** The scheduled callbacks in reverse order of time, so that the next one is last. */
+  readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
+  /**
+   * The time of the last callback that has run or, if that is later, the latest time given to `extendScenarioUntil`.
+   */
+  #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
     this.#syncMs = exercise.syncMs
@@ -69,37 +72,40 @@ export class Simulation {
   }
 
   /**
-   * When the last request is made or the last fault ends, as far as is known yet. The run's time to settle counts from
-   * here.
+   * When the scenario's last request is made or its last fault ends, as far as is known yet. The run goes on for
+   * `settleMs` after this time.
    */
-  get busyUntilUs(): number {
-    return Math.max(this.#activeUntilUs, this.#scheduled[0]?.us ?? 0)
+  get scenarioEndUs(): number {
+    return Math.max(this.#minScenarioEndUs, this.#scheduled[0]?.us ?? 0)
   }
 
   /**
-   * The number of periods (of ten simulated seconds) that the run has lasted, by which its limits are multiplied. Only
-   * time up to the plan's last request or fault counts, so code that never finishes a request does not get a larger
-   * budget.
+   * The factor by which the solution's step limit and quotas grow in a long run: one for each `LIMIT_PERIOD_US` that
+   * has begun. Only time up to the scenario's last request or fault counts, so code that never finishes a request does
+   * not get a larger budget.
    */
-  get periods(): number {
-    return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.busyUntilUs) / PERIOD_US))
+  get limitMultiplier(): number {
+    return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / LIMIT_PERIOD_US))
   }
 
-  /** Raises `busyUntilUs` to the time `ms`, for a fault that ends without a scheduled action. Infinity is ignored. */
-  keepBusyUntil(ms: number): void {
-    if (ms < Infinity) this.#activeUntilUs = Math.max(this.#activeUntilUs, msToUs(ms))
+  /**
+   * Makes the scenario last at least until the time `ms`. This is for a fault whose end is not scheduled with `at`.
+   * Infinity is ignored.
+   */
+  extendScenarioUntil(ms: number): void {
+    if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
   }
 
   /** The duration of a sync that the machine starts now. */
   syncMsOf(machine: string): number {
-    const delays = [...this.slowDisks].map(fault => (fault.machine === machine ? fault.byMs : 0))
+    const delays = [...this.activeSlowDiskFaults].map(fault => (fault.machine === machine ? fault.byMs : 0))
     return this.#syncMs + Math.max(0, ...delays)
   }
 
-  /** Schedules an action, and returns a function that cancels it. An action at Infinity never runs. */
-  at(ms: number, action: () => void): () => void {
+  /** Schedules a callback, and returns a function that cancels it. A callback at Infinity never runs. */
+  at(ms: number, callback: () => void): () => void {
     if (ms === Infinity) return () => {}
-    const entry = { us: Math.max(msToUs(ms), this.world.nowUs), action }
+    const entry = { us: Math.max(msToUs(ms), this.world.nowUs), callback }
     this.#scheduled.splice(this.#scheduled.findLastIndex(({ us }) => us > entry.us) + 1, 0, entry)
     return () => {
       if (this.#scheduled.includes(entry)) this.#scheduled.splice(this.#scheduled.indexOf(entry), 1)
@@ -115,43 +121,46 @@ export class Simulation {
   }
 
   /**
-   * Delivers a request or an event to a machine. The simulator carries it as a change of the node's configuration,
-   * whose value is an index into `worldEvents`.
+   * Delivers one of the scenario's requests or events to a machine. The simulator has no event for that, so the input's
+   * index travels as a change of the node's configuration.
    */
-  deliverWorldEvent(machine: string, event: WorldHandlerInput): void {
-    this.apply({ act: 'configure', node: nodeId(machine), config: this.worldEvents.push(event) - 1 })
+  deliverScenarioInput(machine: string, input: ScenarioInput): void {
+    this.apply({ act: 'configure', node: nodeId(machine), config: this.scenarioInputs.push(input) - 1 })
   }
 
-  /** Starts every machine, before any action that is scheduled for time 0. */
+  /**
+   * Starts every machine, before any callback that is scheduled for time 0. The simulator's first events are the
+   * starts, one for each node.
+   */
   start(): void {
     for (const _ of this.#spec.nodes) this.#step()
   }
 
   /**
-   * Runs the simulator's next event or the next scheduled action, which goes first in a tie. If neither is due by
-   * `endUs`, lets time pass until then and returns false.
+   * Runs the simulator's next event or the next scheduled callback. The callback goes first in a tie. If neither is due
+   * by `endUs`, it lets time pass until then and returns false.
    */
   advance(endUs: number): boolean {
     const eventUs = nextEventUs(this.world) ?? Infinity
-    const actionUs = this.#scheduled.at(-1)?.us ?? Infinity
-    const nextUs = Math.min(eventUs, actionUs)
+    const callbackUs = this.#scheduled.at(-1)?.us ?? Infinity
+    const nextUs = Math.min(eventUs, callbackUs)
     idleUntil(this.world, Math.min(nextUs, endUs))
     if (nextUs > endUs) return false
-    if (eventUs < actionUs) this.#step()
-    else this.#runAction()
+    if (eventUs < callbackUs) this.#step()
+    else this.#runCallback()
     return true
   }
 
-  #runAction(): void {
-    const { us, action } = this.#scheduled.pop()!
-    this.#activeUntilUs = Math.max(this.#activeUntilUs, us)
-    action()
+  #runCallback(): void {
+    const { us, callback } = this.#scheduled.pop()!
+    this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, us)
+    callback()
   }
 
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // The label is the packet's index; see `createProtocolAdapter`.
+      // `createProtocolAdapter` labels each message with its index in `Network.packets`.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

@@ -19,5 +19,5 @@ export const labDefaults = {
 /** The defaults for fields that a node's entry in a lab file leaves out. */
 export const nodeDefaults = { syncMs: 0, inboxLimit: 1000 } as const
 
-/** The default link between a client and the node that it is located next to, which its field `at` names. */
+/** The default link between a client and its nearby node (the client's `at` in the lab file). */
 export const defaultLocalLink = { latencyMs: 0.5 } as const

@@ -1,7 +1,7 @@
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Lab, LabKey } from './lab.ts'
 
-/** The one of the lab's `keys` that a command presses. Undefined for any other command, including a knob's key. */
+/** The lab key that a command presses. Undefined for any other command, including the press of a knob's letter. */
 export const pressedKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
   command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
 

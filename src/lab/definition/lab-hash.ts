@@ -21,8 +21,11 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
   return [...new Set(roles.map(role => role.protocol))].sort()
 }
 
-/** A knob without its values' `zones` and without `restarts: on-screen`, which only change the screen. */
-const withoutScreenOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
+/**
+ * Strips the parts of a knob that cannot alter what a script does: the frames drawn on the map (`zones`), and
+ * `restarts: on-screen`, which applies only to the learner's key presses.
+ */
+const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
   ...(typeof restarts === 'boolean' && { restarts }),
   values: Object.fromEntries(Object.entries(knob.values).map(([name, { zones: _, ...value }]) => [name, value])),
@@ -37,7 +40,7 @@ export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): 
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition
   const knobs =
     definition.knobs &&
-    Object.fromEntries(Object.entries(definition.knobs).map(([name, knob]) => [name, withoutScreenOptions(knob)]))
+    Object.fromEntries(Object.entries(definition.knobs).map(([name, knob]) => [name, withoutUiOptions(knob)]))
   const revisions = protocolNamesOf(definition).map(name => [name, registry.get(name)?.protocol.revision ?? 0])
   const hasSlowDisk = Object.values(nodes).some(({ syncMs = 0 }) => syncMs !== 0)
   return [

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { ModelName } from '../../check/model.ts'
 import { CONSISTENCIES, type Consistency } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
-import { HUES } from '../panels/label.ts'
+import { NEUTRAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { labDefaults, nodeDefaults } from './defaults.ts'
 import { durationSchema, linkSchema, linksSchema, networkSchema } from './network-schema.ts'
@@ -257,7 +257,7 @@ export const labSchema = z.strictObject({
     .exactOptional()
     .describe('Pictures by name, for `show: panel=NAME`. The sandbox shows the first. See [Panels](panels.md).'),
   colours: z
-    .record(z.string(), z.enum(HUES))
+    .record(z.string(), z.enum(NEUTRAL_COLOURS))
     .exactOptional()
     .describe(
       'The colour of a value or a name in the text, on the map and in panels: `{Sunday: cyan}`. Use `cyan`, `magenta` or `blue`.',
@@ -288,7 +288,7 @@ export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title'
 export type NodeDefinition = LabDefinition['nodes'][string]
 /** An entry of a lab file's `roles`, as written: the protocol and options that a group of nodes share. */
 export type RoleDefinition = LabDefinition['roles'][string]
-/** An entry of a lab file's `knobs`, as written. `Knob` is its resolved form. */
+/** A knob (a setting that the learner can change) as written in a lab file. `Knob` is its resolved form. */
 export type KnobDefinition = NonNullable<LabDefinition['knobs']>[string]
 /** One of a knob's `values`, as written. `KnobValue` is its resolved form. */
 export type KnobValueDefinition = KnobDefinition['values'][string]

@@ -10,14 +10,14 @@ const chosenValues = (lab: Lab, settings: KnobSettings): readonly KnobValue[] =>
   lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === (settings[knob.name] ?? knob.initial)))
 
 /**
- * The role's protocol and config under the chosen knob values. A value that replaces the protocol discards the old
- * protocol's config, and `changed` says whether one did.
+ * A role's protocol and options under the chosen knob values. Replacing the protocol discards the old protocol's
+ * options.
  */
 const effectiveRole = (
   lab: Lab,
   role: string,
   chosen: readonly KnobValue[],
-): { readonly protocol: ProtocolEntry; readonly config: ProtocolConfig; readonly changed: boolean } => {
+): { readonly protocol: ProtocolEntry; readonly config: ProtocolConfig; readonly isProtocolReplaced: boolean } => {
   const base = lab.roles[role]
   if (base === undefined) throw new Error(`no role ${role} in lab ${lab.id}`)
   const replacement = chosen.findLast(value => value.protocols[role] !== undefined)?.protocols[role]
@@ -26,7 +26,7 @@ const effectiveRole = (
     replacement ? {} : base.config,
     ...chosen.map(value => value.roles[role]),
   )
-  return { protocol: replacement ?? base, config, changed: replacement !== undefined }
+  return { protocol: replacement ?? base, config, isProtocolReplaced: replacement !== undefined }
 }
 
 const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolEntry): ProtocolConfig =>
@@ -42,7 +42,7 @@ const clientDefaults = (node: LabNode, present: readonly LabNode[]): ProtocolCon
 })
 
 const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present: readonly LabNode[]): NodeSpec => {
-  const { protocol, config, changed } = effectiveRole(lab, node.role, chosen)
+  const { protocol, config, isProtocolReplaced } = effectiveRole(lab, node.role, chosen)
   const defaults: ProtocolConfig = {
     ...(node.kind === 'client' && clientDefaults(node, present)),
     // A protocol cannot tell that its disk is slow, and without this option it would never sync.
@@ -50,7 +50,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   }
   const nodeConfig: ProtocolConfig = Object.assign(
     {},
-    changed ? {} : node.config,
+    isProtocolReplaced ? {} : node.config,
     ...chosen.map(value => value.nodes[node.id]),
   )
   return {

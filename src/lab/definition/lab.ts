@@ -26,19 +26,17 @@ export interface ProtocolEntry {
   readonly options: AnyOptions
 }
 
-/** Protocols by name. */
 export type ProtocolRegistry = ReadonlyMap<string, ProtocolEntry>
 
-/**
- * A machine or client of a lab, with the defaults filled in. `config` holds only its own overrides of its role's
- * options.
- */
+/** A machine or client of a lab, with the defaults filled in. */
 export interface LabNode {
   readonly id: NodeId
+  /** The name of the `LabRole` that supplies the node's protocol and options. */
   readonly role: string
   readonly kind: 'server' | 'client'
   /** The server at which a client is located. The client has a short link to it, and is cut off together with it. */
   readonly at: NodeId | null
+  /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
   readonly clock: ClockSpec
   /** How long its disk takes to make data durable. */
@@ -47,7 +45,10 @@ export interface LabNode {
   readonly inboxLimit: number
 }
 
-/** What the nodes of one role share: their protocol, its options, and whether they are servers or clients. */
+/**
+ * A template for nodes, such as `store` or `client`: a protocol with its options. Unlike the role of leader or
+ * follower, it is fixed by the lab file.
+ */
 export interface LabRole extends ProtocolEntry {
   readonly kind: 'server' | 'client'
   readonly config: ProtocolConfig
@@ -59,7 +60,6 @@ export interface MapPosition {
   readonly y: number
 }
 
-/** The position of each node on the map, by node id. */
 export type MapPositions = { readonly [node: string]: MapPosition }
 
 /** A labelled frame on the map around nodes that belong together, such as those of one region or data centre. */
@@ -69,15 +69,17 @@ export interface Zone {
 }
 
 /**
- * An entry of a lab's `prices`, from which the measure `cost` is computed. `usd` is the price of one `per`: a GB sent
- * over `links`, an hour of CPU time at `nodes`, or a million calls to `nodes`.
+ * One item on the bill for a simulated run, such as dollars per GB of traffic between two regions. The measure `cost`
+ * adds the items up.
  */
 export interface Price {
   readonly id: string
-  readonly usd: number
-  readonly per: PriceDefinition['per']
-  /** Directed links, such as `n1>n2`. */
+  readonly usdPerUnit: number
+  /** A GB sent, an hour of CPU time, or a million calls. */
+  readonly unit: PriceDefinition['per']
+  /** The directed links whose traffic is charged, such as `n1>n2`. */
   readonly links: readonly string[]
+  /** The nodes whose CPU time or incoming calls are charged. */
   readonly nodes: readonly NodeId[]
 }
 
@@ -85,17 +87,21 @@ export interface Price {
 export interface KnobValue {
   readonly name: string
   readonly label: string
-  /** The protocols that replace the lab's own, by role. */
+  /** The protocols that nodes run instead of their usual ones, by the name of their `LabRole`. */
   readonly protocols: { readonly [role: string]: ProtocolEntry }
-  /** Overrides of protocol options, by role here and by node in `nodes`. */
+  /** Overrides of protocol options for all nodes of a role. */
   readonly roles: { readonly [role: string]: ProtocolConfig }
+  /** Overrides of protocol options for single nodes. */
   readonly nodes: { readonly [node: string]: ProtocolConfig }
   readonly network: Partial<LinkSpec>
-  /** Overrides by directed link, such as `n1>n2`. */
+  /** The link properties that this value overrides, by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /** The nodes that are left out of the run. */
   readonly without: readonly NodeId[]
-  /** The labelled frames around groups of nodes on the map, or null where the lab's own apply. */
+  /**
+   * Replaces the labelled frames on the lab's map, for a value that moves a machine to another region. Null keeps the
+   * lab's frames.
+   */
   readonly zones: readonly Zone[] | null
 }
 
@@ -103,26 +109,26 @@ export interface KnobValue {
 export interface Knob {
   readonly name: string
   readonly label: string
-  /** The letter that selects the next value, if there is one. */
+  /** The keyboard letter that cycles through the knob's values. Null if the knob has no letter. */
   readonly key: string | null
   /** The name of the value that is chosen at the start. */
   readonly initial: string
   readonly values: readonly KnobValue[]
-  /** Whether the knob can change during a run. Otherwise changing it restarts the run. */
-  readonly live: boolean
+  /** If false, changing the knob restarts the run. */
+  readonly canChangeDuringRun: boolean
   /**
-   * Whether the learner's pressing its key restarts the run even if the knob is `live`. A script can still turn a live
-   * knob during a run.
+   * Whether the run restarts when the learner presses the knob's letter, even if scripts may change the knob during a
+   * run.
    */
-  readonly restartsOnScreen: boolean
+  readonly restartsOnKeyPress: boolean
 }
 
 /** A keyboard key that the lab binds to commands. */
 export interface LabKey {
   readonly letter: string
   readonly label: string
-  /** The story's sentence for a press of this key. If it is null, the sentence is made from `label`. */
-  readonly tells: string | null
+  /** The sentence that the story shows when the learner presses `letter`. Null to derive it from `label`. */
+  readonly storyText: string | null
   readonly commands: readonly ScheduledCommand[]
 }
 
@@ -147,11 +153,9 @@ export interface Workload {
   readonly count: number
 }
 
-/**
- * The recipe for a run that a prediction, goal or claim asks for, not the run itself. A claim may ask for several
- * variants, which `label` tells apart, as in `machines=three`. Otherwise `label` is empty.
- */
-export interface LabRun {
+/** The inputs of a run that a lab file describes, such as a goal's solution. */
+export interface RunRecipe {
+  /** Distinguishes the variants of a repeated run, as in `machines=three`. Empty if the run is not repeated. */
   readonly label: string
   readonly settings: KnobSettings
   readonly commands: readonly ScheduledCommand[]
@@ -162,86 +166,90 @@ export interface LabRun {
 }
 
 /** A plausible attempt that does not reach the goal, with the reason why it fails. */
-export interface WrongAttempt extends LabRun {
+export interface WrongAttempt extends RunRecipe {
   readonly because: string
 }
 
 /** A multiple-choice question that the learner answers before watching `run`, which decides it. */
 export interface Prediction {
   readonly id: string
-  readonly ask: string
-  readonly run: LabRun
-  /**
-   * The answers to the question `ask`. `say` is an answer's text, and `why` is shown after the run. The answer is right
-   * if `truth` holds at the end of the run, and never if that is null. `misconceptions` names the mistaken beliefs
-   * behind a wrong answer, such as `late-is-harmless`.
-   */
+  readonly question: string
+  readonly run: RunRecipe
+  /** The answers to choose from. */
   readonly options: readonly {
     readonly id: string
+    /** The answer's text. */
     readonly say: string
+    /** The explanation that is shown after the run. */
     readonly why: string
-    readonly truth: Condition | null
+    /** The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong. */
+    readonly rightWhen: Condition | null
+    /** The misconceptions behind a wrong answer, such as `late-is-harmless`. */
     readonly misconceptions: readonly string[]
   }[]
 }
 
-/**
- * One condition of a goal, with its own check mark. `say` is its text. `now` says how far the learner has got, with
- * measures in braces: `{waiting of alice} s so far`.
- */
+/** One condition of a goal, shown with its own check mark. */
 export interface GoalStep {
-  readonly say: string
+  readonly description: string
   readonly when: Condition
-  readonly now: string | null
+  /**
+   * Shows how far the learner has got. Braces are filled in with numbers measured in the run: `{waiting of alice} s so
+   * far` may become `3 s so far`.
+   */
+  readonly progressTemplate: string | null
 }
 
-/** Something that the learner has to make happen in a run. `say` describes it, and it is reached once `when` holds. */
+/** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
 export interface Goal {
   readonly id: string
-  readonly say: string
+  readonly description: string
   /** Empty if the goal is a single condition. */
   readonly steps: readonly GoalStep[]
   readonly when: Condition
   /** The values that knobs must have for the goal to count. */
   readonly settings: KnobSettings
-  /** The knobs that must be turned to reach the goal. `lesson check` tests each. */
-  readonly needs: readonly string[]
   /**
-   * Whether `lesson check` must confirm that the goal is reached neither by setting every knob to its last value nor by
-   * pressing each key once.
+   * The knobs that the learner must turn. `lesson check` fails if it can reach the goal without turning one of them.
    */
-  readonly tradeoff: boolean
+  readonly requiredKnobs: readonly string[]
+  /**
+   * If set, `lesson check` fails when a thoughtless attempt reaches the goal: turning every knob all the way up (to the
+   * last value listed), or pressing each lab key once.
+   */
+  readonly forbidsShortcuts: boolean
   /** Why a winning run works. It is shown once the goal is reached. */
   readonly reason: string | null
   /**
-   * Dead ends: conditions under which the attempt has failed, each with the reason that the learner is given. Only
-   * those are listed that cannot be derived from the goal's `when`, or that deserve their own explanation.
+   * Conditions that end the attempt as a failure, each with the reason that the learner is given. The list omits
+   * failures that follow from the goal's own condition, unless they deserve a special explanation.
    */
-  readonly lost: readonly { readonly when: Condition; readonly because: string }[]
+  readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   /** A run that reaches the goal. */
-  readonly solution: LabRun
-  readonly wrong: readonly WrongAttempt[]
+  readonly solution: RunRecipe
+  readonly wrongAttempts: readonly WrongAttempt[]
 }
 
-/**
- * One run that the learner's knob settings must survive in a `hold` puzzle. `goal` has the steps that apply on this
- * day, and is checked when the run ends.
- */
-export interface PuzzleDay {
-  readonly say: string
-  readonly run: LabRun
+/** A scripted run that the learner's knob settings must survive to solve a puzzle. */
+export interface PuzzleScenario {
+  readonly description: string
+  readonly run: RunRecipe
+  /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
   readonly goal: Goal
 }
 
-/**
- * A goal that the learner solves unaided: `break` something in few moves, or set the knobs so that the goal will `hold`
- * on every day. A day is one of the scripted runs on which those settings are tried.
- */
+/** A goal that the learner solves unaided. */
 export interface Puzzle extends Goal {
+  /**
+   * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
+   * knobs so that the goal holds in every scenario.
+   */
   readonly kind: 'break' | 'hold'
-  /** Empty for `break`. */
-  readonly days: readonly PuzzleDay[]
+  /**
+   * The scripted runs on which the learner's knob settings are tried. Empty if the puzzle is solved by pressing keys.
+   */
+  readonly scenarios: readonly PuzzleScenario[]
   readonly why: PuzzleExplanation | null
 }
 
@@ -253,60 +261,63 @@ export interface PuzzleExplanation {
   readonly works: string
   readonly tempting: string
   readonly production: string
-  /** The condition that marks the decisive moment, or null for the end of the run. */
-  readonly at: Condition | null
-  /** The index in the puzzle's `days` of the hardest one, which is shown with the explanation; 0 if there are none. */
-  readonly day: number
+  /** The run that illustrates the explanation stops when this condition first holds. Null to let it reach its end. */
+  readonly decisiveMoment: Condition | null
+  /**
+   * Which of the puzzle's scenarios illustrates the explanation: the hardest. For a puzzle without scenarios it is 0.
+   */
+  readonly scenarioIndex: number
 }
 
-/** A statement that a lesson makes about its lab's runs, which the tests verify. */
+/** A statement in a lesson that is verified by simulation, such as "reads are sometimes stale". */
 export interface Claim {
   readonly id: string
   /**
-   * One for each combination of the values that the claim lists under `over` in the lab file, such as the values of a
-   * knob.
+   * The runs to simulate. The lab file may ask for several, such as one for each value of a knob. The claim must hold
+   * for all of them.
    */
-  readonly runs: readonly LabRun[]
-  /** How many seeds each run is tried with. */
-  readonly seeds: number
+  readonly variants: readonly RunRecipe[]
+  /** How many consecutive seeds each variant is simulated with, starting at the variant's own seed. */
+  readonly seedCount: number
   /**
-   * If set, every order of the run's requests is tried instead of seeds, and those in which this finding occurs are
-   * counted.
+   * If set, the claim is verified by counting the interleavings of requests and messages that produce this finding,
+   * instead of by trying seeds.
    */
-  readonly orders: FindingName | null
-  /** The condition that is tested at the end of each run. */
+  readonly findingToCount: FindingName | null
+  /** The condition that is tested at the end of each simulated run. Null if the claim only measures a number. */
   readonly expect: Condition | null
-  /** In how many of the runs `expect` must hold. A pair is a range of fractions: `[0.1, 0.3]` means from 10% to 30%. */
-  readonly share: 'always' | 'sometimes' | 'never' | readonly [number, number]
-  /** A number measured over all runs, which must lie between `atLeast` and `atMost`. */
+  /** How often `expect` must hold. A pair is a range: `[0.1, 0.3]` means in 10% to 30% of the runs. */
+  readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
+  /**
+   * A statistic that must lie between `atLeast` and `atMost`. Totals are averaged over the runs, and samples such as
+   * latencies are pooled.
+   */
   readonly measure: MeasureSelector | null
   readonly atLeast: number | null
   readonly atMost: number | null
 }
 
-/** One series of a rate chart: the events that the measure `of` counts, drawn over time with the label `say`. */
-export interface LabRate {
-  readonly say: string
-  readonly of: MeasureSelector
+/** One series in a chart of events over time. `measure` selects the events to count. */
+export interface RateSeries {
+  readonly label: string
+  readonly measure: MeasureSelector
 }
 
-/**
- * A chart of a run's measures. It has either rates, bars (some may be fixed values for comparison) or a table. In each,
- * `say` is a label and `of` is what is measured.
- */
+/** A chart of numbers measured in a run. Only one of `rates`, `bars` and `table` is filled in. */
 export interface LabChart {
   /** A chart with an id appears only on pages that ask for it. */
   readonly id: string | null
-  readonly rates: readonly LabRate[]
-  /** The time that one column of `rates` covers. */
+  readonly rates: readonly RateSeries[]
+  /** The width of the time buckets in which `rates` counts events. */
   readonly intervalUs: number
   readonly title: string
   readonly unit: ChartUnit
-  readonly bars: readonly { readonly say: string; readonly of: MeasureSelector | number }[]
+  /** A bar shows a measured number, or a constant for comparison. */
+  readonly bars: readonly { readonly label: string; readonly quantity: MeasureSelector | number }[]
   readonly table: {
-    readonly columns: readonly { readonly say: string; readonly unit: ChartUnit }[]
-    /** A measure for each column. */
-    readonly rows: readonly { readonly say: string; readonly of: readonly MeasureSelector[] }[]
+    readonly columns: readonly { readonly label: string; readonly unit: ChartUnit }[]
+    /** Each row has one measure for each column. */
+    readonly rows: readonly { readonly label: string; readonly measures: readonly MeasureSelector[] }[]
   } | null
 }
 
@@ -314,7 +325,7 @@ export interface LabChart {
  * The experiment behind the chart of latency against stale reads: `writer` writes the data key `key` to a quorum store,
  * and `readers` read it `afterMs` after the write is acknowledged. Each value of `knob` gives one point.
  */
-export interface LabTradeoff {
+export interface StalenessExperiment {
   readonly knob: Knob
   readonly writer: NodeId
   readonly readers: readonly NodeId[]
@@ -323,8 +334,8 @@ export interface LabTradeoff {
 }
 
 /**
- * The fields that a `Lab` takes over from its definition, with their defaults filled in. The two that are excluded are
- * converted to microseconds.
+ * The fields that a `Lab` copies from its definition, with their defaults filled in. `settlingMs` and `deadlineMs` are
+ * left out, because `Lab` has `settlingUs` and `deadlineUs` instead.
  */
 type FromDefinition = Required<
   Pick<LabDefinition, 'id' | 'title' | Exclude<keyof typeof labDefaults, 'settlingMs' | 'deadlineMs'>>
@@ -335,9 +346,8 @@ type FromDefinition = Required<
  * it is immutable.
  */
 export interface Lab extends FromDefinition {
-  /** The lab as written in its file. */
   readonly definition: LabDefinition
-  /** In the order in which lanes are drawn. */
+  /** In file order, which is also their order in sequence diagrams. */
   readonly nodes: readonly LabNode[]
   readonly roles: { readonly [role: string]: LabRole }
   /** The default properties of every link. */
@@ -345,7 +355,7 @@ export interface Lab extends FromDefinition {
   /** Overrides by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   readonly groups: { readonly [name: string]: readonly NodeId[] }
-  /** Addresses that resolve to a node with a different name, as when `pay` leads to an attacker. */
+  /** The node behind each logical address. For example, a lab can send messages for `bank` to an attacker's node. */
   readonly addresses: { readonly [address: string]: NodeId }
   /** The position of each node on the map. */
   readonly map: MapPositions
@@ -353,7 +363,10 @@ export interface Lab extends FromDefinition {
   readonly zones: readonly Zone[]
   /** When a non-interactive run ends. */
   readonly untilUs: number
-  /** The time without faults after which the cluster counts as settled. */
+  /**
+   * How long the cluster gets to recover after a fault, before a missing write counts as lost or differing replicas as
+   * diverged.
+   */
   readonly settlingUs: number
   /** How long a client waits for a reply before the outcome counts as unknown. */
   readonly deadlineUs: number
@@ -370,16 +383,13 @@ export interface Lab extends FromDefinition {
   /** The panels by name, including the default ones. `panelSourcesOf` turns them into code that reads a run. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
-  readonly tradeoff: LabTradeoff | null
+  readonly tradeoff: StalenessExperiment | null
   /** The prices from which the measure `cost` works out what a run costs. */
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
-  /**
-   * A hash of everything that can alter a trace, by which a run code detects that the lab has changed: three letters or
-   * digits each for nodes, protocols, network and commands.
-   */
+  /** A hash of everything that can alter a trace. A run code carries it, to detect that the lab has changed since. */
   hash(): string
 }

@@ -6,8 +6,8 @@ import { durationOption, linkProperties } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
 /**
- * A schema that delegates to the option's own validator, because commands are validated the same way at run time,
- * without zod. `defaultValue` is only quoted in the description, and is not filled in.
+ * Wraps an option's own validator in a schema. The same options can be set during a run, where zod is not used, and
+ * both places must accept the same values. `defaultValue` is only quoted in the description, and is not filled in.
  */
 const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOption<Value>, defaultValue?: Json) =>
   z
@@ -40,7 +40,6 @@ const link = {
   line: property(linkProperties.line),
 } satisfies { readonly [name in keyof LinkSpec]-?: z.ZodType }
 
-/** The schema of the properties of a link, all of them optional. */
 export const linkSchema = z.strictObject(link)
 
 /**

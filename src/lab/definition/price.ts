@@ -9,7 +9,10 @@ import { parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
-/** Resolves a lab's prices, in file order. Throws LabError. */
+/**
+ * Reads what a lab charges for traffic, CPU time and calls, and expands the links and nodes to which each price
+ * applies. Keeps the file's order. Throws LabError.
+ */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
   Object.entries(prices ?? {}).map(([id, price]) => {
     const path = ['prices', id]
@@ -17,22 +20,20 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
     const nodes = 'nodes' in price ? price.nodes : []
     return {
       id,
-      usd: price.usd,
-      per: price.per,
+      usdPerUnit: price.usd,
+      unit: price.per,
       links: links.flatMap((text, index) => parseAt([...path, 'links', index], () => parseLinks(text, names))),
       nodes: parseNodeList(nodes, names, [...path, 'nodes']),
     }
   })
 
-/**
- * The CPU time that a node has used so far, as its protocol shows it in the fact labelled `cpu`. 0 if it shows none.
- */
+/** The CPU time that a node has used so far, read from the `cpu` entry of its view. 0 if the view has no such entry. */
 const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
   nodes.view(node).facts.find(({ label }) => label === 'cpu')?.amount ?? 0
 
-/** The run's usage so far, in the price's unit: GB, hours or millions of calls. */
+/** The run's usage so far, in the price's unit: GB sent, CPU hours or millions of calls. */
 const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number => {
-  switch (price.per) {
+  switch (price.unit) {
     case 'GB':
       return (
         sum(
@@ -46,6 +47,6 @@ const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId
   }
 }
 
-/** What the run has cost so far under one price, in US dollars. */
+/** What one item on the bill, such as traffic between regions, has cost so far, in US dollars. */
 export const costSoFarUsd = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number =>
-  price.usd * usageOf(price, counters, nodes)
+  price.usdPerUnit * usageOf(price, counters, nodes)

@@ -1,8 +1,8 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasure } from '../language/measure-selector.ts'
-import { RATE_COUNTERS } from '../story/tallies.ts'
-import type { Lab, LabChart, LabTradeoff } from './lab.ts'
+import { RATE_COUNTERS } from '../story/rate-counts.ts'
+import type { Lab, LabChart, StalenessExperiment } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { ChartDefinition, TradeoffDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
@@ -12,10 +12,10 @@ const resolveTable = (
   path: DefinitionPath,
   names: LabNames,
 ): LabChart['table'] => ({
-  columns: columns.map(({ say, unit = 'count' }) => ({ say, unit })),
-  rows: Object.entries(rows).map(([nodes, say]) => ({
-    say,
-    of: columns.map(({ measure }, column) =>
+  columns: columns.map(({ say: label, unit = 'count' }) => ({ label, unit })),
+  rows: Object.entries(rows).map(([nodes, label]) => ({
+    label,
+    measures: columns.map(({ measure }, column) =>
       parseAt([...path, 'columns', column, 'measure'], () => parseMeasure(measure.replace('*', nodes), names)),
     ),
   })),
@@ -31,23 +31,21 @@ const parseRate = (measure: string, path: DefinitionPath, names: LabNames): Meas
   )
 }
 
-/**
- * Parses the measures in the bars, tables and rates of a lab's `charts`, and fills in the defaults. Throws LabError.
- */
+/** Parses what each of a lab's charts measures, and fills in the defaults. Throws LabError. */
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
   charts.map(({ id = null, title, unit = 'count', bars = [], table, rates = [], intervalMs = 1000 }, chart) => ({
     id,
-    rates: rates.map(({ say, measure }, rate) => ({
-      say,
-      of: parseRate(measure, ['charts', chart, 'rates', rate, 'measure'], names),
+    rates: rates.map(({ say: label, measure }, rate) => ({
+      label,
+      measure: parseRate(measure, ['charts', chart, 'rates', rate, 'measure'], names),
     })),
     intervalUs: intervalMs * 1000,
     title,
     unit,
     table: table === undefined ? null : resolveTable(table, ['charts', chart, 'table'], names),
-    bars: bars.map(({ say, measure, value = 0 }, bar) => ({
-      say,
-      of:
+    bars: bars.map(({ say: label, measure, value = 0 }, bar) => ({
+      label,
+      quantity:
         measure === undefined
           ? value
           : parseAt(['charts', chart, 'bars', bar, 'measure'], () => parseMeasure(measure, names)),
@@ -55,13 +53,13 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
   }))
 
 /**
- * Looks up the knob, the writer and the readers that the lab's trade-off chart names. The writer and the readers must
- * be clients that are located `at` a server. Throws LabError.
+ * Looks up the knob, the writer and the readers for the chart of latency against stale reads. The writer and the
+ * readers must be clients that are located at a server. Throws LabError.
  */
-export const resolveTradeoff = (
+export const resolveStalenessExperiment = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
-): LabTradeoff => {
+): StalenessExperiment => {
   const knob = knobs.find(candidate => candidate.name === name)
   if (knob === undefined) {
     const names = knobs.map(candidate => candidate.name)

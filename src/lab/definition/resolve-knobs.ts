@@ -17,10 +17,7 @@ interface Context {
 
 type Changes = Pick<KnobValue, 'protocols' | 'roles' | 'nodes'>
 
-/**
- * What a knob value overrides: the protocol of a role (`protocols`), the options of a role (`roles`) and the options of
- * single nodes (`nodes`).
- */
+/** What a knob value overrides: the protocols of roles, the options of roles and the options of single nodes. */
 const changesOf = (definition: KnobValueDefinition, context: Context, path: DefinitionPath): Changes => {
   const roleNames = Object.keys(context.definition.roles)
   const protocols: { [role: string]: ProtocolEntry } = {}
@@ -100,19 +97,19 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     key: definition.key ?? null,
     initial,
     values,
-    restartsOnScreen: definition.restarts === 'on-screen',
-    live:
+    restartsOnKeyPress: definition.restarts === 'on-screen',
+    canChangeDuringRun:
       definition.restarts !== true &&
-      // In a puzzle, a knob that is bound to a letter is set before an attempt, not during it.
+      // In a puzzle, the learner sets the knobs (by their letters) before an attempt, not during it.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // Removing a node or replacing a protocol takes a new run.
+      // Removing a node or replacing a protocol requires a restart.
       values.every(value => value.without.length === 0 && Object.keys(value.protocols).length === 0),
   }
 }
 
 /**
- * Validates what each value of each knob changes, and decides whether the knob is `live`: whether it can be turned
- * without restarting the run. Throws LabError.
+ * Resolves the settings that the learner can change. Validates what each value overrides, and works out which knobs can
+ * change during a run. Throws LabError.
  */
 export const resolveKnobs = (context: Context): readonly Knob[] =>
   Object.entries(context.definition.knobs ?? {}).map(([name, definition]) => resolveKnob(name, definition, context))

@@ -12,30 +12,30 @@ import { LabError, parseAt } from './lab-error.ts'
 import { labHash } from './lab-hash.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
-import { resolveCharts, resolveTradeoff } from './resolve-charts.ts'
+import { resolveCharts, resolveStalenessExperiment } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMap, resolveZones } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
 import { requireNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
-import { resolveTasks } from './resolve-tasks.ts'
+import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
 import { resolveWorkloads } from './resolve-workloads.ts'
 
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKey[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
-    const { do: text, label, tells = null } = typeof key === 'string' ? { do: key, label: key } : key
+    const { do: text, label, tells: storyText = null } = typeof key === 'string' ? { do: key, label: key } : key
     const path = typeof key === 'string' ? ['keys', letter] : ['keys', letter, 'do']
     const commands = parseAt(path, () => parseScript(text, names))
     if (commands.length === 0)
       throw new LabError(path, `the key ${letter} does nothing; write commands like crash(n1).`)
     if (commands.some(command => command.do.verb === 'key'))
       throw new LabError(path, 'a key cannot press another key; write out what it does.')
-    return { letter, label, tells, commands }
+    return { letter, label, storyText, commands }
   })
 
-/** The letters bound to the lab's keys and knobs. Throws LabError if a letter is bound twice. */
-const lettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly string[] => {
+/** The keyboard letters that the lab binds to commands or knobs. Throws LabError if a letter is bound twice. */
+const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly string[] => {
   const letters = Object.keys(definition.keys ?? {})
   for (const { name, key } of knobs) {
     if (key === null) continue
@@ -46,11 +46,8 @@ const lettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly 
   return letters
 }
 
-/**
- * Rejects unknown roles in `cards` and `cardSets`, and unknown nodes in `called` (display names), because such typos
- * would otherwise go unnoticed.
- */
-const checkNamesOnMap = (
+/** Rejects unknown roles and nodes in the lab's display settings, because such typos would otherwise go unnoticed. */
+const checkDisplaySettings = (
   { cards, cardSets, called }: LabDefinition,
   nodes: Lab['nodes'],
   roles: readonly string[],
@@ -66,16 +63,16 @@ const checkNamesOnMap = (
 }
 
 /**
- * The data type that the checkers assume if the lab names none: the first in `names` that supports every kind of
- * operation in the lab, or `register` if none does.
+ * The object model that the checkers assume if the lab names none: the first candidate that supports every kind of
+ * operation in the lab, or else `register`.
  */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
 ): ModelName => {
   const runs = [
     ...lab.goals.map(goal => goal.solution),
-    ...(lab.puzzle?.days ?? []).map(day => day.run),
-    ...lab.claims.flatMap(claim => claim.runs),
+    ...(lab.puzzle?.scenarios ?? []).map(day => day.run),
+    ...lab.claims.flatMap(claim => claim.variants),
     ...lab.predictions.map(prediction => prediction.run),
   ]
   const commands: readonly ScheduledCommand[] = [
@@ -86,13 +83,13 @@ const defaultModel = (
     ...commands.flatMap(command => (command.do.verb === 'request' ? [command.do.kind] : [])),
     ...lab.workloads.flatMap(load => load.mix.map(({ kind }) => kind)),
   ]
-  const names: readonly ModelName[] = ['register', 'kv', 'counter', 'set']
-  return names.find(name => kinds.every(kind => objectModels[name].kinds.includes(kind))) ?? 'register'
+  const candidates: readonly ModelName[] = ['register', 'kv', 'counter', 'set']
+  return candidates.find(name => kinds.every(kind => objectModels[name].kinds.includes(kind))) ?? 'register'
 }
 
 /**
- * Turns a definition that has passed the schema into a runnable lab, by resolving its names and parsing its texts.
- * Throws LabError, with a path, for the first mistake.
+ * Turns a schema-valid definition into a runnable lab: looks up the nodes and protocols that it names, and parses its
+ * commands and conditions. Throws a LabError that locates the first mistake in the lab file.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
   checkReservedNames(definition)
@@ -100,21 +97,21 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
   const roles = resolveRoles(definition, registry)
   const nodes = resolveNodes(definition, roles, registry)
   const nodeNames = resolveNodeNames(definition, nodes)
-  checkNamesOnMap(definition, nodes, Object.keys(roles))
+  checkDisplaySettings(definition, nodes, Object.keys(roles))
   const knobs = resolveKnobs({ definition, nodes, names: nodeNames, registry })
   const prices = resolvePrices(definition, nodeNames)
   const names: LabNames = {
     ...nodeNames,
-    keys: lettersOf(definition, knobs),
+    keys: boundLettersOf(definition, knobs),
     knobs: Object.fromEntries(knobs.map(knob => [knob.name, knob.values.map(value => value.name)])),
     prices: prices.map(price => price.id),
   }
   const taskContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
-  // Goals, predictions and claims press keys, so resolve the keys first, and report a mistake in one of them there.
+  // Resolve the lab keys before the runs that press them, so that a mistake in a lab key is reported at its definition.
   const keys = resolveKeys(definition, names)
   const script = parseAt(['script'], () => parseScript(withDefaults.script ?? '', names))
   const workloads = resolveWorkloads(definition, names)
-  const tasks = resolveTasks(definition, taskContext)
+  const tasks = resolvePredictionsGoalsAndClaims(definition, taskContext)
   const puzzle =
     withDefaults.puzzle === undefined ? null : resolvePuzzle(withDefaults.puzzle, taskContext, withDefaults.openAtMs)
   const parts = {
@@ -122,7 +119,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     script,
     workloads,
     ...tasks,
-    // A `break` puzzle is judged like any other goal. A `hold` puzzle has a goal of its own for each of its days.
+    // A puzzle that is solved by pressing keys (`break`) is judged like any other goal. In a puzzle with scenarios,
+    // each scenario carries its own goal.
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }
@@ -148,7 +146,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     model: withDefaults.model ?? defaultModel(parts),
     knobs,
     charts: resolveCharts(withDefaults.charts ?? [], names),
-    tradeoff: withDefaults.tradeoff === undefined ? null : resolveTradeoff(withDefaults.tradeoff, { nodes, knobs }),
+    tradeoff:
+      withDefaults.tradeoff === undefined ? null : resolveStalenessExperiment(withDefaults.tradeoff, { nodes, knobs }),
     prices,
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),

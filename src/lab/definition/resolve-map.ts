@@ -6,16 +6,16 @@ import { parseNodeList, requireNode } from './resolve-nodes.ts'
 
 type MapNode = Pick<LabNode, 'id' | 'role' | 'kind' | 'at'>
 
-/** The names in an ASCII picture of the map, with their rows and columns. */
-const namesInPicture = (picture: readonly string[]): readonly { name: string; column: number; row: number }[] =>
-  picture.flatMap((line, row) =>
+/** The names in an ASCII drawing of the map, with their rows and columns. */
+const namesInDrawing = (drawing: readonly string[]): readonly { name: string; column: number; row: number }[] =>
+  drawing.flatMap((line, row) =>
     [...line.matchAll(/\S+/g)].map(match => ({ name: match[0], column: match.index, row })),
   )
 
-const positionsOf = (picture: readonly string[]): MapPositions => {
-  const names = namesInPicture(picture)
+const positionsOf = (drawing: readonly string[]): MapPositions => {
+  const names = namesInDrawing(drawing)
   const lastColumn = Math.max(1, ...names.map(({ column }) => column))
-  const rows = picture.length - 1
+  const rows = drawing.length - 1
   return Object.fromEntries(
     names.map(({ name, column, row }) => [
       name,
@@ -40,14 +40,14 @@ const RINGS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
-/** Lays nodes out in a ring, or in a grid if there are more than eight. */
-const layOutRing = (nodes: readonly MapNode[]): MapPositions => {
+/** Lays out up to eight nodes in a ring, and more in a grid. */
+const layOutRingOrGrid = (nodes: readonly MapNode[]): MapPositions => {
   const positions = positionsOf(RINGS[nodes.length] ?? [])
   if (nodes.length < RINGS.length)
     return Object.fromEntries(
       nodes.map(({ id }, index) => [id, positions[String.fromCharCode(97 + index)] ?? { x: 0.5, y: 0.5 }]),
     )
-  // About one and a half times as many columns as rows.
+  // There are too many nodes for a ring. Use a grid with about one and a half times as many columns as rows.
   const columns = Math.ceil(Math.sqrt(nodes.length * 1.5))
   const rows = Math.ceil(nodes.length / columns)
   return Object.fromEntries(
@@ -64,7 +64,7 @@ const layOutRing = (nodes: readonly MapNode[]): MapPositions => {
  */
 const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   const roles = [...new Set(servers.map(({ role }) => role))]
-  if (roles.length < 2) return layOutRing(servers)
+  if (roles.length < 2) return layOutRingOrGrid(servers)
   return Object.fromEntries(
     roles.flatMap((role, column) => {
       const inRole = servers.filter(node => node.role === role)
@@ -76,12 +76,15 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   )
 }
 
-/** The fraction of the map's width that servers leave free at an edge that has clients. */
+/**
+ * The fraction of the map's width that servers leave free at an edge that has clients. More would squeeze the servers,
+ * and less the clients.
+ */
 const CLIENT_MARGIN = 0.26
 
 /**
- * With at least this many servers, rows without a client use the full width. It is a heuristic: the servers get more
- * room, but their columns no longer line up.
+ * From this many servers on, only the rows that contain a client leave a margin for clients. This heuristic gives the
+ * servers more room, but their columns no longer line up.
  */
 const MIN_CROWDED_SERVERS = 7
 
@@ -103,7 +106,7 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
     side.map(({ id, at }, index) => {
       const y = at === null ? (side.length === 1 ? 0.5 : index / (side.length - 1)) : (servers[at]?.y ?? 0.5)
       const earlierAtServer = side.slice(0, index).filter(client => client.at === at && at !== null).length
-      // Further clients of the same server go lower, each by 0.3 of the map's height.
+      // Stack the clients of one server downwards, 0.3 of the map's height apart.
       return [id, { x: edge, y: Math.min(1, y + earlierAtServer * 0.3) }] as const
     }),
   )
@@ -111,8 +114,8 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
 }
 
 /**
- * The node whose position on the map this one takes. Three or more numbered clients of one role (`c1` to `c8`) form a
- * crowd, and all take that of the first. Any other node takes its own.
+ * Three or more numbered clients of one role (`c1` to `c8`) are drawn as one crowd. Returns the first member of the
+ * node's crowd, or the node's own id if it is not in a crowd.
  */
 const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
@@ -121,21 +124,21 @@ const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): N
 }
 
 /**
- * Positions every node as in `picture`, the lab's `map` field: lines of text with each node's name where it belongs.
- * Without one, servers are laid out automatically, with clients beside them. Three or more numbered clients of one role
- * (`c1` to `c8`) share the position of the first, unless the picture names them. Throws LabError.
+ * Positions every node on the map. `drawing` is the lab file's `map`: lines of text with each node's name where it
+ * belongs. If there is no drawing, the layout is automatic. A crowd of numbered clients (`c1` to `c8`) shares one
+ * position, unless the drawing places its members. Throws LabError.
  */
-export const resolveMap = (picture: readonly string[] | undefined, nodes: readonly MapNode[]): MapPositions => {
+export const resolveMap = (drawing: readonly string[] | undefined, nodes: readonly MapNode[]): MapPositions => {
   const visible = nodes.filter(node => firstOfCrowd(node, nodes) === node.id)
-  for (const [row, line] of (picture ?? []).entries())
+  for (const [row, line] of (drawing ?? []).entries())
     for (const name of line.split(/\s+/).filter(word => word !== '')) requireNode(name, nodes, ['map', row])
   const positions: MapPositions =
-    picture === undefined
+    drawing === undefined
       ? withClients(
           layOutServers(visible.filter(node => node.kind === 'server')),
           visible.filter(node => node.kind === 'client'),
         )
-      : positionsOf(picture)
+      : positionsOf(drawing)
   const missing = visible.find(({ id }) => positions[id] === undefined)
   if (missing !== undefined)
     throw new LabError(['map'], `${missing.id} is not on the map; add its name where it belongs.`)

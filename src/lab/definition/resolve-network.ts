@@ -13,7 +13,10 @@ import type { LabDefinition } from './lab-schema.ts'
  */
 export type LinkOverrides = { readonly [link: string]: Partial<LinkSpec> }
 
-/** Expands link patterns such as `eu|us` into directed links. A later entry overrides an earlier one. */
+/**
+ * Expands link patterns into directed links. For example, `eu|us` becomes every link between the two groups, in both
+ * directions. A later entry overrides an earlier one.
+ */
 export const resolveLinks = (
   links: LinkOverrides | undefined,
   names: NodeNames,

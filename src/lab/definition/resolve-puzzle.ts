@@ -1,8 +1,8 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { LabRun, Puzzle, PuzzleDay, PuzzleExplanation } from './lab.ts'
+import type { Puzzle, PuzzleExplanation, PuzzleScenario, RunRecipe } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseConditionAt, resolveGoal, resolveLabRun, type TaskContext } from './resolve-tasks.ts'
+import { parseConditionAt, type RunResolutionContext, resolveGoal, resolveRunRecipe } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
 
 /** Rejects commands that a learner could not enter on the screen: anything but timed key presses, in order. */
@@ -20,54 +20,70 @@ const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, p
   }
 }
 
-const resolveExplanation = ({ why, days = {} }: PuzzleDefinition, { names }: TaskContext): PuzzleExplanation | null => {
+const resolveExplanation = (
+  { why, days = {} }: PuzzleDefinition,
+  { names }: RunResolutionContext,
+): PuzzleExplanation | null => {
   if (why === undefined) return null
-  const count = Object.keys(days).length
-  const { day = count, at } = why
-  if (day > count)
+  const scenarioCount = Object.keys(days).length
+  const { day = scenarioCount, at, ...texts } = why
+  if (day > scenarioCount)
     throw new LabError(
       ['puzzle', 'why', 'day'],
-      count === 0 ? 'this puzzle has no days; remove "day".' : `there is no day ${day}; choose from 1 to ${count}.`,
+      scenarioCount === 0
+        ? 'this puzzle has no days; remove "day".'
+        : `there is no day ${day}; choose from 1 to ${scenarioCount}.`,
     )
   return {
-    ...why,
-    // The lab file counts days from 1, and this is an index.
-    day: Math.max(0, day - 1),
-    at: at === undefined ? null : parseConditionAt(at, names, ['puzzle', 'why', 'at']),
+    ...texts,
+    // The lab file numbers the puzzle's scenarios from 1. Convert the number to an array index.
+    scenarioIndex: Math.max(0, day - 1),
+    decisiveMoment: at === undefined ? null : parseConditionAt(at, names, ['puzzle', 'why', 'at']),
   }
 }
 
 /**
- * Resolves a lab's puzzle. With `days`, the scripted runs on which the learner's knob settings are tried, its kind is
- * `hold`, and otherwise `break`. `openAtMs` is when the run opens for the learner, so the solution and the wrong
- * attempts may press no key earlier. Throws LabError.
+ * Resolves a lab's puzzle. If the definition lists scenarios (under `days`), the learner must find knob settings that
+ * hold in all of them. Otherwise the learner must break the system by pressing keys.
+ *
+ * `openAtMs` is when the learner takes control of the run, so the solution and the wrong attempts may press no key
+ * earlier. Throws LabError.
  */
-export const resolvePuzzle = (definition: PuzzleDefinition, context: TaskContext, openAtMs: number): Puzzle => {
+export const resolvePuzzle = (
+  definition: PuzzleDefinition,
+  context: RunResolutionContext,
+  openAtMs: number,
+): Puzzle => {
   const { why: _, ...asGoal } = definition
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
-  const dayNames = Object.keys(definition.days ?? {})
+  const scenarioNames = Object.keys(definition.days ?? {})
   for (const [index, { on = [] }] of definition.steps.entries()) {
-    const unknown = on.find(name => !dayNames.includes(name))
+    const unknown = on.find(name => !scenarioNames.includes(name))
     if (unknown !== undefined)
       throw new LabError(
         ['puzzle', 'steps', index, 'on'],
-        `there is no day "${unknown}"; ${formatSuggestion(unknown, dayNames)}`,
+        `there is no day "${unknown}"; ${formatSuggestion(unknown, scenarioNames)}`,
       )
   }
-  const checkAttempt = ({ commands }: LabRun, path: DefinitionPath): void => {
-    if (dayNames.length > 0 && commands.length > 0)
+  const checkAttempt = ({ commands }: RunRecipe, path: DefinitionPath): void => {
+    if (scenarioNames.length > 0 && commands.length > 0)
       throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
     checkPresses(commands, openAtMs, path)
   }
   checkAttempt(goal.solution, ['puzzle', 'solution'])
-  for (const [index, wrong] of goal.wrong.entries()) checkAttempt(wrong, ['puzzle', 'wrong', index])
-  const days = Object.entries(definition.days ?? {}).map(([name, day]): PuzzleDay => {
+  for (const [index, wrong] of goal.wrongAttempts.entries()) checkAttempt(wrong, ['puzzle', 'wrong', index])
+  const scenarios = Object.entries(definition.days ?? {}).map(([name, scenario]): PuzzleScenario => {
     const steps = goal.steps.filter((_, index) => definition.steps[index]?.on?.includes(name) ?? true)
     return {
-      say: day.say,
-      run: resolveLabRun(day, context, ['puzzle', 'days', name]),
+      description: scenario.say,
+      run: resolveRunRecipe(scenario, context, ['puzzle', 'days', name]),
       goal: { ...goal, steps, when: { type: 'all', of: [{ type: 'ended' }, ...steps.map(({ when }) => when)] } },
     }
   })
-  return { ...goal, kind: days.length > 0 ? 'hold' : 'break', days, why: resolveExplanation(definition, context) }
+  return {
+    ...goal,
+    kind: scenarios.length > 0 ? 'hold' : 'break',
+    scenarios,
+    why: resolveExplanation(definition, context),
+  }
 }

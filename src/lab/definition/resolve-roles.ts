@@ -30,21 +30,21 @@ const expandRanges = (value: Json): Json =>
     : value
 
 /**
- * Validates the value of a protocol's option, and returns it with node ranges such as `n1..n3` expanded. `entries` are
- * the protocols that may receive it, of which there are several if a knob replaces a role's protocol. At least one must
- * declare the option, and all that do must accept the value. Throws LabError.
+ * Validates the value of a protocol option, and returns it with node ranges such as `n1..n3` expanded. A knob can make
+ * a node run different protocols, so there may be several `protocols`. At least one must declare the option, and all
+ * that declare it must accept the value. Throws LabError.
  */
 export const resolveProtocolOption = (
   option: string,
   rawValue: Json,
-  entries: readonly ProtocolEntry[],
+  protocols: readonly ProtocolEntry[],
   path: DefinitionPath,
 ): Json => {
   const value = expandRanges(rawValue)
-  const declaring = entries.filter(({ options }) => Object.hasOwn(options.declared, option))
+  const declaring = protocols.filter(({ options }) => Object.hasOwn(options.declared, option))
   if (declaring.length === 0) {
-    const names = entries.map(({ protocol }) => protocol.name).join(' and ')
-    const known = entries.flatMap(({ options }) => Object.keys(options.declared))
+    const names = protocols.map(({ protocol }) => protocol.name).join(' and ')
+    const known = protocols.flatMap(({ options }) => Object.keys(options.declared))
     throw new LabError(path, `${names} has no option "${option}"; ${formatSuggestion(option, known)}`)
   }
   for (const { options } of declaring) {
@@ -57,19 +57,19 @@ export const resolveProtocolOption = (
 /** Validates every option of a config, as `resolveProtocolOption` does. It does not fill in defaults. */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
-  entries: readonly ProtocolEntry[],
+  protocols: readonly ProtocolEntry[],
   path: DefinitionPath,
 ): ProtocolConfig =>
   Object.fromEntries(
     Object.entries(config ?? {}).map(([option, value]) => [
       option,
-      resolveProtocolOption(option, value, entries, [...path, option]),
+      resolveProtocolOption(option, value, protocols, [...path, option]),
     ]),
   )
 
 /**
- * Looks up each role's protocol and validates its options. A role is a server unless its `kind` says otherwise or it is
- * named `client`. Throws LabError.
+ * Resolves a lab's roles, the templates for its nodes: looks up each protocol and validates its options. A role is a
+ * server unless its `kind` says otherwise or it is named `client`. Throws LabError.
  */
 export const resolveRoles = (
   definition: LabDefinition,

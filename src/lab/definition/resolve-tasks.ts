@@ -1,23 +1,23 @@
-import { idFromWording } from '../../kernel/stable-ids.ts'
+import { idFromText } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
-import { parseKnobs } from '../language/knob-text.ts'
+import { parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingNamesIn } from '../run/condition-holds.ts'
-import type { Claim, Goal, KnobSettings, Lab, LabRun, Prediction } from './lab.ts'
+import type { Claim, Goal, KnobSettings, Lab, Prediction, RunRecipe } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 
 /**
- * What predictions, goals, puzzles and claims need from their lab: its names, and the default seed and end time of a
- * run.
+ * What is needed to resolve the runs and conditions in a lab file: the names of nodes, knobs and lab keys that they may
+ * use, and the default seed and end time of a run.
  */
-export type TaskContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
+export type RunResolutionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
 /**
  * Parses a condition in a lab definition. If it is invalid, throws a LabError that points at `path` in the lab file.
@@ -27,23 +27,24 @@ export const parseConditionAt = (text: string, names: LabNames, path: Definition
 
 const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: DefinitionPath): KnobSettings => {
   for (const [knob, value] of Object.entries(settings))
-    parseAt([...path, knob], () => parseKnobs(`${knob}=${value}`, names))
+    parseAt([...path, knob], () => parseKnobSettings(`${knob}=${value}`, names))
   return settings
 }
 
 /**
- * Resolves the run of a prediction, goal, puzzle or claim. A claim's `over` repeats its run with several values for
- * each name, and `chosen` holds the values for this repetition. A name that is a knob sets that knob, and any other
- * replaces `$name` in the commands. Throws LabError.
+ * Parses the commands and validates the knob settings of a run in a lab file. Throws LabError.
+ *
+ * `variantValues` selects one variant of a repeated run. For example, `{reads: 'local', who: 'bob'}` sets the knob
+ * `reads` and, if there is no knob `who`, replaces `$who` in the commands.
  */
-export const resolveLabRun = (
+export const resolveRunRecipe = (
   run: RunDefinition,
-  { names, seed, untilUs }: TaskContext,
+  { names, seed, untilUs }: RunResolutionContext,
   path: DefinitionPath,
-  chosen: KnobSettings = {},
-): LabRun => {
+  variantValues: KnobSettings = {},
+): RunRecipe => {
   const isKnob = ([name]: readonly [string, string]): boolean => Object.hasOwn(names.knobs, name)
-  const variant = Object.entries(chosen)
+  const variant = Object.entries(variantValues)
   const text = variant
     .filter(entry => !isKnob(entry))
     .reduce((result, [name, value]) => result.replaceAll(`$${name}`, value), run.do ?? '')
@@ -72,37 +73,42 @@ export const valueCombinations = (over: { readonly [name: string]: readonly stri
 
 const resolvePrediction = (
   definition: PredictionDefinition,
-  context: TaskContext,
+  context: RunResolutionContext,
   path: DefinitionPath,
 ): Prediction => ({
   id: definition.id,
-  ask: definition.ask,
-  run: resolveLabRun(definition.run, context, [...path, 'run']),
+  question: definition.ask,
+  run: resolveRunRecipe(definition.run, context, [...path, 'run']),
   options: definition.options.map(({ id, say, why, truth, misconceptions = [] }, index) => ({
     id:
       id ??
-      idFromWording(
+      idFromText(
         say,
         definition.options.map(option => option.say),
       ),
     say,
     why,
-    truth: truth === undefined ? null : parseConditionAt(truth, context.names, [...path, 'options', index, 'truth']),
+    rightWhen:
+      truth === undefined ? null : parseConditionAt(truth, context.names, [...path, 'options', index, 'truth']),
     misconceptions,
   })),
 })
 
-/** Resolves a goal. Its solution and wrong attempts inherit its knob settings. Throws LabError. */
-export const resolveGoal = (definition: GoalDefinition, context: TaskContext, path: DefinitionPath): Goal => {
+/**
+ * Parses a goal's conditions and its sample runs: the solution, and the plausible attempts that fail. These runs
+ * inherit the goal's knob settings. Throws LabError.
+ */
+export const resolveGoal = (definition: GoalDefinition, context: RunResolutionContext, path: DefinitionPath): Goal => {
   const settings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
-  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): LabRun =>
-    resolveLabRun({ ...run, knobs: { ...settings, ...run.knobs } }, context, [...path, ...subPath])
-  const steps = (definition.steps ?? []).map(({ say, when, now = null }, index) => {
+  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): RunRecipe =>
+    resolveRunRecipe({ ...run, knobs: { ...settings, ...run.knobs } }, context, [...path, ...subPath])
+  const steps = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
     const stepPath = [...path, 'steps', index]
-    // The odd parts are the measures in braces. They are parsed only to report mistakes.
-    for (const [position, part] of splitPlaceholders(now ?? '').entries())
+    // The parts at odd indexes are the placeholders, such as `{waiting of alice}`. They are parsed here only to report
+    // mistakes.
+    for (const [position, part] of splitPlaceholders(progressTemplate ?? '').entries())
       if (position % 2 === 1) parseAt([...stepPath, 'now'], () => parseMeasure(part, context.names))
-    return { say, when: parseConditionAt(when, context.names, [...stepPath, 'when']), now }
+    return { description, when: parseConditionAt(when, context.names, [...stepPath, 'when']), progressTemplate }
   })
   const knobs = Object.keys(context.names.knobs)
   const unknown = definition.needs?.find(name => !knobs.includes(name))
@@ -110,9 +116,9 @@ export const resolveGoal = (definition: GoalDefinition, context: TaskContext, pa
     throw new LabError([...path, 'needs'], `there is no knob "${unknown}"; ${formatSuggestion(unknown, knobs)}`)
   return {
     id: definition.id,
-    say: definition.say,
-    needs: definition.needs ?? [],
-    tradeoff: definition.tradeoff ?? false,
+    description: definition.say,
+    requiredKnobs: definition.needs ?? [],
+    forbidsShortcuts: definition.tradeoff ?? false,
     reason: definition.why ?? null,
     steps,
     when:
@@ -120,7 +126,7 @@ export const resolveGoal = (definition: GoalDefinition, context: TaskContext, pa
         ? { type: 'all', of: steps.map(step => step.when) }
         : parseConditionAt(definition.when, context.names, [...path, 'when']),
     settings,
-    lost: (definition.lost ?? []).map(({ when, because }, index) => ({
+    deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
       when: parseConditionAt(when, context.names, [...path, 'lost', index, 'when']),
       because,
     })),
@@ -129,17 +135,20 @@ export const resolveGoal = (definition: GoalDefinition, context: TaskContext, pa
       typeof definition.solution === 'string' ? { do: definition.solution } : definition.solution,
       'solution',
     ),
-    wrong: (definition.wrong ?? []).map((run, index) => ({ ...runOf(run, 'wrong', index), because: run.because })),
+    wrongAttempts: (definition.wrong ?? []).map((run, index) => ({
+      ...runOf(run, 'wrong', index),
+      because: run.because,
+    })),
   }
 }
 
-const resolveClaim = (definition: ClaimDefinition, context: TaskContext, path: DefinitionPath): Claim => {
+const resolveClaim = (definition: ClaimDefinition, context: RunResolutionContext, path: DefinitionPath): Claim => {
   const { names } = context
   const { measure } = definition
   const expect =
     definition.expect === undefined ? null : parseConditionAt(definition.expect, names, [...path, 'expect'])
-  const runs = valueCombinations(definition.run.over ?? {}).map(chosen =>
-    resolveLabRun(definition.run, context, [...path, 'run'], chosen),
+  const variants = valueCombinations(definition.run.over ?? {}).map(chosen =>
+    resolveRunRecipe(definition.run, context, [...path, 'run'], chosen),
   )
   const finding = expect !== null && /^see \S+$/.test(definition.expect ?? '') ? findingNamesIn(expect)[0] : undefined
   if (definition.orders && finding === undefined)
@@ -149,26 +158,26 @@ const resolveClaim = (definition: ClaimDefinition, context: TaskContext, path: D
     )
   return {
     id: definition.id,
-    runs,
-    seeds: definition.seeds ?? 1,
-    orders: definition.orders ? (finding ?? null) : null,
+    variants,
+    seedCount: definition.seeds ?? 1,
+    findingToCount: definition.orders ? (finding ?? null) : null,
     expect,
-    share: definition.in ?? 'always',
+    expectedFrequency: definition.in ?? 'always',
     measure: measure === undefined ? null : parseAt([...path, 'measure'], () => parseMeasure(measure, names)),
     atLeast: definition.atLeast ?? null,
     atMost: definition.atMost ?? null,
   }
 }
 
-/** Resolves a lab's predictions, goals and claims. Throws LabError. */
-export const resolveTasks = (
+/** Parses and validates a lab's predictions, goals and claims. Throws LabError. */
+export const resolvePredictionsGoalsAndClaims = (
   { predictions, goals, claims }: LabDefinition,
-  context: TaskContext,
+  context: RunResolutionContext,
 ): Pick<Lab, 'predictions' | 'goals' | 'claims'> => {
   const resolveEach = <Definition extends { readonly id: string }, Task>(
     name: string,
     list: readonly Definition[] = [],
-    resolve: (definition: Definition, context: TaskContext, path: DefinitionPath) => Task,
+    resolve: (definition: Definition, context: RunResolutionContext, path: DefinitionPath) => Task,
   ): readonly Task[] =>
     list.map((definition, index) => {
       if (list.findIndex(({ id }) => id === definition.id) < index)

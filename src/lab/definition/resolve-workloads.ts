@@ -6,8 +6,8 @@ import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
 /**
- * With `ratePerS` the load is open: requests start at that rate, answered or not. Otherwise it is closed: a client
- * waits for each answer, and then for `thinkMs`.
+ * With `ratePerS` the load is open: requests start at that rate, without waiting for replies. Otherwise it is closed: a
+ * client waits for each reply, and then for `thinkMs`.
  */
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined

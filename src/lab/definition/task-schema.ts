@@ -115,8 +115,8 @@ const attempt = {
 }
 
 /**
- * A lab file's `puzzle`: a goal that the learner solves unaided, by pressing keys in one run or, with `days`, by
- * choosing knob settings that work in each of several scripted runs.
+ * A lab file's `puzzle`: a goal that the learner solves unaided. The learner either presses keys in one run, or chooses
+ * knob settings that work in several scenarios (listed under `days`).
  */
 export const puzzleSchema = z.strictObject({
   say: text.describe('The outcome to achieve. It names no key.'),
@@ -164,8 +164,8 @@ export const puzzleSchema = z.strictObject({
 const share = z.number().min(0).max(1)
 
 /**
- * An entry of a lab file's `claims`: a statement about the lab's runs that is checked by running them, and whose
- * figures a lesson can quote.
+ * An entry of a lab file's `claims`: a statement in a lesson that is verified by simulation. The lesson can quote the
+ * resulting numbers.
  */
 export const claimSchema = z
   .strictObject({
@@ -209,7 +209,10 @@ export type PredictionDefinition = DeepReadonly<z.infer<typeof predictionSchema>
 export type GoalDefinition = DeepReadonly<z.infer<typeof goalSchema>>
 /** A puzzle as a lab file writes it, with its commands and conditions still as text. */
 export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
-/** A claim as a lab file writes it, with its commands, condition and measure still as text. */
+/** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
-/** A run as a lab file describes it: knobs, commands, seed and end time. Only a claim's run may have `over`. */
+/**
+ * A run as a lab file describes it: knobs, commands, seed and end time. In the `claims` section, a run may also list
+ * values to repeat it with (`over`).
+ */
 export type RunDefinition = ClaimDefinition['run']

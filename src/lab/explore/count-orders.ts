@@ -18,7 +18,7 @@ interface PathEntry {
   readonly enabled: ReadonlySet<number>
 }
 
-/** A path longer than this is assumed to be infinite, as when replicas keep comparing their data. */
+/** A path longer than this is assumed to be infinite, as with replicas that run anti-entropy forever. */
 const MAX_PATH_LENGTH = 500
 
 /**

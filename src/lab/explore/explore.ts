@@ -1,12 +1,13 @@
 /**
- * Explores all runs of a small lab, as a stateful model checker does (Holzmann, "The Model Checker SPIN", IEEE
- * Transactions on Software Engineering 23(5), 1997). The search does not simulate entire runs. Protocols are pure, so a
- * node's reaction to an event is computed once and cached (reaction-cache.ts). A state is then a vector of integers
- * (state-vectors.ts), and each state is visited once, however it was reached.
+ * Searches all runs of a small lab for a finding (an anomaly such as a stale read), as a stateful model checker does
+ * (Holzmann, "The Model Checker SPIN", IEEE Transactions on Software Engineering 23(5), 1997). The search does not
+ * simulate entire runs. Protocols are pure, so what a node does on an input is computed once and cached
+ * (local-transition-cache.ts). A state is then a vector of integers (state-vectors.ts), and each state is visited once,
+ * however it was reached.
  *
  * **Transitions.** A message arrives, a timer fires, a client makes its next request, or one of the chosen faults
- * happens (state-space.ts). Messages can be delayed arbitrarily, unless `prompt` is set: then they arrive before any
- * timer fires.
+ * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `prompt` (for prompt delivery) makes
+ * them arrive before any timer fires.
  *
  * **Time** passes only when a timer fires. A timer set for 150 to 300 ms can fire at any time in that range, at the
  * rate of its node's clock, but never after another timer's latest time. The search takes the earliest possible time,
@@ -18,19 +19,19 @@
  * counterexample. The other prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and Rakamaric,
  * "Delay-Bounded Scheduling", POPL 2011).
  *
- * **Before searching**, the requests are simply run with a few hundred seeds (plain-run.ts), because a run in which
+ * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts), because a run in which
  * nobody holds messages back is more realistic.
  *
- * **Waiting.** Some findings need time to pass: a write counts as lost only after the cluster has settled. When a state
- * suggests such a finding, the search lets the run continue undisturbed for that long and checks again
- * (state-shows-finding.ts). These transitions do not count towards the depth.
+ * **Grace periods.** Some findings need time to pass: a write counts as lost only after the cluster has had time to
+ * recover. When a state suggests such a finding, the search lets the run continue undisturbed for that long and checks
+ * again (state-space.ts). These transitions do not count towards the depth.
  *
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
  * release messages (replay-path.ts), the simulator runs them with its usual latencies, and the checkers must report the
  * same finding. The run is then shortened (session/shorten-run.ts).
  *
- * **Complete** means that every state was visited that the requests and faults can reach within the depth limit. If a
- * counterexample was found, it means that none has fewer transitions.
+ * **Complete** means that the search visited every reachable state within the depth limit or, if it found a
+ * counterexample, that no counterexample is shorter.
  */
 import type { FindingName } from '../../check/finding.ts'
 import { runSubtask, type SlicedWork } from '../../check/sliced-work.ts'
@@ -38,38 +39,42 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRequestAction } from '../run/resolve-targets.ts'
-import type { RunChoice } from '../run/run-state.ts'
+import type { RunInputs } from '../run/run-state.ts'
 import { shortenRunStepwise, showsFinding } from '../session/shorten-run.ts'
 import { countOrders, type OrderCounts } from './count-orders.ts'
-import { FINDING_WAITS } from './finding-monitor.ts'
-import { findPlainRun, MAX_SEED_ATTEMPTS, shortenIfReproduced, withLateRead, withoutHeldMessages } from './plain-run.ts'
+import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
 import { replayPath } from './replay-path.ts'
 import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
+import {
+  findRunWithoutInterference,
+  MAX_SEED_ATTEMPTS,
+  shortenIfReproduced,
+  withLateRead,
+  withoutHeldMessages,
+} from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
 import { type SearchLimits, StateSpaceSearch } from './state-space-search.ts'
-import type { SearchFault, SearchTransition, StateSpaceBounds } from './transitions.ts'
+import type { InjectableFault, SearchTransition, StateSpaceOptions } from './transitions.ts'
 
-/** The finding to search for, the starting point, and the bounds of the search. */
+/** The anomaly to search for, the run to start from, and the bounds of the search. */
 export interface ExploreOptions {
   readonly lab: Lab
-  /**
-   * The seed, knob settings and commands of the run from which the search branches off, at the simulated time `atUs`.
-   */
-  readonly choice: RunChoice
+  /** The search branches off from this run at the simulated time `atUs`. */
+  readonly choice: RunInputs
   readonly atUs: number
   readonly finding: FindingName
   /** The requests that the search interleaves. Each client makes its own in this order. */
   readonly requests: readonly RequestCommand[]
   /** The kinds of fault that the search may inject, at most `maxFaults` times on a path. */
-  readonly faults: readonly SearchFault[]
+  readonly faults: readonly InjectableFault[]
   readonly maxFaults: number
-  /** Whether messages always arrive before any timer fires. Otherwise they can be delayed arbitrarily. */
+  /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
   readonly prompt: boolean
   readonly limits: SearchLimits
 }
 
-/** The result of a search, or its progress so far. */
+/** The result of a model checker's search for a counterexample, or its progress so far. */
 export interface Exploration {
   /**
    * The number of states stored by the exhaustive and the delay-bounded search together. A state that both have reached
@@ -83,11 +88,11 @@ export interface Exploration {
   readonly depth: number
   /** Whether a counterexample is being replayed in the simulator. No new states are visited meanwhile. */
   readonly isReplaying: boolean
-  /** Whether every state within the bounds was visited or, if a counterexample was found, none is shorter. */
+  /** Whether the result is conclusive: searching further could find no counterexample, or no shorter one. */
   readonly complete: boolean
   /** The counterexample, as the seed, knob settings and commands that reproduce it. Null if none has been found. */
-  readonly found: RunChoice | null
-  /** Why the search is not complete, or null if it is. */
+  readonly found: RunInputs | null
+  /** The reason why the search is incomplete. Null if it is complete. */
   readonly why: string | null
   /** The memory that the tables of visited states take. */
   readonly bytes: number
@@ -97,7 +102,9 @@ export interface Exploration {
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
 
-/** Splits the requests into one per client, and gives every write an explicit value. */
+/**
+ * Splits each command that names several clients into one command per client, and gives every write an explicit value.
+ */
 const requestsOf = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
   let invented = 0
   return requests.flatMap(({ clients, ...command }) =>
@@ -110,7 +117,7 @@ const requestsOf = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>)
   )
 }
 
-const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceBounds => {
+const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceOptions => {
   const { finding, faults, maxFaults, prompt } = request
   return {
     finding,
@@ -133,7 +140,7 @@ function* reproduce(
   request: ExploreOptions,
   requests: readonly RequestCommand[],
   path: readonly SearchTransition[],
-): Generator<void, RunChoice | null, void> {
+): Generator<void, RunInputs | null, void> {
   const { lab, choice, atUs, finding } = request
   const firstSeed = choice.seed ?? lab.seed
   for (let seed = firstSeed; seed < firstSeed + MAX_SEED_ATTEMPTS; seed++) {
@@ -143,9 +150,10 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // A finding that takes time may appear only at a later event, so also try the run with a read at its end.
+      // A finding with a grace period, such as a lost write, is reported only at an event after that period. So also
+      // try the run with a late read, which supplies such an event.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
-      for (const variant of FINDING_WAITS[finding] === undefined ? [commands] : variants) {
+      for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shortenIfReproduced(lab, { ...choice, seed, commands: variant }, finding)
         if (found !== null) return yield* withoutHeldMessages(request, found)
       }
@@ -156,8 +164,8 @@ function* reproduce(
   return null
 }
 
-/** How many new states one search visits before the other takes over. */
-const STATES_PER_ROUND = 20_000
+/** How many new states the exhaustive or the delay-bounded search visits before the other takes over. */
+const STATES_PER_TURN = 20_000
 
 /** Alternates between the two searches and yields what either finds. It ends when the exhaustive one does. */
 function* alternateSearches(
@@ -165,7 +173,7 @@ function* alternateSearches(
   delayBounded: StateSpaceSearch,
 ): Generator<readonly [StateSpaceSearch, readonly SearchTransition[] | null], void, void> {
   const [exhaustivePaths, delayBoundedPaths] = [exhaustive.counterexamples(), delayBounded.counterexamples()]
-  for (let limit = STATES_PER_ROUND; ; limit += STATES_PER_ROUND) {
+  for (let limit = STATES_PER_TURN; ; limit += STATES_PER_TURN) {
     for (const [search, paths] of [
       [exhaustive, exhaustivePaths],
       [delayBounded, delayBoundedPaths],
@@ -192,8 +200,9 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
   const space = new StateSpace(createSearchOrigin(lab, choice, atUs), boundsOf(request, requests))
   const exhaustive = new StateSpaceSearch(space, limits, 'exhaustive')
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
-  const resultOf = (why: string | null, found: RunChoice | null = null, depth = exhaustive.depth): Exploration => {
-    // Until the delay-bounded search has had a turn, it holds only the initial state, which is not counted again.
+  const resultOf = (why: string | null, found: RunInputs | null = null, depth = exhaustive.depth): Exploration => {
+    // Both searches start with the initial state. Do not count it twice while the delay-bounded search has yet to
+    // begin.
     const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
     return {
       states,
@@ -205,7 +214,7 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
       bytes: exhaustive.table.bytes + delayBounded.table.bytes,
     }
   }
-  const plain = yield* runSubtask(findPlainRun(request, requests), resultOf)
+  const plain = yield* runSubtask(findRunWithoutInterference(request, requests), resultOf)
   if (plain !== null) return resultOf('there may be a shorter run', plain, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
@@ -228,8 +237,8 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
  * `Exploration` so that callers can report both alike: `complete` means only that the shortening has finished, and
  * `found` is null if the run does not show the finding at all.
  */
-export function* shortenCounterexample(lab: Lab, choice: RunChoice, finding: FindingName): SlicedWork<Exploration> {
-  const result = (complete: boolean, why: string | null, found: RunChoice | null): Exploration => ({
+export function* shortenCounterexample(lab: Lab, choice: RunInputs, finding: FindingName): SlicedWork<Exploration> {
+  const result = (complete: boolean, why: string | null, found: RunInputs | null): Exploration => ({
     states: 1,
     depth: 0,
     isReplaying: false,

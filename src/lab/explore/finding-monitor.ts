@@ -4,18 +4,19 @@ import type { RunContext } from '../../check/run-context.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { Interner } from './interner.ts'
-import type { NodeReaction } from './reaction-cache.ts'
+import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
 
-/** What the monitor knows about a path: the clients' history and the detector's state. */
+/** What `FindingMonitor` remembers about one path through the state space. */
 interface MonitorState {
   readonly history: History
   /**
-   * Logical time, which only requests and replies advance. They happen at `2 * tick` µs, and other events 1 µs later.
+   * A counter that only invocations and responses advance. Detectors need timestamps, so these events are stamped `2 *
+   * logicalTime` µs. That leaves the odd microseconds for all events in between.
    */
-  readonly tick: number
-  /** The state of the finding's detector, which only the detector can read. */
-  readonly detector: unknown
+  readonly logicalTime: number
+  /** The opaque state of the detector that watches for the anomaly. */
+  readonly detectorState: unknown
   readonly isFound: boolean
 }
 
@@ -25,8 +26,8 @@ export type ClusterSnapshot = Pick<
   'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'inFlight' | 'initial' | 'invariants'
 >
 
-/** Findings that depend on the current state of other nodes. For the rest, the event alone is enough. */
-const NEEDS_SNAPSHOT: readonly FindingName[] = [
+/** The findings whose detectors inspect the current state of the cluster. The other detectors need only the events. */
+const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
   'acked-write-lost',
   'unacked-but-kept',
   'dirty-read',
@@ -37,92 +38,103 @@ const NEEDS_SNAPSHOT: readonly FindingName[] = [
   'invariant-broken',
 ]
 
-/** How long a state must last before the simulator reports a finding in it, and under which conditions. */
-export interface FindingWait {
-  /** The field of the lab that holds the duration. */
-  readonly time: 'settlingUs' | 'deadlineUs'
-  /** The time counts only while no fault is active. */
-  readonly withoutFaults?: true
-  /** The time restarts whenever servers exchange anything but heartbeats. */
-  readonly withoutMessages?: true
-  /** An event can also decide the finding, without any wait. */
-  readonly orAtOnce?: true
-}
-
 /**
- * The findings that the simulator can report just because a state has lasted long enough, such as a write that is still
- * missing once the cluster has settled.
+ * How long an anomaly must persist before the simulator reports it. For example, a missing write counts as lost only
+ * after the cluster has had time to recover.
  */
-export const FINDING_WAITS: { readonly [name in FindingName]?: FindingWait } = {
-  'acked-write-lost': { time: 'settlingUs', withoutFaults: true },
-  'dirty-read': { time: 'settlingUs', withoutFaults: true },
-  diverged: { time: 'settlingUs', withoutFaults: true, withoutMessages: true, orAtOnce: true },
-  'unacked-but-kept': { time: 'deadlineUs', withoutFaults: true },
-  'refused-at-live-node': { time: 'deadlineUs', orAtOnce: true },
+export interface FindingGracePeriod {
+  /**
+   * The field of `Lab` that holds the length of the grace period: the time allowed for recovery, or a client's timeout.
+   */
+  readonly durationField: 'settlingUs' | 'deadlineUs'
+  /** The grace period runs only while no fault is active. */
+  readonly requiresNoFaults?: true
+  /** The grace period starts again whenever servers exchange anything but heartbeats. */
+  readonly requiresQuietNetwork?: true
+  /**
+   * Some evidence is conclusive without a grace period. For example, replicas with conflicting writes have diverged at
+   * once.
+   */
+  readonly canBeSkipped?: true
 }
 
-/** The protocol notes that detectors read (kernel/protocol.ts). */
+/** The grace period of each finding that has one: how long the anomaly must persist before the simulator reports it. */
+export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
+  'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
+  'dirty-read': { durationField: 'settlingUs', requiresNoFaults: true },
+  diverged: { durationField: 'settlingUs', requiresNoFaults: true, requiresQuietNetwork: true, canBeSkipped: true },
+  'unacked-but-kept': { durationField: 'deadlineUs', requiresNoFaults: true },
+  'refused-at-live-node': { durationField: 'deadlineUs', canBeSkipped: true },
+}
+
+/** The notes in the trace (`out.note`) that detectors read (kernel/protocol.ts). */
 const DETECTOR_NOTES = ['applied', 'rolled back', 'suspect', 'trust', 'decided']
 
 /**
- * Runs one finding's detector along every path of a search. It uses logical time, the order of requests and replies, so
- * that paths on which clients saw the same things in the same order share a monitor state, whatever happened in
- * between. In a search from time 0, for example, the first request is at 4 µs, its reply at 6 µs, and everything that
- * nodes do in between at 5 µs. For most findings the order of two requests does not matter either, unless a reply came
- * between them (see `watchesAuthority`).
+ * An automaton that runs one finding's detector along every path of the model checker's search. Its states are
+ * interned, and each search state holds the id of one.
+ *
+ * The monitor replaces simulated time by logical time: the order of the clients' invocations and responses. Paths on
+ * which the clients saw the same things in the same order therefore share a monitor state, whatever happened in
+ * between.
  */
 export class FindingMonitor {
   readonly #detector: Detector
   readonly #states = new Interner<MonitorState>()
-  /** The id of the next monitor state, by the ids of the previous one and of the reaction. */
-  readonly #cache: Map<number, number>[] = []
+  /** The automaton's memoised transition table: `nextStateIds[stateId].get(localTransition.id)`. */
+  readonly #nextStateIds: Map<number, number>[] = []
   readonly #parts = new Interner<unknown>()
   readonly #partIds = new WeakMap<object, number>()
   readonly #texts = new WeakMap<object, string>()
   readonly #relevance: boolean[] = []
-  /** The id of the monitor state in which the search starts. */
-  readonly start: number
-  /** Whether the detector reads the current state of other nodes, so that its results cannot be cached. */
-  readonly needsSnapshot: boolean
-  /** Undefined if an event decides the finding, without a wait. */
-  readonly wait: FindingWait | undefined
+  readonly initialStateId: number
   /**
-   * Whether it matters when nodes gained authority, such as by becoming leader. If so, every request and reply gets its
-   * own tick.
+   * Whether the detector inspects the current state of the cluster, and not just the events. If so, its results cannot
+   * be cached.
    */
-  readonly #watchesAuthority: boolean
+  readonly readsClusterState: boolean
+  /** How long the anomaly must persist before it is reported. Undefined if it is reported at once. */
+  readonly gracePeriod: FindingGracePeriod | undefined
+  /**
+   * Whether each invocation and response gets a logical time of its own. Some detectors must know what happened between
+   * two invocations, such as a node becoming leader.
+   */
+  readonly #keepsExactOrder: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
     const detector = findingDetectors.find(({ name }) => name === finding)
     if (detector === undefined) throw new Error(`no detector of ${finding}`)
     this.#detector = detector
-    this.needsSnapshot = NEEDS_SNAPSHOT.includes(finding)
-    this.wait = FINDING_WAITS[finding]
-    this.#watchesAuthority = this.needsSnapshot || finding === 'split-brain' || finding === 'two-leaders'
-    // The detector continues from its state in the simulator, such as who was elected, so logical time must start after
-    // the simulated time. A tick is 2 µs. The first one is even, because `nextTick` gives even ticks to requests.
+    this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
+    this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
+    this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
+    // The detector continues from its state in the simulator, such as who was elected, so its timestamps must stay
+    // later than `nowUs`. One unit of logical time is stamped as 2 µs. Start at an even value above `nowUs / 2`,
+    // because even values stand for invocations (see `nextLogicalTime`).
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
-    const tick = 2 * Math.ceil(world.nowUs / 4) + 2
-    this.start = this.#intern({ history: world.history, tick, detector: state, isFound: false })
+    const logicalTime = 2 * Math.ceil(world.nowUs / 4) + 2
+    this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
   }
 
-  /** Whether the detector has already reported the finding as final, in the monitor state with this id. */
+  /**
+   * Whether, in this monitor state, the detector has reported the anomaly and no later event can retract the report.
+   */
   isFound(stateId: number): boolean {
     return this.#states.at(stateId).isFound
   }
 
-  /** Whether the reaction (what one node does on one event) can affect the detector. */
-  isRelevant(reaction: NodeReaction): boolean {
-    this.#relevance[reaction.number] ??= this.#couldMatter(reaction)
-    return this.#relevance[reaction.number] as boolean
+  /** Whether a node's handling of one input can affect the detector. */
+  isRelevant(localTransition: LocalTransition): boolean {
+    this.#relevance[localTransition.id] ??= this.#couldMatter(localTransition)
+    return this.#relevance[localTransition.id] as boolean
   }
 
-  #couldMatter({ cause, effects, changesAuthority }: NodeReaction): boolean {
+  #couldMatter({ cause, effects, changesAuthority }: LocalTransition): boolean {
     if (changesAuthority || cause.type === 'invoke' || cause.type === 'start' || cause.type === 'act') return true
     const { name } = this.#detector
-    // Replicas have converged once the last message has arrived, whatever it contains.
+    // The convergence detector waits for the network to become quiet, so the arrival of any message can affect it.
     if (name === 'converged') return true
-    if (name === 'refused-at-live-node' && namesOperation(cause, effects)) return true
+    if (name === 'refused-at-live-node' && carriesOperationId(cause, effects)) return true
     return effects.some(
       effect =>
         effect.type === 'completed' ||
@@ -132,38 +144,40 @@ export class FindingMonitor {
   }
 
   /**
-   * Returns the id of the monitor state after a reaction (what one node does on one event), given the id `before` it.
-   * `cluster` returns the cluster as it is after the reaction. The result is cached unless `needsSnapshot` is set.
+   * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` returns the
+   * cluster as it is afterwards.
    */
-  advance(before: number, reaction: NodeReaction, cluster: () => ClusterSnapshot): number {
-    if (this.needsSnapshot) return this.#computeNext(before, reaction, cluster())
-    this.#cache[before] ??= new Map()
-    const cases = this.#cache[before]
-    const cached = cases.get(reaction.number)
+  advance(stateId: number, localTransition: LocalTransition, cluster: () => ClusterSnapshot): number {
+    if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
+    this.#nextStateIds[stateId] ??= new Map()
+    const cases = this.#nextStateIds[stateId]
+    const cached = cases.get(localTransition.id)
     if (cached !== undefined) return cached
-    const after = this.#computeNext(before, reaction, cluster())
-    cases.set(reaction.number, after)
+    const after = this.#computeNext(stateId, localTransition, cluster())
+    cases.set(localTransition.id, after)
     return after
   }
 
-  /** Whether the finding would be reported if the run ended here. */
+  /** Whether the detector would report its anomaly if the run ended here. */
   isFoundAtEnd(stateId: number, cluster: ClusterSnapshot): boolean {
-    const { history, tick, detector } = this.#states.at(stateId)
+    const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
-    const atUs = 2 * tick + 1
+    const atUs = 2 * logicalTime + 1
     const snapshot = { ...cluster, nowUs: atUs, history, ended: true, settlingUs: 0 }
-    const state = this.#detector.observe(detector, { index: atUs, atUs, cause, effects: [] }, snapshot)
+    const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, snapshot)
     return this.#detector.report(state, snapshot).some(({ final }) => final)
   }
 
-  #computeNext(before: number, { cause, effects, completions }: NodeReaction, cluster: ClusterSnapshot): number {
-    const { history: past, tick: earlier, detector } = this.#states.at(before)
-    const isCall = cause.type === 'invoke'
-    const advancesTime = isCall || completions.length > 0
-    const tick = advancesTime ? this.#nextTick(earlier, isCall && completions.length === 0) : earlier
-    const atUs = advancesTime ? 2 * tick : 2 * tick + 1
+  #computeNext(stateId: number, { cause, effects, completions }: LocalTransition, cluster: ClusterSnapshot): number {
+    const { history: past, logicalTime: earlier, detectorState } = this.#states.at(stateId)
+    const isInvocation = cause.type === 'invoke'
+    const advancesTime = isInvocation || completions.length > 0
+    const logicalTime = advancesTime
+      ? this.#nextLogicalTime(earlier, isInvocation && completions.length === 0)
+      : earlier
+    const atUs = advancesTime ? 2 * logicalTime : 2 * logicalTime + 1
     let history = past
-    if (isCall) history = withCall(history, openOperation(cause, atUs))
+    if (isInvocation) history = withOperation(history, openOperation(cause, atUs))
     for (const { op, result } of completions)
       history = history.map(item => (item.id === op ? completeOperation(item, result, atUs) : item))
     const event: TraceEvent = { index: atUs, atUs, cause, effects }
@@ -174,22 +188,22 @@ export class FindingMonitor {
       ended: false,
       settlingUs: Number.POSITIVE_INFINITY,
     }
-    const state = this.#detector.observe(detector, event, snapshot)
-    const isFound = state !== detector && this.#detector.report(state, snapshot).some(({ final }) => final)
-    return this.#intern({ history, tick, detector: state, isFound })
+    const state = this.#detector.observe(detectorState, event, snapshot)
+    const isFound = state !== detectorState && this.#detector.report(state, snapshot).some(({ final }) => final)
+    return this.#intern({ history, logicalTime, detectorState: state, isFound })
   }
 
   /**
-   * Requests get even ticks and replies odd ones, so that consecutive requests, or replies, share a tick and their
-   * order is forgotten.
+   * Invocations get even logical times, and responses odd ones. Consecutive invocations thus share a time, as do
+   * consecutive responses. Paths that differ only in the order within such a group merge into one state.
    */
-  #nextTick(earlier: number, isCall: boolean): number {
-    if (this.#watchesAuthority) return earlier + 1
-    return (earlier % 2 === 0) === isCall ? earlier : earlier + 1
+  #nextLogicalTime(earlier: number, isInvocation: boolean): number {
+    if (this.#keepsExactOrder) return earlier + 1
+    return (earlier % 2 === 0) === isInvocation ? earlier : earlier + 1
   }
 
   #intern(state: MonitorState): number {
-    const parts = [state.tick, this.#internPart(state.detector)]
+    const parts = [state.logicalTime, this.#internPart(state.detectorState)]
     for (const op of state.history) parts.push(this.#internPart(op))
     return this.#states.intern(parts.join(), () => state)
   }
@@ -222,8 +236,8 @@ export class FindingMonitor {
   }
 }
 
-/** Whether the event delivers or sends a message that belongs to a client's request. */
-const namesOperation = (cause: TraceCause, effects: readonly TraceEffect[]): boolean =>
+/** Whether the event delivers or sends a message that carries the id of a client's operation. */
+const carriesOperationId = (cause: TraceCause, effects: readonly TraceEffect[]): boolean =>
   [cause, ...effects].some(
     part => (part.type === 'deliver' || part.type === 'sent') && part.message.info.op !== undefined,
   )
@@ -238,15 +252,15 @@ const openOperation = ({ node, request }: Extract<TraceCause, { type: 'invoke' }
   gaveUpUs: null,
 })
 
-/** Inserts an operation into the history. Operations that start at the same tick are sorted by id. */
-const withCall = (history: History, call: Operation): History => {
-  const index = history.findIndex(op => op.invokedUs === call.invokedUs && op.id > call.id)
-  return index < 0 ? [...history, call] : history.toSpliced(index, 0, call)
+/** Inserts an operation into the history. Operations that are invoked at the same time are sorted by id. */
+const withOperation = (history: History, operation: Operation): History => {
+  const index = history.findIndex(op => op.invokedUs === operation.invokedUs && op.id > operation.id)
+  return index < 0 ? [...history, operation] : history.toSpliced(index, 0, operation)
 }
 
 const completeOperation = (
   open: Operation,
-  result: NodeReaction['completions'][number]['result'],
+  result: LocalTransition['completions'][number]['result'],
   atUs: number,
 ): Operation => {
   if (open.outcome !== 'unknown' || open.gaveUpUs !== null) return open
@@ -255,9 +269,9 @@ const completeOperation = (
   return { ...rest, ...result, returnedUs: atUs }
 }
 
-const networkReaction = (kind: 'cut' | 'heal'): NodeReaction => ({
-  number: -1,
-  next: 0,
+const networkTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
+  id: -1,
+  nextLocalStateId: 0,
   timers: [],
   sends: [],
   cause: { type: 'act', kind, label: kind, nodes: [], links: [], messages: [] },
@@ -266,6 +280,7 @@ const networkReaction = (kind: 'cut' | 'heal'): NodeReaction => ({
   changesAuthority: false,
 })
 /**
- * A partition and its healing, in the form of a node's reaction to an event, so that `FindingMonitor` can observe them.
+ * Stand-ins for the start and the end of a partition. No node handles these events, but `FindingMonitor` can only
+ * observe a `LocalTransition`.
  */
-export const NETWORK_REACTIONS = { cut: networkReaction('cut'), heal: networkReaction('heal') }
+export const NETWORK_TRANSITIONS = { cut: networkTransition('cut'), heal: networkTransition('heal') }

@@ -3,11 +3,14 @@ import type { ProtocolState } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 
 /**
- * A message in a search, reduced to its content and endpoints, so that equal messages are one however often they are
- * sent. `from` and `to` are indexes into the spec's nodes.
+ * A message in the model checker, reduced to its content and endpoints. Sending the same content over the same link
+ * twice gives the same `SearchMessage`. `from` and `to` are indexes into the spec's nodes.
  */
 export interface SearchMessage {
-  /** What detectors see of the message. Its `id`, `sentUs` and `sentAt` are placeholders. */
+  /**
+   * The message as the trace would record it, for detectors. The model checker does not track individual sends, so the
+   * record's id and its time and position of sending are placeholders.
+   */
   readonly record: MessageRecord
   readonly content: Json
   readonly from: number
@@ -16,7 +19,7 @@ export interface SearchMessage {
 
 /** The state of one node between two events. */
 export interface NodeLocalState {
-  /** Null while the node is down. */
+  /** Null while the node is down. Its disk then survives in `durable`. */
   readonly state: ProtocolState<Json, Json> | null
   /**
    * The disk contents that would survive a crash. Null for a running node whose syncs take no time, because its entire
@@ -28,5 +31,5 @@ export interface NodeLocalState {
   /** A snapshot of the disk for each unfinished sync, oldest first. */
   readonly syncs: readonly Json[]
   /** How many payloads the node has encrypted with `Outbox.seal`. The count gives each of them its own id. */
-  readonly seals: number
+  readonly sealCount: number
 }

@@ -22,16 +22,17 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
 }
 
 /**
- * Explains why no order of these requests can show the finding, such as "nobody reads". Returns null if only a search
- * can tell.
+ * Explains why no order of these requests can produce the anomaly that is searched for, such as "nobody reads". Returns
+ * null if only a search can tell.
  */
 export const describeMissingRequests = ({ lab, choice, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
-  // The lab's own requests may be counted twice here, which at worst causes an unnecessary search.
+  // A scripted request may be counted twice: in the history and in the script. Counting too many is safe, because it
+  // can only lead to a search that finds nothing.
   const all: readonly Request[] = [
-    ...runLab(lab, choice, { findings: [], judging: false }).history,
+    ...runLab(lab, choice, { findings: [], incrementalChecks: false }).history,
     ...[...scripted, ...requests].flatMap(command =>
       command.verb === 'request' ? command.clients.map(() => command) : [],
     ),

@@ -4,8 +4,8 @@ import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import { addCommand, isCommandHandled } from '../run/run-commands.ts'
-import type { RunChoice, RunState } from '../run/run-state.ts'
-import { advanceRun, currentRunPosition, idleRunUntil } from '../run/scheduler.ts'
+import type { RunInputs, RunState } from '../run/run-state.ts'
+import { advanceRun, advanceRunClock, currentRunPosition } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import type { SearchMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
@@ -15,31 +15,34 @@ import type { SearchTransition } from './transitions.ts'
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 
 /**
- * With `natural`, messages keep their simulated latency, and only those that would arrive too early are held back. With
- * `at once`, each is delivered at the same instant as the previous transition.
+ * How a replay times its deliveries. With `natural`, messages keep their simulated latency, and are held back only if
+ * they would overtake an earlier transition of the path. With `at once`, each message is delivered at the same instant
+ * as the previous transition.
  */
 type Pace = 'natural' | 'at once'
 
 /**
- * Replays a path of a search in the simulator, from the time `atUs` of the run `choice`, by holding and releasing
- * messages. Returns the commands of `choice`, followed by those that make the simulator take this path. `requests` are
- * the commands that the path's `request` transitions stand for, in each client's order. Returns null if a transition
- * cannot happen next, as when a randomly sampled timer fires out of order, in which case another seed may work.
+ * Turns a path that the model checker found into simulator commands, which hold and release messages to force the
+ * path's order. The path starts at the time `atUs` of `baseRun`, whose own commands come first in the result.
+ * `requests` are the commands behind the path's `request` transitions, in each client's order.
+ *
+ * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
+ * seed may then work.
  */
 export const replayPath = (
   lab: Lab,
-  choice: RunChoice,
+  baseRun: RunInputs,
   atUs: number,
   path: readonly SearchTransition[],
   requests: readonly RequestCommand[],
   pace: Pace,
 ): readonly ScheduledCommand[] | null => {
-  const run = startRun(lab, choice, { findings: [], judging: false })
+  const run = startRun(lab, baseRun, { findings: [], incrementalChecks: false })
   while (advanceRun(run, atUs) !== undefined);
-  idleRunUntil(run, atUs)
+  advanceRunClock(run, atUs)
   const replayer = new PathReplayer(run, requests, pace)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
-    ? [...(choice.commands ?? []), ...replayer.commands]
+    ? [...(baseRun.commands ?? []), ...replayer.commands]
     : null
 }
 
@@ -49,8 +52,8 @@ class PathReplayer {
   readonly #requests: readonly RequestCommand[]
   readonly #pace: Pace
   readonly #requestCounts = new Map<NodeId, number>()
-  /** When a server last restarted. */
-  #startedUs = 0
+  /** When any server last restarted. */
+  #lastRestartUs = 0
 
   constructor(run: RunState, requests: readonly RequestCommand[], pace: Pace) {
     this.#run = run
@@ -73,7 +76,7 @@ class PathReplayer {
       case 'drop':
         return this.#actOnMessage(this.#findMessageId(transition.message), 'drop')
       case 'delay':
-      case 'nothing':
+      case 'cleanup':
         return true
       case 'timer':
         return this.#waitFor(transition.node, transition.timer)
@@ -88,7 +91,7 @@ class PathReplayer {
         return this.#execute({ verb: 'crash', nodes: [transition.node] })
       case 'restart':
       case 'empty restart':
-        this.#startedUs = this.#run.world.nowUs
+        this.#lastRestartUs = this.#run.world.nowUs
         return this.#execute({
           verb: 'restart',
           nodes: [transition.node],
@@ -107,16 +110,20 @@ class PathReplayer {
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
-    const isTied = this.#startedUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
+    const isTied =
+      this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      idleRunUntil(this.#run, world.nowUs + 1)
+      advanceRunClock(this.#run, world.nowUs + 1)
   }
 
-  /** The id of the oldest message, in flight or held, with the same endpoints and label. */
+  /**
+   * Finds the simulator's counterpart of a message in the path: the oldest message, in flight or held, with the same
+   * sender, receiver and display label.
+   */
   #findMessageId({ record }: SearchMessage): string | undefined {
     const { queue, held } = this.#run.world
     const envelopes = [
-      ...queue.flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope] : [])),
+      ...queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
       ...held.map(entry => entry.envelope),
     ]
     return envelopes
@@ -131,7 +138,7 @@ class PathReplayer {
     this.commands.push(scheduled)
     addCommand(run, scheduled)
     while (!isCommandHandled(run, scheduled)) if (advanceRun(run, run.world.nowUs) === undefined) return false
-    return run.log.at(-1)?.state === 'done'
+    return run.commandLog.at(-1)?.state === 'done'
   }
 
   #actOnMessage(id: string | undefined, action: MessageCommand): boolean {
@@ -141,7 +148,7 @@ class PathReplayer {
   #deliver(message: SearchMessage): boolean {
     const id = this.#findMessageId(message)
     if (id === undefined) return false
-    const isTarget = ({ due }: QueueEntry): boolean => due.type === 'deliver' && due.envelope.message.id === id
+    const isTarget = ({ event }: QueueEntry): boolean => event.type === 'deliver' && event.envelope.message.id === id
     const isHeld = this.#run.world.held.some(({ envelope }) => envelope.message.id === id)
     if (isHeld || this.#pace === 'at once') {
       if (!this.#actOnMessage(id, 'deliver')) return false
@@ -152,31 +159,31 @@ class PathReplayer {
   }
 
   #waitFor(node: NodeId, timer: string): boolean {
-    const isTarget = ({ due }: QueueEntry): boolean =>
+    const isTarget = ({ event }: QueueEntry): boolean =>
       timer === OLDEST_SYNC_TIMER
-        ? due.type === 'synced' && due.node === node
-        : due.type === 'timer' && due.node === node && due.timer === timer
+        ? event.type === 'synced' && event.node === node
+        : event.type === 'timer' && event.node === node && event.timer === timer
     return this.#advanceTo(isTarget) === 'there'
   }
 
   /**
-   * Advances the run to the target event, holding back every message that would arrive before it. Gives up if another
-   * timer would fire first.
+   * Advances the run to the target event, holding back every message that would arrive before it. Gives up if a timer
+   * that is not the target would fire first.
    */
   #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'there' | 'not next' {
     for (;;) {
       const next = this.#run.world.queue[0]
       if (next === undefined) return 'not next'
-      const { due } = next
+      const { event } = next
       if (!isTarget(next)) {
-        if (due.type === 'timer') return 'not next'
-        if (due.type === 'deliver') {
+        if (event.type === 'timer') return 'not next'
+        if (event.type === 'deliver') {
           if (
-            due.envelope.message.from !== due.envelope.message.to &&
-            !this.#actOnMessage(due.envelope.message.id, 'hold')
+            event.envelope.message.from !== event.envelope.message.to &&
+            !this.#actOnMessage(event.envelope.message.id, 'hold')
           )
             return 'not next'
-          if (due.envelope.message.from !== due.envelope.message.to) continue
+          if (event.envelope.message.from !== event.envelope.message.to) continue
         }
       }
       while (advanceRun(this.#run, next.us) === null);

@@ -8,9 +8,11 @@ export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb === 'request'
 
 /**
- * The requests that clients make in a search: the given commands, with key presses expanded or, if there are none, the
- * requests of every key of the lab that does nothing else. Returns null if a given command has a timing (`@…`) or is
- * not a request, because the commands then describe one particular run, and leave nothing to search.
+ * Extracts the client requests that a search interleaves from `commands`, expanding key presses. If `commands` is
+ * empty, it uses every lab key that is bound only to requests.
+ *
+ * Returns null if a command has a timing (`@…`) or is not a request. The commands then describe one particular run, and
+ * leave nothing to search.
  */
 export const searchRequestsOf = (lab: Lab, commands: readonly ScheduledCommand[]): readonly RequestCommand[] | null => {
   if (commands.some(({ when }) => when.type !== 'soon')) return null

@@ -4,27 +4,30 @@ import type { Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { Envelope, World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
-import type { RunChoice, RunState } from '../run/run-state.ts'
-import { advanceRun, idleRunUntil } from '../run/scheduler.ts'
+import type { RunInputs, RunState } from '../run/run-state.ts'
+import { advanceRun, advanceRunClock } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 
-/** A run at the moment from which the search branches off. */
+/** The model checker's starting point: a simulated run, stopped at the moment at which the search branches off. */
 export interface SearchOrigin {
   readonly run: RunState
   readonly spec: SimSpec
   readonly world: World
   /**
-   * The range of delays with which each timer was last set, by its node's clock, and when that was. The key is the node
-   * and the timer's name, joined by a space. The search needs the range, and not just the time that the simulator
-   * sampled from it.
+   * When each timer was last set, and the range of delays that the protocol asked for, not yet corrected for clock
+   * drift. The map's keys look like `n1 election`. The search needs the whole range, and not just the delay that the
+   * simulator sampled from it.
    */
-  readonly ranges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
+  readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }
 
-/** Runs the lab up to `atUs`, and records the ranges from which its timers were sampled. */
-export const createSearchOrigin = (lab: Lab, choice: RunChoice, atUs: number): SearchOrigin => {
-  const run = startRun(lab, choice, { judging: false })
-  const ranges = new Map<string, TimerRange & { readonly setUs: number }>()
+/**
+ * Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. It also records
+ * each timer's range of delays, because the search considers timings other than the one that the simulator sampled.
+ */
+export const createSearchOrigin = (lab: Lab, choice: RunInputs, atUs: number): SearchOrigin => {
+  const run = startRun(lab, choice, { incrementalChecks: false })
+  const timerRanges = new Map<string, TimerRange & { readonly setUs: number }>()
   const { spec } = run.setup
   const observed: RunState = {
     ...run,
@@ -33,7 +36,7 @@ export const createSearchOrigin = (lab: Lab, choice: RunChoice, atUs: number): S
   function observeTimers(node: SimSpec['nodes'][number]): SimSpec['nodes'][number] {
     const { protocol, id } = node
     const onSetTimer = (timer: string, range: TimerRange): void => {
-      ranges.set(`${id} ${timer}`, { ...range, setUs: run.world.nowUs })
+      timerRanges.set(`${id} ${timer}`, { ...range, setUs: run.world.nowUs })
     }
     return {
       ...node,
@@ -41,8 +44,8 @@ export const createSearchOrigin = (lab: Lab, choice: RunChoice, atUs: number): S
     }
   }
   while (advanceRun(observed, atUs) !== undefined);
-  idleRunUntil(observed, atUs)
-  return { run: { ...observed, setup: run.setup }, spec, world: observed.world, ranges }
+  advanceRunClock(observed, atUs)
+  return { run: { ...observed, setup: run.setup }, spec, world: observed.world, timerRanges }
 }
 
 const observingOutbox = (
@@ -64,10 +67,10 @@ const observingOutbox = (
   open: sealed => out.open(sealed),
 })
 
-/** The messages in flight in order of arrival, followed by the held ones. */
+/** The messages in flight in order of arrival, followed by the messages that a `hold` command has stopped. */
 export const pendingEnvelopes = ({ queue, held }: World): readonly Envelope[] => [
   ...queue
     .toSorted((a, b) => a.us - b.us || a.seq - b.seq)
-    .flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope] : [])),
+    .flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
   ...held.map(({ envelope }) => envelope),
 ]

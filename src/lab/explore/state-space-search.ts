@@ -3,11 +3,11 @@ import type { StateSpace } from './state-space.ts'
 import { StateTable } from './state-table.ts'
 import {
   decodeTransition,
-  KIND_COUNT,
+  KIND_CLEANUP,
   KIND_DELIVER,
-  KIND_NOTHING,
   KIND_TIMER,
   type SearchTransition,
+  TRANSITION_KIND_COUNT,
 } from './transitions.ts'
 
 /** Where a search of a state space stops, even if it has not visited everything. */
@@ -19,19 +19,21 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search. Deliveries are free, and so is `nothing`, which only
- * tidies up after a delay. The other weights are a heuristic: a timer costs twice as much as a request, a delay or a
- * fault, so paths with few timeouts come first.
+ * The cost of an encoded transition in the delay-bounded search. Deliveries are free. So is `cleanup`, which only
+ * carries out a delay that is already paid for. The other weights are a heuristic: a timer costs twice as much as a
+ * request, a delay or a fault, so paths with few timeouts come first.
  */
 const transitionCost = (transition: number): number => {
-  const kind = transition % KIND_COUNT
-  return kind === KIND_DELIVER || kind === KIND_NOTHING ? 0 : kind === KIND_TIMER ? 2 : 1
+  const kind = transition % TRANSITION_KIND_COUNT
+  return kind === KIND_DELIVER || kind === KIND_CLEANUP ? 0 : kind === KIND_TIMER ? 2 : 1
 }
 
 /**
- * Visits the states of a state space, cheapest path first. The order `exhaustive` is breadth-first, so its first
- * counterexample is a shortest one. With `delay-bounded`, runs with few delays, faults and timeouts come first, however
- * many deliveries they have, so it gets deep even if there are too many interleavings to cover.
+ * Visits the states of a state space, cheapest path first.
+ *
+ * The order `exhaustive` is breadth-first, so its first counterexample is a shortest one. The order `delay-bounded`
+ * charges for withholding a message, for faults and for timeouts, but not for deliveries. It therefore gets deep even
+ * if there are too many interleavings to cover.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -56,8 +58,9 @@ export class StateSpaceSearch {
   }
 
   /**
-   * Yields each path to a state that shows the finding, and null at intervals so that the caller can pause. Resuming
-   * looks for the next path. A path is only a candidate until the simulator has replayed it.
+   * Yields each path to a state with the anomaly that is searched for, and null at intervals so that the caller can
+   * pause. A path is only a candidate until the simulator has replayed it, because the search models time more loosely
+   * than the simulator does.
    */
   *counterexamples(): Generator<readonly SearchTransition[] | null, void, void> {
     const { table } = this
@@ -66,7 +69,7 @@ export class StateSpaceSearch {
       for (const index of this.#frontier[cost] ?? []) {
         // Skip a state that has since been reached by a cheaper path.
         if (this.#costs[index] !== cost) continue
-        const state = table.row(index)
+        const state = table.stateAt(index)
         const depth = this.#depths[index] as number
         this.depth = Math.max(this.depth, depth)
         if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {

@@ -1,32 +1,32 @@
 /**
- * The visited set of a search. Each state is a row of integers, stored with its parent and the transition that led to
- * it. The rows lie end to end in one array, indexed by an open-addressing hash table. So a state costs little more than
- * its integers, and a hash collision never merges two different states.
+ * The visited set of a search. Each state is a vector of integers, stored with its parent and the transition that led
+ * to it. The vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little
+ * more than its integers, and a hash collision never merges two different states.
  */
 export class StateTable {
   #cells = new Int32Array(1 << 16)
   #starts = new Int32Array(1 << 12)
   #parents = new Int32Array(1 << 12)
   #transitions = new Int32Array(1 << 12)
-  /** The hash table. A slot holds a row's index plus 1, or 0 if it is free. */
+  /** The hash table. A slot holds a state's index plus 1, or 0 if it is free. */
   #slots = new Int32Array(1 << 13)
   size = 0
 
   /**
-   * Returns the index of the row made of the first `length` integers of `row`. If it is new, appends it with its
-   * `parent` (-1 for the initial state) and `transition`.
+   * Returns the index of the state that consists of the first `length` integers of `state`. A new state is appended
+   * with its `parent` (-1 for the initial state) and `transition`.
    */
-  intern(row: Int32Array, length: number, parent: number, transition: number): number {
-    const hash = hashOf(row, length)
+  intern(state: Int32Array, length: number, parent: number, transition: number): number {
+    const hash = hashOf(state, length)
     let slot = hash & (this.#slots.length - 1)
     for (let known = this.#slots[slot] as number; known !== 0; known = this.#slots[slot] as number) {
-      if (this.#isSame(known - 1, row, length)) return known - 1
+      if (this.#isSame(known - 1, state, length)) return known - 1
       slot = (slot + 1) & (this.#slots.length - 1)
     }
     const index = this.size
     const start = this.#starts[index] as number
     this.#reserve(index, start + length)
-    for (let k = 0; k < length; k++) this.#cells[start + k] = row[k] as number
+    for (let k = 0; k < length; k++) this.#cells[start + k] = state[k] as number
     this.#starts[index + 1] = start + length
     this.#parents[index] = parent
     this.#transitions[index] = transition
@@ -36,22 +36,22 @@ export class StateTable {
     return index
   }
 
-  /** Records a cheaper path to a row. */
+  /** Changes how the state at `index` is reached, for when the search has found a better path to it. */
   setParent(index: number, parent: number, transition: number): void {
     this.#parents[index] = parent
     this.#transitions[index] = transition
   }
 
-  /** A view of a row in the table's own memory. Do not modify it. */
-  row(index: number): Int32Array {
+  /** A view of a state in the table's own memory. Do not modify it. */
+  stateAt(index: number): Int32Array {
     return this.#cells.subarray(this.#starts[index] as number, this.#starts[index + 1] as number)
   }
 
-  /** The transitions that lead from the initial state to this row. */
+  /** The transitions that lead from the initial state to the state at `index`. */
   pathTo(index: number): readonly number[] {
     const path: number[] = []
-    for (let row = index; (this.#parents[row] as number) >= 0; row = this.#parents[row] as number)
-      path.push(this.#transitions[row] as number)
+    for (let current = index; (this.#parents[current] as number) >= 0; current = this.#parents[current] as number)
+      path.push(this.#transitions[current] as number)
     return path.reverse()
   }
 
@@ -64,27 +64,27 @@ export class StateTable {
     return [cells, starts, parents, transitions, slots].reduce((sum, array) => sum + array.byteLength, 0)
   }
 
-  #isSame(index: number, row: Int32Array, length: number): boolean {
+  #isSame(index: number, state: Int32Array, length: number): boolean {
     const start = this.#starts[index] as number
     if ((this.#starts[index + 1] as number) - start !== length) return false
-    for (let k = 0; k < length; k++) if (this.#cells[start + k] !== row[k]) return false
+    for (let k = 0; k < length; k++) if (this.#cells[start + k] !== state[k]) return false
     return true
   }
 
-  #reserve(rows: number, cells: number): void {
+  #reserve(states: number, cells: number): void {
     if (cells > this.#cells.length) this.#cells = grow(this.#cells, cells)
-    if (rows + 2 <= this.#parents.length) return
-    this.#starts = grow(this.#starts, rows + 2)
-    this.#parents = grow(this.#parents, rows + 2)
-    this.#transitions = grow(this.#transitions, rows + 2)
+    if (states + 2 <= this.#parents.length) return
+    this.#starts = grow(this.#starts, states + 2)
+    this.#parents = grow(this.#parents, states + 2)
+    this.#transitions = grow(this.#transitions, states + 2)
   }
 
   #rehash(): void {
     this.#slots = new Int32Array(this.#slots.length * 2)
     const mask = this.#slots.length - 1
     for (let index = 0; index < this.size; index++) {
-      const row = this.row(index)
-      let slot = hashOf(row, row.length) & mask
+      const state = this.stateAt(index)
+      let slot = hashOf(state, state.length) & mask
       while (this.#slots[slot] !== 0) slot = (slot + 1) & mask
       this.#slots[slot] = index + 1
     }
@@ -98,10 +98,10 @@ const grow = (array: Int32Array, minLength: number): Int32Array<ArrayBuffer> => 
 }
 
 /** MurmurHash3 (Austin Appleby), over 32-bit integers. */
-const hashOf = (row: Int32Array, length: number): number => {
+const hashOf = (state: Int32Array, length: number): number => {
   let hash = length
   for (let k = 0; k < length; k++) {
-    let part = Math.imul(row[k] as number, 0xcc9e2d51)
+    let part = Math.imul(state[k] as number, 0xcc9e2d51)
     part = Math.imul((part << 15) | (part >>> 17), 0x1b873593)
     hash ^= part
     hash = (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0

@@ -1,35 +1,29 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
-import type { NodeReaction, ReactionCache } from './reaction-cache.ts'
+import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
 /**
- * A state of a search is a vector of integers, so that it is small and quick to compare. Its first slots hold
- * - the simulated time in µs, or 0 if no node reads its clock (this slot),
- * - the active cut,
- * - the number of faults so far,
- * - the id of the monitor's state,
- * - the progress of each client.
- *
- * Then come the id of each node's local state (reaction-cache.ts), the earliest and latest firing time of each timer
- * relative to now, and the ids of the messages in flight.
+ * The slot (array index) of a state vector that holds the simulated time in µs, or 0 if no node reads its clock.
+ * `StateVectorCodec` describes the whole vector.
  */
 export const NOW_SLOT = 0
 /**
- * The slot of a state vector that says which links are cut: 0 for none, or else 1 plus an index into
- * `StateSpace.blockedLinks`.
+ * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
+ * `StateSpace.blockedLinkSets`.
  */
-export const CUT_SLOT = 1
+export const BLOCKED_LINKS_SLOT = 1
 /** The slot of a state vector that counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const MONITOR_SLOT = 3
 /**
- * From this slot of a state vector on, each client that makes requests has one: twice the number that it has made, plus
- * 1 while it waits for a reply.
+ * The first of the slots in a state vector that track the clients, one slot per client that makes requests. Each holds
+ * `2 * requestsMade`, plus 1 while the client waits for a reply.
  */
 export const FIRST_CLIENT_SLOT = 4
 
 /**
- * Stands in a state vector for the firing time of a timer that cannot fire before the run ends. It never counts down.
+ * The time remaining on a timer that cannot fire before the run ends. Unlike other remaining times, it does not
+ * decrease as time passes.
  */
 export const NEVER_US = 0x3fffffff
 
@@ -38,95 +32,112 @@ const remainingUs = (us: number, elapsedUs: number): number =>
 
 /** How a successor differs from the current state. */
 export interface StateDelta {
-  /** The node that received a stimulus, and its reaction. */
+  /** The index of the node that handled an input, if any. */
   node?: number
-  reaction?: NodeReaction
+  localTransition?: LocalTransition
   /** The time that passes before the transition. */
   readonly elapsedUs?: number
-  /** The slot of a message to remove. */
-  readonly removeAt?: number
-  /** The new value of `CUT_SLOT`. */
-  readonly cut?: number
-  /** How many faults to add to the count. */
-  readonly faults?: number
-  /** The client that makes a request, as an offset from `FIRST_CLIENT_SLOT`. */
-  readonly requester?: number
+  /** The index in the state vector of a message to remove. */
+  readonly removedMessageSlot?: number
+  /** The links that are blocked from now on: 0 for none, or else 1 plus an index into `StateSpace.blockedLinkSets`. */
+  readonly blockedLinksId?: number
+  /** How many faults the transition injects. They count against the search's `maxFaults`. */
+  readonly injectedFaults?: number
+  /** The index of the client that makes a request, among the clients that have requests to make. */
+  readonly requestingClient?: number
 }
 
-/** Reads state vectors and writes their successors. */
-export class StateVectors {
-  /** The buffer for the successor state, which every `write` overwrites. */
+/**
+ * Reads and writes state vectors. As in SPIN, a state vector is a global state of the model checker, packed into
+ * integers so that it is small and quick to compare. Its slots (array elements) hold, in order:
+ * - the simulated time, the blocked links, the number of faults so far and the `FindingMonitor`'s state;
+ * - how many requests each client has made, and whether it is waiting;
+ * - the id of each node's local state (local-transition-cache.ts);
+ * - the earliest and latest firing time of each timer, relative to now;
+ * - the ids of the messages in flight.
+ */
+export class StateVectorCodec {
+  /** The encoded successor state. Each call of `writeSuccessor` overwrites it. */
   next = new Int32Array(1024)
-  readonly #reactions: ReactionCache
+  readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
   readonly #keepsMessages: boolean
   readonly #spanUs: number
-  /** The slot at which the first node's timers start. */
-  readonly timersAt: number
-  readonly #nodesAt: number
-  readonly #nodes: number
+  /** The index in a state vector at which the first node's timers start. */
+  readonly firstTimerSlot: number
+  readonly #firstNodeSlot: number
+  readonly #nodeCount: number
 
   constructor(options: {
-    readonly reactions: ReactionCache
+    readonly localTransitions: LocalTransitionCache
     /** How many clients make requests. */
-    readonly clients: number
+    readonly clientCount: number
     /** Whether any node reads its clock, which makes the time part of the state. */
     readonly isTimed: boolean
-    /** Whether each link delivers in order, at the index `from * nodes + to`. */
+    /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]
-    /** Whether delivered messages stay in the network, which then holds each message only once. */
+    /**
+     * Whether delivered messages stay in the network and can be delivered again, as in specifications that keep all
+     * messages in a set.
+     */
     readonly keepsMessages: boolean
     /** The time from the search's start to the end of the run. A timer that takes longer never fires. */
     readonly spanUs: number
   }) {
-    this.#reactions = options.reactions
+    this.#localTransitions = options.localTransitions
     this.#isTimed = options.isTimed
     this.#isFifo = options.isFifo
     this.#keepsMessages = options.keepsMessages
     this.#spanUs = options.spanUs
-    this.#nodesAt = FIRST_CLIENT_SLOT + options.clients
-    this.#nodes = options.reactions.plans.length
-    this.timersAt = this.#nodesAt + this.#nodes
+    this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
+    this.#nodeCount = options.localTransitions.compiledNodes.length
+    this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
   }
 
   localStateId(state: Int32Array, node: number): number {
-    return state[this.#nodesAt + node] as number
+    return state[this.#firstNodeSlot + node] as number
   }
 
   isDown(state: Int32Array, node: number): boolean {
-    return this.#reactions.localState(node, this.localStateId(state, node)).state === null
+    return this.#localTransitions.localState(node, this.localStateId(state, node)).state === null
   }
 
   timersOf(state: Int32Array, node: number): readonly string[] {
-    return this.#reactions.localState(node, this.localStateId(state, node)).timers
+    return this.#localTransitions.localState(node, this.localStateId(state, node)).timers
   }
 
-  /** The slot at which the messages in flight start. */
-  messagesAt(state: Int32Array): number {
-    let slot = this.timersAt
-    for (let node = 0; node < this.#nodes; node++)
-      slot += 2 * this.#reactions.timerCount(node, state[this.#nodesAt + node] as number)
+  /** The index in the state vector at which the messages in flight start. */
+  firstMessageSlot(state: Int32Array): number {
+    let slot = this.firstTimerSlot
+    for (let node = 0; node < this.#nodeCount; node++)
+      slot += 2 * this.#localTransitions.timerCount(node, state[this.#firstNodeSlot + node] as number)
     return slot
   }
 
   /**
-   * The sort key of a message. All messages of a FIFO link share a negative key, so they keep their order. Others sort
-   * by id.
+   * The key by which messages are sorted in a state vector. All messages of a FIFO link share a key, and insertion is
+   * stable, so they keep their order. That key is negative, to set it apart from the ids by which other messages sort.
    */
-  #rank(message: number): number {
-    const { from, to } = this.#reactions.messages.at(message)
-    const link = from * this.#nodes + to
+  #sortKey(message: number): number {
+    const { from, to } = this.#localTransitions.messages.at(message)
+    const link = from * this.#nodeCount + to
     return this.#isFifo[link] ? -1 - link : message
   }
 
-  /** Whether the message in this slot is queued behind another one on a FIFO link. */
-  isBehind(state: Int32Array, firstMessage: number, slot: number): boolean {
-    const rank = this.#rank(state[slot] as number)
-    return rank < 0 && slot > firstMessage && this.#rank(state[slot - 1] as number) === rank
+  /**
+   * Whether the message in this slot must wait for an earlier message on the same FIFO link. Only FIFO links have
+   * negative sort keys.
+   */
+  isQueuedBehindAnother(state: Int32Array, firstMessage: number, slot: number): boolean {
+    const sortKey = this.#sortKey(state[slot] as number)
+    return sortKey < 0 && slot > firstMessage && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /** Builds a state vector from its leading slots and the messages in flight, which it puts in canonical order. */
+  /**
+   * Builds a state vector. `head` holds all the slots that precede the messages. The messages in flight are appended in
+   * canonical order.
+   */
   withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
     this.next = new Int32Array(head.length + messages.length + 1024)
     this.next.set(head)
@@ -139,31 +150,34 @@ export class StateVectors {
    * Writes the successor state to `next` and returns its length. Newly sent messages for which `isLost` is true are
    * left out.
    */
-  write(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
-    const { node = -1, reaction, elapsedUs = 0, removeAt = -1 } = change
+  writeSuccessor(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
+    const { node = -1, localTransition, elapsedUs = 0, removedMessageSlot = -1 } = change
     if (state.length * 2 + 256 > this.next.length) this.next = new Int32Array(state.length * 4 + 256)
-    const { next, timersAt } = this
-    for (let slot = 0; slot < timersAt; slot++) next[slot] = state[slot] as number
+    const { next, firstTimerSlot } = this
+    for (let slot = 0; slot < firstTimerSlot; slot++) next[slot] = state[slot] as number
     if (this.#isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
-    if (change.cut !== undefined) next[CUT_SLOT] = change.cut
-    next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.faults ?? 0)
-    if (change.requester !== undefined)
-      // 2 for one more request, and 1 because the client now waits.
-      next[FIRST_CLIENT_SLOT + change.requester] = (state[FIRST_CLIENT_SLOT + change.requester] as number) + 3
-    if (reaction !== undefined) next[this.#nodesAt + node] = reaction.next
-    let to = timersAt
-    let from = timersAt
-    for (let current = 0; current < this.#nodes; current++) {
-      const count = this.#reactions.timerCount(current, state[this.#nodesAt + current] as number)
-      if (current === node && reaction !== undefined)
-        to = this.#writeTimers(reaction.timers, state, from, elapsedUs, to)
+    if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
+    next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
+    if (change.requestingClient !== undefined)
+      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`. The client makes a request and starts waiting, so add
+      // 2 + 1.
+      next[FIRST_CLIENT_SLOT + change.requestingClient] =
+        (state[FIRST_CLIENT_SLOT + change.requestingClient] as number) + 3
+    if (localTransition !== undefined) next[this.#firstNodeSlot + node] = localTransition.nextLocalStateId
+    let to = firstTimerSlot
+    let from = firstTimerSlot
+    for (let current = 0; current < this.#nodeCount; current++) {
+      const count = this.#localTransitions.timerCount(current, state[this.#firstNodeSlot + current] as number)
+      if (current === node && localTransition !== undefined)
+        to = this.#writeTimers(localTransition.timers, state, from, elapsedUs, to)
       else for (let k = 0; k < 2 * count; k++) next[to++] = remainingUs(state[from + k] as number, elapsedUs)
       from += 2 * count
     }
     const firstMessage = to
-    for (let slot = from; slot < state.length; slot++) if (slot !== removeAt) next[to++] = state[slot] as number
-    if (reaction !== undefined)
-      for (const message of reaction.sends)
+    for (let slot = from; slot < state.length; slot++)
+      if (slot !== removedMessageSlot) next[to++] = state[slot] as number
+    if (localTransition !== undefined)
+      for (const message of localTransition.sends)
         if (isLost === null || !isLost(message)) to = this.#insert(message, firstMessage, to)
     return to
   }
@@ -192,9 +206,9 @@ export class StateVectors {
 
   #insert(message: number, firstMessage: number, end: number): number {
     const { next } = this
-    const rank = this.#rank(message)
+    const sortKey = this.#sortKey(message)
     let slot = end
-    while (slot > firstMessage && this.#rank(next[slot - 1] as number) > rank) slot--
+    while (slot > firstMessage && this.#sortKey(next[slot - 1] as number) > sortKey) slot--
     if (this.#keepsMessages && slot > firstMessage && next[slot - 1] === message) return end
     for (let k = end; k > slot; k--) next[k] = next[k - 1] as number
     next[slot] = message

@@ -5,20 +5,20 @@ import type { World } from '../../sim/world.ts'
 const PREFIX = '#sync '
 
 /**
- * The name of the timer that stands for a node's unfinished disk sync in a search. `position` counts from 0 for the
- * oldest. Syncs overlap, but finish in order.
+ * The model checker treats an unfinished disk sync as a timer, since both end after a delay. Returns that timer's name.
+ * `position` counts from 0 for the node's oldest sync. Syncs overlap, but finish in order.
  */
 export const syncTimerName = (position: number): string => `${PREFIX}${position}`
 
-/** The name of the timer that stands, in a search, for the disk sync that a node finishes next. */
+/** The model checker treats an unfinished disk sync as a timer. This timer belongs to the sync that finishes next. */
 export const OLDEST_SYNC_TIMER = syncTimerName(0)
 
-/** Whether this timer stands for a disk sync that cannot finish yet, because an older one is unfinished. */
+/** Whether the timer models a disk sync that cannot finish yet, because an older sync is unfinished. */
 export const isQueuedSync = (timer: string): boolean => timer !== OLDEST_SYNC_TIMER && timer.startsWith(PREFIX)
 
 /**
- * A node's unfinished syncs in the simulator, oldest first, each with the name of the timer that stands for it in a
- * search.
+ * A node's unfinished disk syncs in the simulator, oldest first. The model checker treats each sync as a timer, whose
+ * name is in `timer`.
  */
 export const pendingSyncs = (
   { queue }: World,
@@ -26,5 +26,7 @@ export const pendingSyncs = (
 ): readonly { readonly timer: string; readonly disk: Json; readonly doneUs: number }[] =>
   queue
     .toSorted((a, b) => a.us - b.us || a.seq - b.seq)
-    .flatMap(({ us, due }) => (due.type === 'synced' && due.node === node ? [{ disk: due.disk, doneUs: us }] : []))
+    .flatMap(({ us, event }) =>
+      event.type === 'synced' && event.node === node ? [{ disk: event.disk, doneUs: us }] : [],
+    )
     .map((sync, position) => ({ ...sync, timer: syncTimerName(position) }))

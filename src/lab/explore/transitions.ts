@@ -1,26 +1,31 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
-import type { PartitionChoice } from './cuts.ts'
 import type { SearchMessage } from './local-state.ts'
+import type { PartitionChoice } from './partition-choices.ts'
 
 /**
  * The faults that a search can inject, in addition to delaying and reordering messages. `cut` partitions the servers,
  * and `drop` loses one message. `crash` lets a server crash and restart, and `disk` also lets it restart with an empty
  * disk.
  */
-export const SEARCH_FAULTS = ['cut', 'crash', 'drop', 'disk'] as const
-export type SearchFault = (typeof SEARCH_FAULTS)[number]
+export const INJECTABLE_FAULTS = ['cut', 'crash', 'drop', 'disk'] as const
+export type InjectableFault = (typeof INJECTABLE_FAULTS)[number]
 
-/** Defines a state space: the finding to check, the clients' requests and the faults allowed. */
-export interface StateSpaceBounds {
+/**
+ * Defines a state space for the model checker: the anomaly to watch for, the clients' requests and the faults allowed.
+ */
+export interface StateSpaceOptions {
   readonly finding: FindingName
-  /** The clients' requests. Each client makes its own one at a time and in order, at any moment. */
+  /**
+   * The clients' requests. A client sends its requests in order, and has at most one outstanding. The search chooses
+   * when each is sent.
+   */
   readonly requests: readonly { readonly client: NodeId; readonly request: Omit<ClientRequest, 'id'> }[]
-  readonly faults: readonly SearchFault[]
+  readonly faults: readonly InjectableFault[]
   /** The maximum number of faults in one run. Heals and restarts do not count. */
   readonly maxFaults: number
-  /** Whether messages always arrive before any timer fires. Otherwise they can be delayed arbitrarily. */
+  /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
   readonly prompt?: boolean
   /**
    * Whether a delivered message stays in the network and can be delivered again, as in specifications that keep all
@@ -29,7 +34,10 @@ export interface StateSpaceBounds {
   readonly keepsMessages?: boolean
 }
 
-/** A decoded transition from one state of a search to the next. */
+/**
+ * A transition from one state of the model checker to the next, in readable form. During a search, transitions are
+ * packed into integers.
+ */
 export type SearchTransition =
   | { readonly type: 'deliver' | 'drop'; readonly message: SearchMessage }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
@@ -38,11 +46,11 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * Only the delay-bounded search has these. `delay` postpones one message beyond the end of the run, or silences a
-   * server, which does that to all its messages. `nothing` tidies up after the latter: it removes a message to or from
-   * that server, or ends the silence.
+   * Only the delay-bounded search has these. `delay` withholds one message forever, or isolates a server in order to
+   * withhold all its messages. While a server is isolated, each `cleanup` discards one message to or from it. Once no
+   * messages are in flight, a last `cleanup` ends the isolation.
    */
-  | { readonly type: 'delay' | 'nothing' }
+  | { readonly type: 'delay' | 'cleanup' }
 
 const KINDS = [
   'deliver',
@@ -55,14 +63,14 @@ const KINDS = [
   'cut',
   'heal',
   'delay',
-  'nothing',
+  'cleanup',
 ] as const
 
 /**
- * The number of kinds of transition. A search encodes a transition as one integer, `operand * KIND_COUNT + kind`, where
- * the operand identifies its message, timer, client, node or cut.
+ * The number of kinds of transition. A search encodes a transition as one integer, `operand * TRANSITION_KIND_COUNT +
+ * kind`, where the operand identifies its message, timer, client, node or partition.
  */
-export const KIND_COUNT = KINDS.length
+export const TRANSITION_KIND_COUNT = KINDS.length
 /** The kinds of transition, as indexes into `KINDS`. */
 export const [
   KIND_DELIVER,
@@ -75,7 +83,7 @@ export const [
   KIND_CUT,
   KIND_HEAL,
   KIND_DELAY,
-  KIND_NOTHING,
+  KIND_CLEANUP,
 ] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
 /**
  * The most nodes that a search can tell apart, because it encodes a timer and its node as `timerId * MAX_SEARCH_NODES +
@@ -83,33 +91,35 @@ export const [
  */
 export const MAX_SEARCH_NODES = 256
 
-/** The tables that give the operands of encoded transitions their meaning. */
+/**
+ * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
+ * partition by an index into one of these.
+ */
 export interface TransitionTables {
-  /** The id of each node, by its index. */
-  readonly ids: readonly NodeId[]
+  readonly nodeIds: readonly NodeId[]
   readonly messages: { at(id: number): SearchMessage }
   readonly timerNames: readonly string[]
   readonly clients: readonly { readonly node: number }[]
-  readonly cuts: readonly PartitionChoice[]
+  readonly partitions: readonly PartitionChoice[]
 }
 
-/** The index of the node at which an encoded transition happens, or -1 for `cut`, `heal`, `delay` and `nothing`. */
+/** The index of the node at which an encoded transition happens, or -1 for `cut`, `heal`, `delay` and `cleanup`. */
 export const nodeOfTransition = (transition: number, { messages, clients }: TransitionTables): number => {
-  const operand = Math.floor(transition / KIND_COUNT)
-  const kind = transition % KIND_COUNT
+  const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
+  const kind = transition % TRANSITION_KIND_COUNT
   if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
   if (kind === KIND_REQUEST) return clients[operand]?.node ?? -1
   return kind >= KIND_CUT ? -1 : operand % MAX_SEARCH_NODES
 }
 
 /**
- * Turns a transition that is encoded as an integer (see `KIND_COUNT`) into an object that names its message, node or
- * cut.
+ * Unpacks a transition from its integer form, `operand * TRANSITION_KIND_COUNT + kind`, and looks up the message, node
+ * or partition that the operand refers to.
  */
 export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
-  const type = KINDS[transition % KIND_COUNT] as (typeof KINDS)[number]
-  const operand = Math.floor(transition / KIND_COUNT)
-  const node = tables.ids[nodeOfTransition(transition, tables)] as NodeId
+  const type = KINDS[transition % TRANSITION_KIND_COUNT] as (typeof KINDS)[number]
+  const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
+  const node = tables.nodeIds[nodeOfTransition(transition, tables)] as NodeId
   switch (type) {
     case 'deliver':
     case 'drop':
@@ -119,10 +129,10 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
     case 'request':
       return { type, client: node }
     case 'cut':
-      return { type, cut: tables.cuts[operand] as PartitionChoice }
+      return { type, cut: tables.partitions[operand] as PartitionChoice }
     case 'heal':
     case 'delay':
-    case 'nothing':
+    case 'cleanup':
       return { type }
     default:
       return { type, node }

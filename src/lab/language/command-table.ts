@@ -1,13 +1,13 @@
 import { isRead, type OperationKind } from '../../kernel/operation.ts'
 import type { Command } from './command.ts'
-import { scanKnob } from './knob-text.ts'
+import { scanKnobSetting } from './knob-text.ts'
 import { scanLinkChange, scanLinkSides } from './link-text.ts'
 import { scanMessageSelector } from './message-selector.ts'
 import { checkNodeWords, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
 /** The syntax of one command. */
-interface CommandRow {
+interface CommandSyntax {
   /** The first example shows the usual form, and error messages quote it. */
   readonly examples: SyntaxExamples
   /** Parses the arguments between the parentheses. */
@@ -66,29 +66,32 @@ const scanRequest = (scanner: Scanner, kind: OperationKind): Command => {
   return { verb: 'request', clients, kind, key, ...withoutUndefined({ value }) }
 }
 
-const requestRow = (kind: OperationKind, examples: SyntaxExamples): CommandRow => ({
+const requestSyntax = (kind: OperationKind, examples: SyntaxExamples): CommandSyntax => ({
   examples,
   read: scanner => scanRequest(scanner, kind),
 })
 
-const messageRow = (action: Extract<Command, { verb: 'message' }>['do'], examples: SyntaxExamples): CommandRow => ({
+const messageSyntax = (
+  action: Extract<Command, { verb: 'message' }>['do'],
+  examples: SyntaxExamples,
+): CommandSyntax => ({
   examples,
   read: scanner => ({ verb: 'message', do: action, selector: scanMessageSelector(scanner) }),
 })
 
 /** The syntax of every command, by name. The parser, its error messages and docs/labs.md are based on this table. */
-export const COMMAND_SYNTAX: { readonly [verb: string]: CommandRow } = {
-  read: requestRow('read', { 'read(alice x)': 'Alice asks for x' }),
-  write: requestRow('write', {
+export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
+  read: requestSyntax('read', { 'read(alice x)': 'Alice asks for x' }),
+  write: requestSyntax('write', {
     'write(alice x)': 'Alice writes a new value to x: 1, then 2, then 3',
     'write(alice x 7)': 'Alice writes 7 to x',
   }),
-  cas: requestRow('cas', { 'cas(alice x {"from":1,"to":2})': 'Alice writes 2 to x if x is still 1' }),
-  add: requestRow('add', { 'add(alice x 5)': 'Alice adds 5 to x, a counter or a set' }),
-  get: requestRow('get', { 'get(alice x)': 'the same as read, for a store of strings' }),
-  put: requestRow('put', { 'put(alice x red)': 'the same as write, for a store of strings' }),
-  append: requestRow('append', { 'append(alice x red)': 'Alice appends "red" to the string in x' }),
-  txn: requestRow('txn', {
+  cas: requestSyntax('cas', { 'cas(alice x {"from":1,"to":2})': 'Alice writes 2 to x if x is still 1' }),
+  add: requestSyntax('add', { 'add(alice x 5)': 'Alice adds 5 to x, a counter or a set' }),
+  get: requestSyntax('get', { 'get(alice x)': 'the same as read, for a store of strings' }),
+  put: requestSyntax('put', { 'put(alice x red)': 'the same as write, for a store of strings' }),
+  append: requestSyntax('append', { 'append(alice x red)': 'Alice appends "red" to the string in x' }),
+  txn: requestSyntax('txn', {
     'txn(alice [{"f":"r","key":"x"},{"f":"w","key":"y","value":1}])': 'Alice reads x and writes y in one transaction',
     'txn(alice [{"f":"add","key":"x","value":-5},{"f":"add","key":"y","value":5}])': 'Alice moves 5 from x to y',
   }),
@@ -202,20 +205,20 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandRow } = {
     examples: { 'honest(n1)': 'n1 follows its protocol again' },
     read: scanner => ({ verb: 'honest', nodes: scanNodeSet(scanner, 'a node') }),
   },
-  drop: messageRow('drop', {
+  drop: messageSyntax('drop', {
     'drop(reply to alice)': 'loses the oldest reply to Alice that is in flight',
     'drop(reply to alice)@when(sent reply to alice)': 'loses the next reply to Alice, as soon as it is sent',
     'drop(request alice.write#2)': 'loses the request for her second write',
     'drop(n1>n2#5)': 'loses the fifth message from n1 to n2',
   }),
-  hold: messageRow('hold', { 'hold(all heartbeat from leader)': "holds back all of the leader's heartbeats" }),
-  release: messageRow('release', { 'release(all)': 'releases every held message' }),
-  deliver: messageRow('deliver', { 'deliver(newest to n2)': 'the latest message to n2 arrives now' }),
-  duplicate: messageRow('duplicate', { 'duplicate(request from alice)': "one of Alice's requests arrives twice" }),
-  garble: messageRow('garble', { 'garble(request from alice)': 'flips one bit of it' }),
+  hold: messageSyntax('hold', { 'hold(all heartbeat from leader)': "holds back all of the leader's heartbeats" }),
+  release: messageSyntax('release', { 'release(all)': 'releases every held message' }),
+  deliver: messageSyntax('deliver', { 'deliver(newest to n2)': 'the latest message to n2 arrives now' }),
+  duplicate: messageSyntax('duplicate', { 'duplicate(request from alice)': "one of Alice's requests arrives twice" }),
+  garble: messageSyntax('garble', { 'garble(request from alice)': 'flips one bit of it' }),
   set: {
     examples: { 'set(reads=local)': "sets one of the lab's switches" },
-    read: scanner => ({ verb: 'set', ...scanKnob(scanner) }),
+    read: scanner => ({ verb: 'set', ...scanKnobSetting(scanner) }),
   },
   address: {
     examples: {

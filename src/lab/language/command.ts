@@ -12,16 +12,16 @@ import type { NodeSet } from './node-set.ts'
  */
 export type Command =
   /**
-   * Presses a key of the lab. This runs its commands, with times relative to the press, or advances the knob bound to
-   * that key.
+   * Presses a lab key. If the letter is bound to commands, they run with times relative to the press. If it is bound to
+   * a knob, the knob moves to its next value.
    */
   | { readonly verb: 'key'; readonly key: string }
   /**
-   * A single side is cut off from all other servers, and several sides from one another. `oneWay` blocks only the first
-   * side's messages to the second.
+   * Partitions the network. If one side is given, it is cut off from all other servers. If several are given, they are
+   * cut off from one another. `oneWay` blocks only the first side's messages to the second.
    */
   | ({ readonly verb: 'cut' } & LinkSides)
-  /** Without sides it heals everything. */
+  /** Restores cut links. If `sides` is empty, it restores all of them. */
   | ({ readonly verb: 'heal' } & LinkSides)
   /** `default` restores the properties that the lab gives these links. */
   | ({ readonly verb: 'link'; readonly set: Partial<LinkSpec> | 'default' } & LinkSides)
@@ -60,8 +60,8 @@ export type Command =
   /** Turns a knob to this value. */
   | { readonly verb: 'set'; readonly knob: string; readonly value: string }
   /**
-   * Each of the clients makes this request. A write without `value` gets a generated one: the k-th such write of the
-   * run writes k, or letters in the same order if the lab has `values: letters`.
+   * Each of the clients makes this request. Writes without a `value` get generated values in turn: 1, 2, 3, or A, B, C
+   * if the lab has `values: letters`.
    */
   | {
       readonly verb: 'request'
@@ -83,24 +83,30 @@ export type Command =
   | { readonly verb: 'address'; readonly address: string; readonly node: string | null }
 
 /**
- * A position in a run that, unlike an event index, is not shifted by faults elsewhere. It lies after all events up to
- * and including `atUs` or, with `after`, after only that many events of that instant. Events caused by commands are not
- * counted. In a script, `@500+2` is the position after two of the events at 500 ms.
+ * A position between two events of a run, given by simulated time. An event index would not do, because it shifts
+ * whenever a fault adds or removes earlier events. In a script, `@500` is the position after all events at 500 ms, and
+ * `@500+2` is the position after the first two of them.
  */
 export interface RunPosition {
   readonly atUs: number
+  /**
+   * How many of the events at `atUs` precede the position (default: all). Events caused by commands are not counted.
+   */
   readonly after?: number
 }
 
-/** The position before the first event of a run. */
+/** The start of a run: time 0, before any of the events at that time. */
 export const RUN_START: RunPosition = { atUs: 0, after: 0 }
 
 /** When a command is executed. Times are microseconds of simulated time. */
 export type CommandTiming =
-  /** As soon as its targets exist: `crash(leader)` waits for a leader. */
+  /**
+   * The default for a command without a time. It runs as early as it can, which is once its targets exist:
+   * `crash(leader)` waits for a leader.
+   */
   | { readonly type: 'soon' }
   | ({ readonly type: 'at' } & RunPosition)
-  /** Right after the event with this index. */
+  /** Right after the event with this index in the run's trace. */
   | { readonly type: 'index'; readonly index: number }
   /** `delayUs` after the condition first holds. The condition is watched from the position `from` onwards. */
   | { readonly type: 'when'; readonly condition: Condition; readonly from: RunPosition; readonly delayUs: number }

@@ -2,7 +2,7 @@ import { findingDetectors } from '../../check/findings/detectors.ts'
 import { CONSISTENCIES, type Consistency } from '../../check/verdict.ts'
 import { scanVerb } from './command-text.ts'
 import type { Condition, OperationStatus } from './condition.ts'
-import { scanKnob } from './knob-text.ts'
+import { scanKnobSetting } from './knob-text.ts'
 import { scanMeasureSelector } from './measure-selector.ts'
 import { scanMessageSelector } from './message-selector.ts'
 import { type NodeSet, scanClients, scanNodeSet } from './node-set.ts'
@@ -31,18 +31,18 @@ const scanMeasureCondition = (scanner: Scanner): Condition => {
   return { type: 'measure', measure, compare, number: scanner.number('the number') }
 }
 
-interface ConditionRow {
+interface ConditionSyntax {
   readonly examples: SyntaxExamples
   /** Parses what follows the keyword. */
   readonly read: (scanner: Scanner) => Condition
 }
 
-const messageRow = (happened: 'sent' | 'delivered' | 'lost', examples: SyntaxExamples): ConditionRow => ({
+const messageSyntax = (happened: 'sent' | 'delivered' | 'lost', examples: SyntaxExamples): ConditionSyntax => ({
   examples,
   read: scanner => ({ type: 'message', happened, selector: scanMessageSelector(scanner) }),
 })
 
-const verdictRow = (consistency: Consistency, examples: SyntaxExamples): ConditionRow => ({
+const verdictSyntax = (consistency: Consistency, examples: SyntaxExamples): ConditionSyntax => ({
   examples,
   read: scanner => ({
     type: 'verdict',
@@ -52,7 +52,7 @@ const verdictRow = (consistency: Consistency, examples: SyntaxExamples): Conditi
 })
 
 /** The conditions that start with a keyword. The parser and docs/labs.md are based on this table. */
-export const CONDITION_SYNTAX: { readonly [word: string]: ConditionRow } = {
+export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   see: {
     examples: {
       'see stale-read': 'the checkers have found a stale read; all findings are below',
@@ -74,11 +74,11 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionRow } = {
   },
   knob: {
     examples: { 'knob reads=local': 'the switch is set to this value' },
-    read: scanner => ({ type: 'knob', ...scanKnob(scanner) }),
+    read: scanner => ({ type: 'knob', ...scanKnobSetting(scanner) }),
   },
-  sent: messageRow('sent', { 'sent reply from n1': 'n1 has just sent a reply' }),
-  delivered: messageRow('delivered', { 'delivered request to n1': 'a request has just arrived at n1' }),
-  lost: messageRow('lost', { 'lost reply to alice': 'a reply to Alice has just been lost' }),
+  sent: messageSyntax('sent', { 'sent reply from n1': 'n1 has just sent a reply' }),
+  delivered: messageSyntax('delivered', { 'delivered request to n1': 'a request has just arrived at n1' }),
+  lost: messageSyntax('lost', { 'lost reply to alice': 'a reply to Alice has just been lost' }),
   faulty: {
     examples: { faulty: 'something is cut, down, paused, slow or lying' },
     read: () => ({ type: 'faulty', is: true }),
@@ -94,19 +94,19 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionRow } = {
   ...Object.fromEntries(
     Object.entries(CONSISTENCIES).map(([name, definition]) => [
       name,
-      verdictRow(name as Consistency, { [`${name} holds`]: definition }),
+      verdictSyntax(name as Consistency, { [`${name} holds`]: definition }),
     ]),
   ),
 }
 
-interface NodeConditionRow {
+interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
-  /** Parses what follows the node set and the keyword. */
+  /** Parses the rest of the condition. In `n1 is leader`, that is `leader`. */
   readonly read: (scanner: Scanner, nodes: NodeSet) => Condition
 }
 
 /** The conditions that start with a node set, by the keyword that follows it. */
-export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionRow } = {
+export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSyntax } = {
   is: {
     examples: {
       'n1 is leader': 'n1 has this role',
@@ -137,10 +137,10 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionRow 
 }
 
 /**
- * Example texts for the documentation, by the status that they test, of conditions on client requests. The parser also
- * takes its list of statuses from the keys.
+ * The statuses that a condition can test a client's request for, as in `alice.write ok`, each with examples. The parser
+ * and the documentation are based on this table.
  */
-export const OPERATION_STATUS_EXAMPLES: { readonly [status in OperationStatus]: SyntaxExamples } = {
+export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatus]: SyntaxExamples } = {
   ok: {
     'alice ok': "one of Alice's requests succeeded",
     'alice.write#2 ok': 'her second write succeeded',

@@ -1,7 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { scanVerb } from './command-text.ts'
 import type { Condition, OperationStatus } from './condition.ts'
-import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_EXAMPLES } from './condition-table.ts'
+import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from './condition-table.ts'
 import type { LabNames } from './lab-names.ts'
 import { printMeasureSelector } from './measure-selector.ts'
 import { printMessageSelector } from './message-selector.ts'
@@ -9,13 +9,13 @@ import { type NodeSet, printNodeSet, rejectServers, scanNodeSet } from './node-s
 import { printOperationSelector, scanOperationSelector } from './operation-selector.ts'
 import { printValue, Scanner, withoutUndefined } from './scanner.ts'
 
-/** If the next word is a key of the table, consumes it and returns its row. */
-const eatRow = <Row>(scanner: Scanner, table: { readonly [word: string]: Row }): Row | undefined =>
+/** If the next word is a key of `table`, consumes the word and returns the table's entry for it. */
+const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: Entry }): Entry | undefined =>
   table[scanner.eatOneOf(Object.keys(table)) ?? '']
 
 const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition => {
   const selector = scanOperationSelector(scanner, clients)
-  const statuses = Object.keys(OPERATION_STATUS_EXAMPLES) as readonly OperationStatus[]
+  const statuses = Object.keys(OPERATION_STATUS_SYNTAX) as readonly OperationStatus[]
   const is = scanner.eatOneOf(statuses)
   if (is === undefined) {
     return scanner.fail(
@@ -36,8 +36,8 @@ const scanNodeOrOperationCondition = (scanner: Scanner): Condition => {
   scanner.skipSpace()
   const start = scanner.at
   const nodes = scanNodeSet(scanner, 'a condition')
-  const row = eatRow(scanner, NODE_CONDITION_SYNTAX)
-  if (row !== undefined) return row.read(scanner, nodes)
+  const syntax = eatKeyword(scanner, NODE_CONDITION_SYNTAX)
+  if (syntax !== undefined) return syntax.read(scanner, nodes)
   return scanOperationCondition(scanner, rejectServers(scanner, nodes, start))
 }
 
@@ -48,7 +48,7 @@ const scanAtom = (scanner: Scanner): Condition => {
     return inner
   }
   if (scanner.eatWord('not')) return { type: 'not', of: scanAtom(scanner) }
-  return eatRow(scanner, CONDITION_SYNTAX)?.read(scanner) ?? scanNodeOrOperationCondition(scanner)
+  return eatKeyword(scanner, CONDITION_SYNTAX)?.read(scanner) ?? scanNodeOrOperationCondition(scanner)
 }
 
 const scanJoined = (
@@ -68,8 +68,8 @@ export const scanCondition = (scanner: Scanner): Condition =>
   scanJoined(scanner, 'any', 'or', s => scanJoined(s, 'all', 'and', scanAtom))
 
 /**
- * Parses a text that holds exactly one condition. With `names`, it rejects nodes, knobs and prices that the lab does
- * not define. Throws ScriptError.
+ * Parses a text that holds exactly one condition. Throws ScriptError for bad syntax or, if `names` is given, for a name
+ * that the lab does not define.
  */
 export const parseCondition = (text: string, names: LabNames | null = null): Condition => {
   const scanner = new Scanner(text, names)

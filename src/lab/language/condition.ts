@@ -15,35 +15,35 @@ import type { OperationSelector } from './operation-selector.ts'
 export type OperationStatus = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | 'returned'
 
 /**
- * A predicate on a run, evaluated just after one of its events. Goals, the `when` of commands, the `truth` of
- * predictions and the `expect` of claims all share this language.
+ * A predicate on a run, evaluated just after one of its events. Lab files use conditions to say when a goal is reached,
+ * when a command is due, which answer to a prediction is right and what a simulation must show.
  */
 export type Condition =
   /** The finding has occurred at least `min` times (default 1), counting only occurrences that pass all filters. */
   | {
       readonly type: 'see'
       readonly finding: FindingName
-      /** The affected client is one of these. */
+      /** The client that experienced the finding, such as the reader in a stale read, is in this set. */
       readonly by?: NodeSet
-      /** One of these nodes was involved. */
+      /** The finding involves a node in this set. */
       readonly at?: NodeSet
       readonly key?: string
       readonly min?: number
-      /** Only occurrences strictly before or after these times, counted from the start of the run. */
+      /**
+       * Counts only findings strictly before `beforeMs` and strictly after `afterMs`, both from the start of the run.
+       */
       readonly beforeMs?: number
       readonly afterMs?: number
     }
-  /**
-   * At least `min` (default 1) of the selected operations have this status. `value` is a read's result, or any other
-   * operation's input.
-   */
+  /** At least `min` (default 1) of the selected operations have the status `is` and pass the optional filters. */
   | {
       readonly type: 'operation'
       readonly selector: OperationSelector
       readonly is: OperationStatus
+      /** Only reads that returned this value, and other operations that had it as their input. */
       readonly value?: Json
       readonly key?: string
-      /** One of these nodes served the operation. */
+      /** Only operations that a node in this set served. */
       readonly servedBy?: NodeSet
       /** Only operations invoked after the last command with this verb. */
       readonly after?: string
@@ -58,15 +58,14 @@ export type Condition =
    * view.
    */
   | { readonly type: 'shows'; readonly nodes: NodeSet; readonly fact: string; readonly value: string }
-  /** No link from any of `nodes` to any of `to` is cut. */
+  /** No direct link from a node in `nodes` to a node in `to` is cut. Indirect paths do not count. */
   | { readonly type: 'reaches'; readonly nodes: NodeSet; readonly to: NodeSet }
   /** The latest event sent, delivered or lost a matching message. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
   /** The checker of this consistency model currently gives this answer for the run's history. */
   | { readonly type: 'verdict'; readonly consistency: Consistency; readonly answer: 'holds' | 'violated' | 'unknown' }
-  /** The knob is set to this value. */
   | { readonly type: 'knob'; readonly knob: string; readonly value: string }
-  /** The measure's current value compares with `number` in this way. */
+  /** A comparison of a run's metric with a constant, as in `measure latency p99 <= 100`. */
   | {
       readonly type: 'measure'
       readonly measure: MeasureSelector

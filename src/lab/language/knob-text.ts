@@ -1,8 +1,7 @@
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
 
-/** Scans one knob setting, such as `policy=AP`. */
-export const scanKnob = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
+export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
   const { names } = scanner
   const knob = names === null ? scanner.word('the knob') : scanner.choice('knob of this lab', Object.keys(names.knobs))
   scanner.expect('=', `the knob "${knob}"`)
@@ -12,11 +11,11 @@ export const scanKnob = (scanner: Scanner): { readonly knob: string; readonly va
 }
 
 /** Scans knob settings such as `policy=AP conflict=siblings`, and stops at anything else. */
-export const scanKnobs = (scanner: Scanner): { readonly [knob: string]: string } => {
+export const scanKnobSettings = (scanner: Scanner): { readonly [knob: string]: string } => {
   const values: { [knob: string]: string } = {}
   while (/^[\s,]*[\w-]+\s*=/.test(scanner.text.slice(scanner.at))) {
     while (scanner.eat(','));
-    const { knob, value } = scanKnob(scanner)
+    const { knob, value } = scanKnobSetting(scanner)
     values[knob] = value
   }
   return values
@@ -26,9 +25,9 @@ export const scanKnobs = (scanner: Scanner): { readonly [knob: string]: string }
  * Parses a text that holds only knob settings, such as `policy=AP conflict=siblings`. Throws ScriptError, also for a
  * knob or a value that is not in `names`.
  */
-export const parseKnobs = (text: string, names: LabNames): { readonly [knob: string]: string } => {
+export const parseKnobSettings = (text: string, names: LabNames): { readonly [knob: string]: string } => {
   const scanner = new Scanner(text, names)
-  const values = scanKnobs(scanner)
+  const values = scanKnobSettings(scanner)
   scanner.end('write knob=value, as in policy=AP.')
   return values
 }

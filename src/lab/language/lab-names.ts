@@ -1,18 +1,17 @@
 import type { NodeId } from '../../kernel/ids.ts'
 
-/** The names of a lab's nodes and groups. */
 export interface NodeNames {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   readonly groups: { readonly [name: string]: readonly NodeId[] }
 }
 
-/** The names that a lab's commands, conditions and measures may use. */
+/** Everything that a lab file defines by name. The parsers check commands and conditions against these names. */
 export interface LabNames extends NodeNames {
-  /** The letters bound to the lab's keys and knobs. */
+  /** The keyboard letters that the lab binds to an action or to a knob. */
   readonly keys: readonly string[]
   /** The names of the values that each knob can take. */
   readonly knobs: { readonly [knob: string]: readonly string[] }
-  /** The names of the lab's prices, which the measure `cost of NAME` selects. */
+  /** The ids in the lab file's `prices` list, which says what traffic and machines cost. `cost of ID` selects one. */
   readonly prices: readonly string[]
 }

@@ -16,8 +16,8 @@ export interface LinkSides {
 }
 
 /**
- * Scans the sides of a `cut`, `heal` or `link` command: `n1|n2,n3` (both ways), `gate>p1..p5` (one way), or a single
- * node set.
+ * Scans the sides of a `cut`, `heal` or `link` command: `n1|n2,n3` (both ways) or `gate>p1..p5` (one way). A single
+ * side, such as `n1`, is short for `n1|others`.
  */
 export const scanLinkSides = (scanner: Scanner): LinkSides => {
   const sides = [scanNodeSet(scanner, 'a node')]

@@ -9,14 +9,14 @@ const STATISTICS = ['count', 'sum', 'mean', 'median', 'p90', 'p95', 'p99', 'max'
  */
 export type Statistic = (typeof STATISTICS)[number]
 
-interface MeasureRow {
+interface MeasureDefinition {
   readonly description: string
-  /** The statistic to use if the measure names none. */
+  /** The statistic to use if the selector names none. */
   readonly defaultStatistic: Statistic
   readonly example: string
 }
 
-const row = (example: string, defaultStatistic: Statistic, description: string): MeasureRow => ({
+const defineMeasure = (example: string, defaultStatistic: Statistic, description: string): MeasureDefinition => ({
   description,
   defaultStatistic,
   example,
@@ -27,34 +27,42 @@ const row = (example: string, defaultStatistic: Statistic, description: string):
  * on this table.
  */
 export const MEASURES = {
-  operations: row('operations of alice', 'sum', 'requests that clients have made'),
-  ok: row('ok of alice', 'sum', 'requests that succeeded'),
-  fail: row('fail of alice,bob', 'sum', 'requests that were refused'),
-  unknown: row('unknown', 'sum', 'requests without an answer, so far or for good'),
-  unserved: row('unserved of alice', 'sum', 'requests that were refused, or that the client gave up on'),
-  latency: row('latency of alice p99', 'mean', 'time from a request to its successful answer, in ms'),
-  waiting: row('waiting of alice', 'max', 'how long a client has been waiting for the answer to an open request, in s'),
-  attempts: row('attempts of alice max', 'mean', 'how often a client sent one request, the first time included'),
-  calls: row('calls of n1', 'sum', 'requests that arrived at servers'),
-  applied: row('applied of n1', 'sum', 'writes that servers have applied'),
-  messages: row('messages of n1', 'sum', 'messages sent'),
-  lost: row('lost', 'sum', 'messages that did not arrive'),
-  bytes: row('bytes of n1,n2', 'sum', 'bytes sent'),
-  elections: row('elections', 'sum', 'messages sent for elections'),
-  term: row('term', 'max', 'the term or epoch that servers are in'),
-  staleness: row(
+  operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),
+  ok: defineMeasure('ok of alice', 'sum', 'requests that succeeded'),
+  fail: defineMeasure('fail of alice,bob', 'sum', 'requests that were refused'),
+  unknown: defineMeasure('unknown', 'sum', 'requests without an answer, so far or for good'),
+  unserved: defineMeasure('unserved of alice', 'sum', 'requests that were refused, or that the client gave up on'),
+  latency: defineMeasure('latency of alice p99', 'mean', 'time from a request to its successful answer, in ms'),
+  waiting: defineMeasure(
+    'waiting of alice',
+    'max',
+    'how long a client has been waiting for the answer to an open request, in s',
+  ),
+  attempts: defineMeasure(
+    'attempts of alice max',
+    'mean',
+    'how often a client sent one request, the first time included',
+  ),
+  calls: defineMeasure('calls of n1', 'sum', 'requests that arrived at servers'),
+  applied: defineMeasure('applied of n1', 'sum', 'writes that servers have applied'),
+  messages: defineMeasure('messages of n1', 'sum', 'messages sent'),
+  lost: defineMeasure('lost', 'sum', 'messages that did not arrive'),
+  bytes: defineMeasure('bytes of n1,n2', 'sum', 'bytes sent'),
+  elections: defineMeasure('elections', 'sum', 'messages sent for elections'),
+  term: defineMeasure('term', 'max', 'the term or epoch that servers are in'),
+  staleness: defineMeasure(
     'staleness of bob max',
     'mean',
     'how long ago the value that a read returned had been overwritten, in ms',
   ),
-  'stale-reads': row('stale-reads of bob', 'sum', 'reads that returned an overwritten value'),
-  fact: row('fact commitIndex of n1', 'mean', 'a numeric fact of a protocol'),
-  downtime: row(
+  'stale-reads': defineMeasure('stale-reads of bob', 'sum', 'reads that returned an overwritten value'),
+  fact: defineMeasure('fact commitIndex of n1', 'mean', 'a numeric fact of a protocol'),
+  downtime: defineMeasure(
     'downtime of alice',
     'mean',
     'time per year without answers, in ms, if links are down as often as they lose messages',
   ),
-  cost: row('cost of traffic', 'sum', 'what the run costs, in US dollars: all `prices` of the lab, or one'),
+  cost: defineMeasure('cost of traffic', 'sum', 'what the run costs, in US dollars: all `prices` of the lab, or one'),
 } as const
 
 type MeasureName = keyof typeof MEASURES
@@ -62,14 +70,16 @@ type MeasureName = keyof typeof MEASURES
 /** Selects a number to measure, such as `calls of n1`, `latency of alice p99` or `fact queue of n1 max`. */
 export interface MeasureSelector {
   readonly name: MeasureName
-  /** For `fact`: the label of a number that a protocol shows in its view of a node, such as `commitIndex`. */
+  /** For the measure `fact`: the label of a number that a protocol reports about a node, such as `commitIndex`. */
   readonly fact?: string
   /**
-   * The nodes to measure, if not all. Depending on the measure, they are the requesting clients, the senders of
-   * messages, or the nodes whose calls, writes, terms or facts are wanted.
+   * The nodes to measure; all of them by default. For example, `latency of alice` covers Alice's requests, and
+   * `messages of n1` the messages that n1 sent.
    */
   readonly of?: NodeSet
-  /** For `cost`: the id of one of the lab's prices. Without it, all are added up. */
+  /**
+   * For the measure `cost`: the id of one entry in the lab file's `prices` list. By default, all costs are added up.
+   */
   readonly price?: string
   /** How several values are reduced to one number. Each measure has its own default. */
   readonly statistic?: Statistic
@@ -93,6 +103,7 @@ export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
   }
 }
 
+/** Prints a metric expression, such as `latency of alice p99`, in the form that `parseMeasure` parses. */
 export const printMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
   [
     name,
@@ -105,8 +116,8 @@ export const printMeasureSelector = ({ name, fact, of, price, statistic }: Measu
     .join(' ')
 
 /**
- * Parses a text that holds exactly one measure. With `names`, it rejects nodes and prices that the lab does not define.
- * Throws ScriptError.
+ * Parses a text that holds exactly one measure: a metric of a run, such as `latency of alice p99`. Throws ScriptError
+ * for bad syntax or, if `names` is given, for a name that the lab does not define.
  */
 export const parseMeasure = (text: string, names: LabNames | null = null): MeasureSelector => {
   const scanner = new Scanner(text, names)

@@ -28,15 +28,15 @@ export type MessageSelector =
       /** Which of the matching messages a command acts on. */
       readonly which: 'oldest' | 'newest' | 'all'
       readonly purpose?: MessagePurpose
-      /** The client request that the message belongs to. */
+      /** Only messages that belong to these client operations. */
       readonly op?: OperationSelector
-      /** A prefix of the message's label. */
+      /** Only messages whose label starts with this text. A script writes it as `like TEXT`. */
       readonly like?: string
       readonly from?: NodeSet
       readonly to?: NodeSet
     }
 
-/** The purposes by which a selector can name messages, as in `reply to alice`. */
+/** The categories of message that all protocols share. A selector can filter by them, as in `reply to alice`. */
 export const MESSAGE_PURPOSES: readonly MessagePurpose[] = [
   'request',
   'reply',
@@ -95,8 +95,10 @@ export const printMessageSelector = (selector: MessageSelector): string => {
 }
 
 /**
- * Whether a message passes the selector's filters, ignoring `which`. `context` resolves words such as `leader`, and
- * `kinds` is needed for a selector such as `alice.write#2`.
+ * Whether a message passes the selector's filters. Choosing the oldest or newest match (`selector.which`) is left to
+ * the caller.
+ *
+ * `context` resolves roles such as `leader`, and `kinds` resolves selectors such as `alice.write#2`.
  */
 export const matchesMessage = (
   selector: MessageSelector,

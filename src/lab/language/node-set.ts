@@ -6,11 +6,14 @@ import type { NodeNames } from './lab-names.ts'
 import type { Scanner } from './scanner.ts'
 
 /**
- * Words that select nodes: the name of a node or a group, `servers`, `clients`, `all`, `others`, or a role as reported
- * by the protocol's view. `others` is every server that the other side does not name, as in `cut(n1|others)`. A
- * singular role such as `leader` selects one node: the one with the highest term, and on a tie the first in the lab. A
- * plural such as `followers` selects all nodes in that role. No role selects a node that is down. Ranges such as
- * `n1..n3` are expanded during parsing.
+ * A set of nodes as a script writes it, before it is resolved to node ids. Each word is one of:
+ * - the name of a node or a group. The parser expands a range such as `n1..n3` into names.
+ * - `servers`, `clients` or `all`.
+ * - `others`: the remaining servers. In `cut(n1|others)`, that is every server but n1.
+ * - a role, such as `leader`: the node in that role with the highest term, or on a tie the first in the lab.
+ * - a plural role, such as `followers`: all nodes in that role.
+ *
+ * A role never selects a node that is down.
  */
 export type NodeSet = readonly string[]
 
@@ -86,10 +89,16 @@ export interface NodeSetContext extends NodeNames {
 }
 
 /**
- * The nodes that a word selects regardless of the run's state. Returns null for a role, an unknown word, or `others`
- * without `otherSide`.
+ * Resolves one word of a node set, such as `n1` or `servers`, without looking at a run. Returns null for a role or an
+ * unknown word.
+ *
+ * `others` selects the servers that are not in `namedNodes`, and gives null if that argument is omitted.
  */
-const resolveStaticWord = (word: string, names: NodeNames, otherSide?: readonly NodeId[]): readonly NodeId[] | null => {
+const resolveStaticWord = (
+  word: string,
+  names: NodeNames,
+  namedNodes?: readonly NodeId[],
+): readonly NodeId[] | null => {
   const isNode = (node: NodeId): boolean => names.servers.includes(node) || names.clients.includes(node)
   if (isNode(word as NodeId)) return [word as NodeId]
   const group = Object.hasOwn(names.groups, word) ? names.groups[word] : undefined
@@ -97,12 +106,12 @@ const resolveStaticWord = (word: string, names: NodeNames, otherSide?: readonly 
   if (word === 'servers') return names.servers
   if (word === 'clients') return names.clients
   if (word === 'all') return [...names.servers, ...names.clients]
-  return word === 'others' && otherSide ? names.servers.filter(node => !otherSide.includes(node)) : null
+  return word === 'others' && namedNodes ? names.servers.filter(node => !namedNodes.includes(node)) : null
 }
 
 /**
- * Whether the set selects the same nodes throughout a run, which is not so if it contains a role or `others`. An
- * omitted set counts as fixed.
+ * Whether the set selects the same nodes throughout a run. A role such as `leader` does not, and neither may `others`
+ * (the servers that a command does not name). An omitted set counts as fixed.
  */
 export const isFixedNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(word => resolveStaticWord(word, names) !== null)
@@ -114,8 +123,8 @@ const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =
     .sort((a, b) => b.term - a.term)
     .map(({ node }) => node)
 
-const resolveWord = (word: string, context: NodeSetContext, otherSide: readonly NodeId[]): readonly NodeId[] => {
-  const fixed = resolveStaticWord(word, context, otherSide)
+const resolveWord = (word: string, context: NodeSetContext, namedNodes: readonly NodeId[]): readonly NodeId[] => {
+  const fixed = resolveStaticWord(word, context, namedNodes)
   if (fixed !== null) return fixed
   const inRole = nodesInRole(word, context)
   if (inRole.length > 0) return inRole.slice(0, 1)
@@ -123,18 +132,19 @@ const resolveWord = (word: string, context: NodeSetContext, otherSide: readonly 
 }
 
 /**
- * Resolves a node set at this moment, without duplicates, or returns the first word that selects no node, such as
- * `leader` while there is none. `others` is the only word that may select nothing. It stands for the servers that are
- * not in `otherSide`.
+ * Resolves a node set at this moment, without duplicates. If a word selects no node, such as `leader` during an
+ * election, returns that word as `missing`.
+ *
+ * `others` selects the servers that are not in `namedNodes`, and is never reported as missing.
  */
 export const resolveNodeSet = (
   set: NodeSet,
   context: NodeSetContext,
-  otherSide: readonly NodeId[] = [],
+  namedNodes: readonly NodeId[] = [],
 ): { readonly nodes: readonly NodeId[] } | { readonly missing: string } => {
   const nodes = new Set<NodeId>()
   for (const word of set) {
-    const found = resolveWord(word, context, otherSide)
+    const found = resolveWord(word, context, namedNodes)
     if (found.length === 0 && word !== 'others') return { missing: word }
     for (const node of found) nodes.add(node)
   }

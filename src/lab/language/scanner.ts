@@ -18,7 +18,10 @@ export class ScriptError extends Error {
   }
 }
 
-/** Example texts, each with its meaning. The documentation lists them, and its tests parse them. */
+/**
+ * Examples of a syntax, each mapped to its meaning. They are listed in the documentation, and tests check that they
+ * parse.
+ */
 export type SyntaxExamples = { readonly [text: string]: string }
 
 const WORD = /[A-Za-z0-9_-]+/y
@@ -60,7 +63,7 @@ export class Scanner {
     this.at += this.#match(SPACE)?.length ?? 0
   }
 
-  /** Whether only white space is left. Reading it moves the cursor past any white space. */
+  /** Skips any white space, and returns whether the cursor is then at the end of the text. */
   get ended(): boolean {
     this.skipSpace()
     return this.at >= this.text.length

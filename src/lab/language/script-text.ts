@@ -1,7 +1,7 @@
 import { type CommandTiming, RUN_START, type RunPosition, type ScheduledCommand } from './command.ts'
 import { printCommand, scanCommand } from './command-text.ts'
 import { printCondition, scanCondition } from './condition-text.ts'
-import { scanKnobs } from './knob-text.ts'
+import { scanKnobSettings } from './knob-text.ts'
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
 
@@ -29,8 +29,13 @@ const scanAfterCondition = (scanner: Scanner, from: RunPosition): CommandTiming 
 }
 
 /**
- * Scans what follows `@`: a time in ms (`500`), a position within that instant (`500+2`), an event's index (`i7`), or a
- * condition (`when(…)+50`, with an optional delay), which `500&when(…)` watches only from that time on.
+ * Scans the timing that follows a command's `@`:
+ * - `500`: at 500 ms, after all the events of that instant.
+ * - `500+2`: at 500 ms, after only two of the events of that instant.
+ * - `i7`: right after the event with index 7.
+ * - `when(…)`: as soon as the condition holds.
+ * - `when(…)+50`: 50 ms after the condition first holds.
+ * - `500&when(…)`: as soon as the condition holds, but not before 500 ms.
  */
 const scanTiming = (scanner: Scanner): CommandTiming => {
   if (scanner.eatWord('when')) return scanAfterCondition(scanner, RUN_START)
@@ -62,8 +67,10 @@ const scanScript = (scanner: Scanner): readonly ScheduledCommand[] => {
 }
 
 /**
- * Parses commands separated by spaces or commas: `p@500 w@1000`, `cut(n1,n2|n3..n5)@500`, `crash(leader)@when(alice#1
- * ok)+50`, `drop(reply alice#1)`. If `names` is given, the commands may use only those names. Throws ScriptError.
+ * Parses commands separated by spaces or commas. For example, `p@500 crash(leader)@1000` presses the lab key `p` at 500
+ * ms and crashes the leader at 1000 ms.
+ *
+ * Throws ScriptError for bad syntax or, if `names` is given, for a name that the lab does not define.
  */
 export const parseScript = (text: string, names: LabNames | null = null): readonly ScheduledCommand[] =>
   scanScript(new Scanner(text, names))
@@ -77,7 +84,7 @@ export const parseKnobsAndScript = (
   names: LabNames,
 ): { readonly settings: { readonly [knob: string]: string }; readonly commands: readonly ScheduledCommand[] } => {
   const scanner = new Scanner(text, names)
-  return { settings: scanKnobs(scanner), commands: scanScript(scanner) }
+  return { settings: scanKnobSettings(scanner), commands: scanScript(scanner) }
 }
 
 const printMs = (us: number): string => String(us / 1000)

@@ -9,20 +9,20 @@ import { parseCondition } from '../language/condition-text.ts'
 import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
+import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
-import type { Label } from './label.ts'
-import type { PanelViewpoint } from './source.ts'
+import { colourOfTint, type Label } from './label.ts'
 import { formatKeyCopy, formatStoredValue } from './value-text.ts'
 
 /**
  * A label that is computed from the run. The lab file may give alternatives with conditions, and the result is
  * undefined while none of them applies.
  */
-export type LiveLabel = (run: RunView, viewpoint: PanelViewpoint) => Label | undefined
+export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
 
 type Context = Pick<Lab, 'names' | 'nodes' | 'knobs' | 'words'>
-type Choice = Exclude<LiveLabelDefinition, readonly unknown[]>
-/** Computes the value of a `{placeholder}`, or undefined while the run has none. */
+type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
+/** Returns the text that replaces a `{placeholder}`, or undefined while there is no value to show. */
 type Placeholder = (run: RunView) => string | undefined
 
 const nodeFieldText = (view: NodeView, name: string): string | undefined => {
@@ -32,7 +32,7 @@ const nodeFieldText = (view: NodeView, name: string): string | undefined => {
   return fact?.value ?? (name === 'role' || name === 'term' ? view[name]?.toString() : undefined)
 }
 
-const lastAnswer = ({ history }: RunView, client: string): string | undefined => {
+const lastResult = ({ history }: RunView, client: string): string | undefined => {
   const operation = history.findLast(op => op.client === client && op.outcome === 'ok')
   return operation && formatStoredValue(operation.output)
 }
@@ -41,7 +41,7 @@ const nodePlaceholder = (name: string, field: string, lab: Context, path: Defini
   const node = requireNode(name, lab.nodes, path)
   return run => {
     if (run.world.nodes[node] === undefined) return undefined
-    const text = nodeFieldText(run.view(node), field) ?? (field === 'answer' ? lastAnswer(run, node) : undefined)
+    const text = nodeFieldText(run.view(node), field) ?? (field === 'answer' ? lastResult(run, node) : undefined)
     return text === undefined ? undefined : (lab.words[text] ?? text).replaceAll('\n', ' ')
   }
 }
@@ -65,49 +65,65 @@ const measurePlaceholder = (text: string, lab: Context, path: DefinitionPath): P
   }
 }
 
-const resolvePlaceholder = (text: string, lab: Context, path: DefinitionPath): Placeholder => {
+const compilePlaceholder = (text: string, lab: Context, path: DefinitionPath): Placeholder => {
   const [, node, field] = /^([^\s.]+)\.(.+)$/.exec(text) ?? []
   if (node !== undefined && field !== undefined) return nodePlaceholder(node, field, lab, path)
   const [, knob] = /^knob\s+(.+)$/.exec(text) ?? []
   return knob === undefined ? measurePlaceholder(text, lab, path) : knobPlaceholder(knob, lab, path)
 }
 
-const resolveChoice = (choice: Choice, lab: Context, path: DefinitionPath, subject: string): LiveLabel => {
-  const { text, when, tint }: Exclude<Choice, string> = typeof choice === 'string' ? { text: choice } : choice
+const compileAlternative = (
+  alternative: Alternative,
+  lab: Context,
+  path: DefinitionPath,
+  wildcardValue: string,
+): LiveLabel => {
+  const { text, when, tint }: Exclude<Alternative, string> =
+    typeof alternative === 'string' ? { text: alternative } : alternative
   const condition =
     when === undefined
       ? null
-      : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', subject), lab.names))
-  const parts = splitPlaceholders(text.replaceAll('*', subject)).map((part, index) =>
-    index % 2 === 0 ? () => part : resolvePlaceholder(part.trim(), lab, path),
+      : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', wildcardValue), lab.names))
+  const parts = splitPlaceholders(text.replaceAll('*', wildcardValue)).map((part, index) =>
+    index % 2 === 0 ? () => part : compilePlaceholder(part.trim(), lab, path),
   )
   return (run, { colourOf }) => {
     if (condition !== null && !conditionHolds(condition, run)) return undefined
     const texts = parts.flatMap(part => part(run) ?? [])
     if (texts.length < parts.length) return undefined
     const fullText = texts.join('')
-    return { text: fullText, tint: tint ?? [fullText, ...texts].map(name => colourOf(name)).find(Boolean) }
+    return {
+      text: fullText,
+      tint: colourOfTint(tint) ?? [fullText, ...texts].map(name => colourOf(name)).find(Boolean),
+    }
   }
 }
 
-const isList = (definition: LiveLabelDefinition): definition is readonly Choice[] => Array.isArray(definition)
+const isList = (definition: LiveLabelDefinition): definition is readonly Alternative[] => Array.isArray(definition)
 
 /**
- * Compiles a text of a lab file that is evaluated against the run as it plays. Of several choices, it shows the first
- * whose condition holds and whose placeholders all have a value: `{n1.x}` (a key, a fact, `role` or `term`),
- * `{bob.answer}` (his latest successful result), `{knob reads}`, or a measure with an optional unit, `{latency of bob
- * max|ms}`. In texts and conditions, `*` stands for `subject`, the node for which a row or a gauge is repeated. Throws
- * LabError.
+ * Compiles a text template from a lab file into a function that fills it in from the run. Given a list of templates,
+ * the function uses the first whose condition holds and whose placeholders all have a value. Throws LabError.
+ *
+ * The placeholders are:
+ * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
+ * - `{bob.answer}`: the result of Bob's latest successful operation.
+ * - `{knob reads}`: the setting of the knob `reads`.
+ * - `{latency of bob max|ms}`: a measure, with an optional unit.
+ *
+ * `wildcardValue` replaces `*` in texts and conditions. It is the node for which a row or a gauge is repeated.
  */
-export const resolveLiveLabel = (
+export const compileLiveLabel = (
   definition: LiveLabelDefinition | undefined,
   lab: Context,
   path: DefinitionPath,
-  subject = '*',
+  wildcardValue = '*',
 ): LiveLabel => {
   if (definition === undefined) return () => undefined
-  if (!isList(definition)) return resolveChoice(definition, lab, path, subject)
-  const choices = definition.map((choice, index) => resolveChoice(choice, lab, [...path, index], subject))
-  return (run, viewpoint) =>
-    choices.reduce<Label | undefined>((label, choice) => label ?? choice(run, viewpoint), undefined)
+  if (!isList(definition)) return compileAlternative(definition, lab, path, wildcardValue)
+  const alternatives = definition.map((alternative, index) =>
+    compileAlternative(alternative, lab, [...path, index], wildcardValue),
+  )
+  return (run, pageContext) =>
+    alternatives.reduce<Label | undefined>((label, alternative) => label ?? alternative(run, pageContext), undefined)
 }

@@ -6,8 +6,8 @@ import { panelSourcesOf } from './resolve-panels.ts'
 /** Folds an event into every panel's state. Returns the same object if nothing changes. */
 export const observePanels = (before: PanelStates, event: TraceEvent, run: RunView): PanelStates => {
   let states = before
-  for (const [name, source] of panelSourcesOf(run.lab)) {
-    const state = source.observe?.(before.get(name), event, run)
+  for (const [name, dataSource] of panelSourcesOf(run.lab)) {
+    const state = dataSource.observe?.(before.get(name), event, run)
     if (state !== before.get(name)) states = new Map(states).set(name, state)
   }
   return states

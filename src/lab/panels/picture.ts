@@ -20,10 +20,10 @@ export type Shape =
   | PoolShape
   | TextShape
 
-/** What a panel shows at one moment: a heading, and shapes one below the other. */
+/** The content of a panel at one moment, as plain data: a heading, and shapes one below the other. */
 export interface Picture {
   readonly title: string
-  /** A text at the right end of the heading, such as `TTL 3 s`. */
+  /** A text to the right of the title, such as `TTL 3 s`. */
   readonly aside?: string | undefined
   readonly shapes: readonly Shape[]
 }

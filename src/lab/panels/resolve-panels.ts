@@ -1,42 +1,44 @@
 import type { Lab } from '../definition/lab.ts'
 import type { PanelDefinition, PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
-import type { PanelSource, PanelSourceFactory } from './source.ts'
-import { breakerSource } from './sources/breaker.ts'
-import { chainSource } from './sources/chain.ts'
-import { gaugesSource } from './sources/gauges.ts'
-import { gossipSource } from './sources/gossip.ts'
-import { logsSource } from './sources/logs.ts'
-import { electionSource } from './sources/logs-election.ts'
-import { votesSource } from './sources/logs-votes.ts'
-import { quorumSource } from './sources/quorum.ts'
-import { requestsSource } from './sources/requests.ts'
-import { statesSource } from './sources/states.ts'
-import { stillSource } from './sources/still.ts'
-import { tableSource } from './sources/table.ts'
-import { timelineSource } from './sources/timeline.ts'
-import { treeSource } from './sources/tree.ts'
-import { ttlSource } from './sources/ttl.ts'
-import { waterfallSource } from './sources/waterfall.ts'
-import { workersSource } from './sources/workers.ts'
+import type { PanelDataSource, PanelDataSourceFactory } from './data-source.ts'
+import { createBreakerDataSource } from './sources/breaker.ts'
+import { createBlockchainDataSource } from './sources/chain.ts'
+import { createGaugesDataSource } from './sources/gauges.ts'
+import { createGossipDataSource } from './sources/gossip.ts'
+import { createLogsDataSource } from './sources/logs.ts'
+import { createElectionDataSource } from './sources/logs-election.ts'
+import { createVotesDataSource } from './sources/logs-votes.ts'
+import { createQuorumDataSource } from './sources/quorum.ts'
+import { createRequestsDataSource } from './sources/requests.ts'
+import { createStatesDataSource } from './sources/states.ts'
+import { createStaticTextDataSource } from './sources/still.ts'
+import { createTableDataSource } from './sources/table.ts'
+import { createTimelineDataSource } from './sources/timeline.ts'
+import { createTreeDataSource } from './sources/tree.ts'
+import { createTtlDataSource } from './sources/ttl.ts'
+import { createWaterfallDataSource } from './sources/waterfall.ts'
+import { createWorkersDataSource } from './sources/workers.ts'
 
-const SOURCES: { readonly [Kind in PanelDefinition['kind']]: PanelSourceFactory<PanelDefinitionOf<Kind>> } = {
-  table: tableSource,
-  gauges: gaugesSource,
-  ttl: ttlSource,
-  gossip: gossipSource,
-  requests: requestsSource,
-  tree: treeSource,
-  states: statesSource,
-  chain: chainSource,
-  breaker: breakerSource,
-  workers: workersSource,
-  waterfall: waterfallSource,
-  timeline: timelineSource,
-  logs: logsSource,
-  election: electionSource,
-  votes: votesSource,
-  quorum: quorumSource,
-  still: stillSource,
+const DATA_SOURCE_FACTORIES: {
+  readonly [Kind in PanelDefinition['kind']]: PanelDataSourceFactory<PanelDefinitionOf<Kind>>
+} = {
+  table: createTableDataSource,
+  gauges: createGaugesDataSource,
+  ttl: createTtlDataSource,
+  gossip: createGossipDataSource,
+  requests: createRequestsDataSource,
+  tree: createTreeDataSource,
+  states: createStatesDataSource,
+  chain: createBlockchainDataSource,
+  breaker: createBreakerDataSource,
+  workers: createWorkersDataSource,
+  waterfall: createWaterfallDataSource,
+  timeline: createTimelineDataSource,
+  logs: createLogsDataSource,
+  election: createElectionDataSource,
+  votes: createVotesDataSource,
+  quorum: createQuorumDataSource,
+  still: createStaticTextDataSource,
 }
 
 /** The default panel for each protocol, for labs that declare none. Each is named after its kind. */
@@ -59,15 +61,15 @@ export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [n
   definition.panels ?? defaultPanels(definition)
 
 /** Keyed by a lab's `panels`, which copies of the lab share. */
-const sourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelSource>>()
+const sourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
 /** The source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */
-export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelSource> => {
+export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
   const cached = sourcesCache.get(lab.panels)
   if (cached !== undefined) return cached
-  const sources = new Map<string, PanelSource>()
+  const sources = new Map<string, PanelDataSource>()
   for (const [name, definition] of lab.panels) {
-    const create = SOURCES[definition.kind] as PanelSourceFactory<PanelDefinition>
+    const create = DATA_SOURCE_FACTORIES[definition.kind] as PanelDataSourceFactory<PanelDefinition>
     sources.set(name, create(definition, lab, ['panels', name]))
   }
   sourcesCache.set(lab.panels, sources)

@@ -1,8 +1,8 @@
 import type { StateArrow } from './shapes/states.ts'
 
 /**
- * The latest transition of a state machine that a panel draws, by the names of its states. Undefined stands for no
- * state, as before the first.
+ * The latest transition of a state machine that a panel draws. `from` and `to` are names of states, or undefined for no
+ * state. For example, `from` is undefined while the machine is in its initial state.
  */
 export interface StateChange {
   readonly from: string | undefined

@@ -28,7 +28,6 @@ export interface ConditionContext extends RunContext, Pick<NodeSetContext, 'grou
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
   verdict(consistency: Consistency): Verdict
-  /** The value of a measure; null if there is nothing to measure. */
   measure(selector: MeasureSelector): number | null
   /** How many operations match the condition. The caller compares that with the condition's `min`. */
   countOperations(condition: OperationCondition): number
@@ -87,8 +86,8 @@ const hasStatus = (operation: Operation, status: OperationStatus, ended: boolean
 }
 
 /**
- * The operations that an operation condition counts: those of its first client in order of invocation, then those of
- * the next, and so on.
+ * The operations that match a condition such as `alice,bob ok`. They are grouped by client, and in order of invocation
+ * within each group.
  */
 export const matchingOperations = (c: OperationCondition, context: ConditionContext): readonly Operation[] =>
   context.clients
@@ -164,7 +163,6 @@ const satisfiesComparison = (c: ConditionOf<'measure'>, value: number | null): b
   }
 }
 
-/** Whether the condition holds in the current state of the run. */
 export const conditionHolds = (c: Condition, context: ConditionContext): boolean => {
   switch (c.type) {
     case 'see':

@@ -1,6 +1,9 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 
-/** Counts by name: usually that of a server or client, but also a message purpose or an operation's id. */
+/**
+ * Counts of messages, bytes or operations. The key is usually a node's name; each field of `RunCounters` says which key
+ * it uses.
+ */
 export type CountsByName = { [node: string]: number }
 
 /** Running totals from which measures are computed, so that a run need not keep its trace. */
@@ -13,18 +16,18 @@ export interface RunCounters {
   readonly elections: CountsByName
   /** Messages that did not arrive, by sender. */
   readonly lost: CountsByName
-  /** Messages with the purpose `request` that were delivered, by receiver. */
+  /** Request messages delivered, by receiver. The measure `calls` reads this counter by its name. */
   readonly calls: CountsByName
   /** Writes applied, by server, as counted from the protocol's `applied` notes. */
   readonly applied: CountsByName
   /** How many requests the client has sent so far for each pending operation, by operation id. */
   readonly pendingAttempts: CountsByName
   /**
-   * How many completed operations took each number of attempts. The key `alice 3` counts Alice's operations that took
-   * three.
+   * A histogram of attempts per completed operation. For example, the key `alice 3` counts Alice's operations that took
+   * three attempts.
    */
   readonly attempts: CountsByName
-  /** Messages sent, by purpose. */
+  /** Messages sent, by category (`MessagePurpose`), such as `heartbeat`. */
   readonly purposes: CountsByName
   /** Bytes sent, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByName }

@@ -36,12 +36,12 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
 
 /**
  * A client's expected downtime per year, in ms: the time for which the first of its `servers` does not reply, or the
- * whole year if it has none. It is calculated from the spec, not measured in a run, by taking each link's loss rate as
+ * whole year if it has none. It is calculated from the spec, not measured in a run. Each link's loss rate is taken as
  * the fraction of the time for which the link is down.
  *
- * Components that are all needed are in series; if k of n suffice, the result is the binomial tail (Trivedi,
- * "Probability and Statistics with Reliability, Queuing, and Computer Science Applications", 2nd ed., section 1.10).
- * This assumes that components fail independently and that failover is instant.
+ * If that server is a load balancer, the link to it and its backends are in series: both must be up. Needing k of n
+ * backends gives a binomial tail (Trivedi, "Probability and Statistics with Reliability, Queuing, and Computer Science
+ * Applications", 2nd ed., section 1.10). This assumes independent failures and instant failover.
  *
  * The calculation uses unavailability rather than availability, because 1 minus a tiny number loses precision.
  */

@@ -1,10 +1,15 @@
 import { checkCausal } from '../../check/causal.ts'
+import {
+  INITIAL_INCREMENTAL_CHECK_STATE,
+  type IncrementalCheckState,
+  incrementalVerdict,
+  updateIncrementalCheck,
+} from '../../check/incremental.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
-import { INITIAL_LIVE_CHECK_STATE, type LiveCheckState, liveVerdict, updateLiveCheck } from '../../check/live.ts'
 import { type ObjectModel, objectModels } from '../../check/model.ts'
-import { inferModel } from '../../check/partition.ts'
 import { checkSequential } from '../../check/sequential.ts'
 import { checkSession } from '../../check/sessions.ts'
+import { inferModel } from '../../check/subhistory.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { History } from '../../kernel/operation.ts'
@@ -62,11 +67,14 @@ export const checkRunHistory = (
  * The state of the linearizability check that is updated after each event. Null if the check is off, or has given up
  * because a client invoked a kind of operation that the lab's object model lacks.
  */
-export type LinearizabilityCheck = LiveCheckState | null
+export type LinearizabilityCheck = IncrementalCheckState | null
 
-export const INITIAL_LINEARIZABILITY_CHECK: LinearizabilityCheck = INITIAL_LIVE_CHECK_STATE
+export const INITIAL_LINEARIZABILITY_CHECK: LinearizabilityCheck = INITIAL_INCREMENTAL_CHECK_STATE
 
-/** Returns the state of the incremental linearizability check after one more event. Once it is null, it stays null. */
+/**
+ * Returns the state of the incremental linearizability check after one more event. Null means that the check is off, or
+ * has been abandoned because the lab's object model lacks an invoked kind of operation.
+ */
 export const updateLinearizabilityCheck = (
   check: LinearizabilityCheck,
   event: TraceEvent,
@@ -75,7 +83,7 @@ export const updateLinearizabilityCheck = (
 ): LinearizabilityCheck => {
   if (check === null) return null
   if (event.cause.type === 'invoke' && !objectModels[lab.model].kinds.includes(event.cause.request.kind)) return null
-  return updateLiveCheck(check, event, { history }, modelOfLab(lab))
+  return updateIncrementalCheck(check, event, { history }, modelOfLab(lab))
 }
 
 /**
@@ -84,6 +92,6 @@ export const updateLinearizabilityCheck = (
  */
 export const incrementalVerdictOf = (check: LinearizabilityCheck, history: History, lab: Lab): Verdict | null => {
   if (check === null) return null
-  const verdict = liveVerdict(check, history, modelOfLab(lab))
+  const verdict = incrementalVerdict(check, history, modelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict
 }

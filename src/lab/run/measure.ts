@@ -8,12 +8,17 @@ import { MEASURES, type MeasureSelector, type Statistic } from '../language/meas
 import { matchingNodes, type NodeSetContext } from '../language/node-set.ts'
 import type { CountsByName, RunCounters } from './counters.ts'
 
-/** What a measure can read of a run, besides its history and counters. */
+/**
+ * The parts of a run's state that are needed to compute a metric, such as `term` or `cost`. The history and the
+ * `RunCounters` are passed separately.
+ */
 export interface MeasureContext extends NodeSetContext {
-  /** A client's expected downtime per year, in ms. */
+  /**
+   * A client's expected downtime per year, in ms. It is calculated from the links' loss rates, not observed in the run.
+   */
   downtimeMs(client: NodeId): number
   readonly nowUs: number
-  /** The lab's price list, if it has one. */
+  /** What the lab file charges for traffic and machines, from which the metric `cost` is computed. */
   readonly prices?: readonly Price[]
 }
 
@@ -99,7 +104,7 @@ const factsOf = (label: string | undefined, context: MeasureContext, isIncluded:
     .flatMap(node => context.view(node).facts.filter(fact => fact.label === label))
     .flatMap(fact => fact.amount ?? [])
 
-/** The measures that depend only on the history of operations, so that their values can be cached until it changes. */
+/** The metrics that depend only on the history of operations, so that their values can be cached until it changes. */
 export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
   'ok',
@@ -126,8 +131,7 @@ export const measuredValues = (
 ): readonly number[] => {
   const selectedNodes = selector.of && new Set<string>(matchingNodes(selector.of, context))
   const isIncluded: NodeFilter = node => selectedNodes === undefined || selectedNodes.has(node)
-  // Lazy, because goals evaluate measures after every event, and those that come from the counters must not scan the
-  // history.
+  // Filtered on demand: a metric may be evaluated after every event, and many metrics do not need the history at all.
   const selectedHistory = (): History =>
     selectedNodes === undefined ? history : history.filter(op => isIncluded(op.client))
   switch (selector.name) {
@@ -170,7 +174,10 @@ export const measuredValues = (
 export const statisticOf = (selector: MeasureSelector): Statistic =>
   selector.statistic ?? MEASURES[selector.name].defaultStatistic
 
-/** The value of a measure; null if there is nothing to measure. */
+/**
+ * Computes a metric of the run so far, such as `latency of alice p99`. Returns null if there are no samples to compute
+ * it from.
+ */
 export const evaluateMeasure = (
   selector: MeasureSelector,
   history: History,

@@ -1,4 +1,4 @@
-import { isRoutineEvent, type SkippingDetector } from '../../check/findings/routine.ts'
+import { type DetectorWithSkipHint, onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { observePanels } from '../panels/observe-panels.ts'
@@ -20,12 +20,12 @@ const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
 /**
- * Records in `run.goals` the goals that have just been reached: their condition holds, and the knobs have the values
- * that they require. Does nothing if the run was started with `judging` off.
+ * Records in `run.goals` the goals that have just been reached. A goal is reached when its condition holds under the
+ * knob settings that it requires. Does nothing if goal checking is off for this run.
  */
 export const recordReachedGoals = (run: RunState, view: RunView): void => {
-  const { lab, judging } = run.setup
-  if (!judging) return
+  const { lab, incrementalChecks } = run.setup
+  if (!incrementalChecks) return
   for (const { id, settings, when } of lab.goals) {
     if (run.goals[id] !== undefined) continue
     const settingsMatch = Object.entries(settings).every(([knob, value]) => run.settings[knob] === value)
@@ -35,19 +35,20 @@ export const recordReachedGoals = (run: RunState, view: RunView): void => {
 }
 
 /**
- * Passes an event to the detectors, which look for findings. `canSkip` is set for a routine event: one that only sends
- * messages and sets timers. To save time, a detector does not get such an event before its time in
- * `run.skipsRoutineUntilUs`.
+ * Passes an event to the detectors, which look for findings.
+ *
+ * Most events only send messages and set timers, and `canSkip` is set for those. Each detector declares until when such
+ * events cannot change its state. To save time, it is not called for them until then.
  */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
-  const { setup, detectorStates, skipsRoutineUntilUs } = run
-  for (let i = 0; i < skipsRoutineUntilUs.length; i++) {
-    if (canSkip && event.atUs < (skipsRoutineUntilUs[i] as number)) continue
-    const detector = setup.detectors[i] as SkippingDetector
+  const { setup, detectorStates, canSkipEventsUntilUs } = run
+  for (let i = 0; i < canSkipEventsUntilUs.length; i++) {
+    if (canSkip && event.atUs < (canSkipEventsUntilUs[i] as number)) continue
+    const detector = setup.detectors[i] as DetectorWithSkipHint
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // A node that is down at time 0 counts as a fault only once time has advanced, and the detectors must see that
-    // change. So the skip times stay at 0 until they have seen an event after time 0.
-    if (event.atUs > 0) skipsRoutineUntilUs[i] = detector.skipsRoutineUntilUs?.(detectorStates[i]) ?? 0
+    // No detector may skip events until it has seen one after time 0. Nodes that have yet to start are down at time 0,
+    // so being down counts as a fault only afterwards, and the detectors must not miss that change.
+    if (event.atUs > 0) canSkipEventsUntilUs[i] = detector.canSkipEventsUntilUs?.(detectorStates[i]) ?? 0
   }
 }
 
@@ -58,18 +59,18 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
 export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.setup
   run.event = event
-  const routine = isRoutineEvent(event)
-  if (!routine) run.workloads = workloadsAfterEvent(run.workloads, event, spec.seed)
+  const isSkippable = onlySendsAndSetsTimers(event)
+  if (!isSkippable) run.workloadStates = workloadsAfterEvent(run.workloadStates, event, spec.seed)
   if (event.cause.type === 'act' || event.cause.type === 'start') run.faulty = undefined
   countEvent(run.counters, event)
-  if (!routine && changesHistory(event)) {
+  if (!isSkippable && changesHistory(event)) {
     run.verdicts = new Map()
     run.measureCache = new WeakMap()
   }
   for (const node of nodesTouchedBy(event, run)) run.views.set(node, undefined)
   const view = new RunView(run)
-  runDetectors(run, event, view, routine && !run.ended)
-  run.liveCheck = updateLinearizabilityCheck(run.liveCheck, event, view.history, lab)
+  runDetectors(run, event, view, isSkippable && !run.ended)
+  run.linearizabilityCheck = updateLinearizabilityCheck(run.linearizabilityCheck, event, view.history, lab)
   if (run.setup.narrating) {
     run.story = narrateRun(run, event, view.history)
     run.panelStates = observePanels(run.panelStates, event, view)

@@ -26,8 +26,8 @@ type Resolution =
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 type Found<T> = { readonly found: T } | { readonly missing: string }
 
-const nodesOf = (set: NodeSet, run: RunView, otherSide: readonly NodeId[] = []): Found<readonly NodeId[]> => {
-  const resolved = resolveNodeSet(set, run, otherSide)
+const nodesOf = (set: NodeSet, run: RunView, namedNodes: readonly NodeId[] = []): Found<readonly NodeId[]> => {
+  const resolved = resolveNodeSet(set, run, namedNodes)
   return 'nodes' in resolved ? { found: resolved.nodes } : { missing: `there is no ${resolved.missing} at this moment` }
 }
 
@@ -194,7 +194,7 @@ const diffSpecs = (before: SimSpec, after: SimSpec): readonly SimAction[] => {
 const resolveSetKnob = (name: string, value: string, run: RunView): Resolution => {
   const knob = run.lab.knobs.find(candidate => candidate.name === name)
   if (knob === undefined) return { refused: `there is no knob ${name}` }
-  if (!knob.live) return { refused: `${knob.label} can only be chosen before a run` }
+  if (!knob.canChangeDuringRun) return { refused: `${knob.label} can only be chosen before a run` }
   const settings = { ...run.settings, [name]: value }
   const { seed } = run.spec
   return { acts: diffSpecs(buildSimSpec(run.lab, run.settings, seed), buildSimSpec(run.lab, settings, seed)), settings }
@@ -209,9 +209,11 @@ const resolveKnobKey = (letter: string, run: RunView): Resolution => {
 }
 
 /**
- * Resolves a command to simulator actions in the current state of the run: `crash(leader)` becomes a crash of n3. It
- * does not apply them. The caller (run-commands.ts) has already replaced a lab's key by that key's commands, so a `key`
- * command here is the key of a knob, and selects the knob's next value.
+ * Resolves a command to simulator actions in the current state of the run, without applying them. For example,
+ * `crash(leader)` becomes a crash of n3.
+ *
+ * A key press that arrives here belongs to a knob, and selects the knob's next value. The caller (run-commands.ts) has
+ * already expanded all other key presses into commands.
  */
 export const resolveTargets = (command: Command, run: RunView): Resolution => {
   switch (command.verb) {

@@ -10,12 +10,11 @@ import { resolveTargets } from './resolve-targets.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
 
-// The life cycle of a command: it is added, waits until it is due, starts, resolves its targets, and then applies one
-// action at a time.
+// A new entry for the run's command log, in the state `waiting`.
 
-const createLogEntry = (id: string, command: ScheduledCommand, isPartOfKey: boolean): CommandLogEntry => ({
+const createLogEntry = (id: string, command: ScheduledCommand, isScheduledByKeyPress: boolean): CommandLogEntry => ({
   id,
-  isPartOfKey,
+  isScheduledByKeyPress,
   command,
   text: printScheduledCommand(command),
   state: 'waiting',
@@ -27,37 +26,37 @@ const createLogEntry = (id: string, command: ScheduledCommand, isPartOfKey: bool
 const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand => ({
   id,
   command,
-  isWatching: false,
+  isAwaitingCondition: false,
   dueUs: null,
 })
 
 /** Schedules a command. It runs after the commands already scheduled for the same moment. */
 export const addCommand = (run: RunState, command: ScheduledCommand): void => {
-  const commandsBefore = run.log.filter(entry => !entry.isPartOfKey).length
+  const commandsBefore = run.commandLog.filter(entry => !entry.isScheduledByKeyPress).length
   const entry = createLogEntry(String(commandsBefore), command, false)
-  run.log = [...run.log, entry]
+  run.commandLog = [...run.commandLog, entry]
   run.waitingCommands = [...run.waitingCommands, createWaitingCommand(entry)]
 }
 
 /**
- * Marks a command as done in the log, records its event, if any, and adds it to the story. If it is one of a key's
- * delayed commands, with an id such as `2.0`, the key press (`2`) is marked too.
+ * Marks a command as done in the command log, records its event, if any, and adds a line to the story. If a key press
+ * scheduled the command (id `2.0`), the key press (id `2`) is marked as done too.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
-  const [rootId] = id.split('.')
+  const [parentId] = id.split('.')
   const { nowUs } = run.world
-  const rootEntry = run.log.find(entry => entry.id === rootId)
-  if (run.setup.narrating && rootEntry && rootEntry.state !== 'done')
-    run.story = narrateCommand(run, rootEntry.command.do, event)
-  // A key press is narrated once, when it first takes effect. The exception is a delayed `heal` of the whole network,
-  // which gets a sentence of its own.
-  else if (run.setup.narrating && id !== rootId && (rootEntry?.atUs ?? nowUs) < nowUs) {
-    const part = run.log.find(entry => entry.id === id)
-    if (part && printCommand(part.command.do) === 'heal' && part.state !== 'done')
-      run.story = narrateCommand(run, part.command.do, event)
+  const parentEntry = run.commandLog.find(entry => entry.id === parentId)
+  if (run.setup.narrating && parentEntry && parentEntry.state !== 'done')
+    run.story = narrateCommand(run, parentEntry.command.do, event)
+  // A key press gets one story line, when the first of its commands takes effect. If it repairs the whole network
+  // later, that `heal` gets a line of its own, so that the learner is told of the repair.
+  else if (run.setup.narrating && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
+    const delayedEntry = run.commandLog.find(entry => entry.id === id)
+    if (delayedEntry && printCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
+      run.story = narrateCommand(run, delayedEntry.command.do, event)
   }
-  run.log = run.log.map(entry => {
-    if (entry.id !== id && entry.id !== rootId) return entry
+  run.commandLog = run.commandLog.map(entry => {
+    if (entry.id !== id && entry.id !== parentId) return entry
     const events = event === null ? entry.events : [...entry.events, event.index]
     return { ...entry, state: 'done', why: null, atUs: entry.atUs ?? nowUs, events }
   })
@@ -66,7 +65,7 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
 /** Marks a command as skipped, with the reason, unless it has already had an effect. */
 const logSkipped = (run: RunState, id: string, reason: string): void => {
   const { nowUs } = run.world
-  run.log = run.log.map(entry =>
+  run.commandLog = run.commandLog.map(entry =>
     entry.id !== id || entry.state === 'done' ? entry : { ...entry, state: 'skipped', why: reason, atUs: nowUs },
   )
 }
@@ -74,28 +73,28 @@ const logSkipped = (run: RunState, id: string, reason: string): void => {
 const isImmediate = ({ when }: ScheduledCommand): boolean =>
   when.type === 'soon' || (when.type === 'at' && when.atUs === 0)
 
-/** Makes the time of a key's command absolute. In the lab file it is relative to the key press. */
+/** Makes the time of a lab key's command absolute. In the lab file it is relative to the key press. */
 const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming => {
   if (when.type === 'at') return { ...when, atUs: when.atUs + pressedUs }
   return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, after: 0 } } : when
 }
 
 /**
- * Takes a waiting command that is due one stage further, without applying anything yet.
+ * Handles a waiting command whose time has come. Nothing is applied to the simulator yet.
  *
- * - If it has a condition that is not being watched yet, this only begins the watch, and the command keeps waiting.
- * - Otherwise it is queued in `run.commandSteps`. A key press is first replaced by the key's commands: those with a
- *   delay or a trigger of their own become new waiting commands, and only the rest are queued.
+ * - A command with a condition (`@when`) that it is not yet awaiting begins to await it.
+ * - Any other command is queued in `run.commandSteps`.
+ * - A key press is expanded into the lab key's commands. Those with a delay or condition wait, and the rest are queued.
  */
-export const startCommand = (run: RunState, waiting: WaitingCommand): void => {
+export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void => {
   const { id, command } = waiting
   const replace = (replacements: readonly WaitingCommand[]): void => {
     run.waitingCommands = run.waitingCommands.flatMap(candidate => (candidate === waiting ? replacements : candidate))
   }
-  if (command.when.type === 'when' && !waiting.isWatching) {
-    replace([{ ...waiting, isWatching: true }])
-    // The condition may already hold. The last event is hidden during the check, because its messages came before the
-    // watch began and must not count.
+  if (command.when.type === 'when' && !waiting.isAwaitingCondition) {
+    replace([{ ...waiting, isAwaitingCondition: true }])
+    // The condition may already hold, so it is checked now. The latest event is hidden meanwhile, because it happened
+    // before the command began to wait, so its messages must not satisfy the condition.
     const { event } = run
     run.event = null
     markDueCommands(run)
@@ -108,7 +107,7 @@ export const startCommand = (run: RunState, waiting: WaitingCommand): void => {
     .map((part, index) =>
       createLogEntry(`${id}.${index}`, { ...part, when: toAbsoluteTime(run.world.nowUs, part.when) }, true),
     )
-  run.log = run.log.flatMap(entry => (entry.id === id ? [entry, ...delayed] : entry))
+  run.commandLog = run.commandLog.flatMap(entry => (entry.id === id ? [entry, ...delayed] : entry))
   replace(delayed.map(createWaitingCommand))
   const steps = parts.filter(isImmediate).map((part): CommandStep => ({ id, command: part.do }))
   run.commandSteps = [...run.commandSteps, ...steps]
@@ -116,9 +115,9 @@ export const startCommand = (run: RunState, waiting: WaitingCommand): void => {
 }
 
 /**
- * Whether a command need not wait for a missing target, such as a leader. One that would be refused counts as ready,
- * because waiting would not help. For a key press, it is enough that one of the key's immediate commands is ready, or
- * that it has none.
+ * Whether there is no point in delaying a command until its target appears, as `crash(leader)` waits for a leader to be
+ * elected. An invalid command is ready too, because waiting would not help. A key press is ready unless all the
+ * commands that it runs at once lack their targets.
  */
 const isReady = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
@@ -126,8 +125,8 @@ const isReady = (command: Command, view: RunView): boolean => {
 }
 
 /**
- * Sets `dueUs` for the waiting commands that have no fixed time: one with a condition once that is watched and holds,
- * and a `soon` command once its targets exist and every node has started.
+ * Sets `dueUs` for the waiting commands that have no fixed time. A `when` command is scheduled as soon as the condition
+ * that it awaits holds. A `soon` command is due once all nodes have started and its targets (such as a leader) exist.
  */
 export const markDueCommands = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
@@ -136,10 +135,10 @@ export const markDueCommands = (run: RunState): void => {
   // The first events of a run start its nodes, one event for each.
   const hasStarted = nextIndex >= run.setup.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
-    const { command, isWatching, dueUs } = waiting
+    const { command, isAwaitingCondition, dueUs } = waiting
     const { when } = command
     if (dueUs !== null) return waiting
-    if (when.type === 'when' && isWatching && conditionHolds(when.condition, view))
+    if (when.type === 'when' && isAwaitingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
     return when.type === 'soon' && hasStarted && isReady(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
   })
@@ -187,22 +186,22 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
 }
 
 /**
- * Whether the run has done all that it can for this command for now: it has been executed or skipped, or is watching
- * for its condition, and no command has steps left.
+ * Whether the run has dealt with this command for now: it was executed or skipped, or it awaits its condition. False
+ * while any command is only partly applied, as `crash(n1,n2)` is between the two crashes.
  */
 export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean =>
   run.commandSteps.length === 0 &&
-  run.log.some(entry => entry.command === command) &&
-  !run.waitingCommands.some(waiting => waiting.command === command && !waiting.isWatching)
+  run.commandLog.some(entry => entry.command === command) &&
+  !run.waitingCommands.some(waiting => waiting.command === command && !waiting.isAwaitingCondition)
 
-const whyNeverStarted = (run: RunState, { command, isWatching, dueUs }: WaitingCommand): string => {
+const whyNeverStarted = (run: RunState, { command, isAwaitingCondition, dueUs }: WaitingCommand): string => {
   const { when } = command
   if (when.type === 'index') return `the run ended before its event ${when.index}`
   if (when.type === 'soon') {
     const result = resolveTargets(command.do, new RunView(run))
     if ('missing' in result) return result.missing
   }
-  if (isWatching && dueUs === null) return 'its condition did not hold before the run ended'
+  if (isAwaitingCondition && dueUs === null) return 'its condition did not hold before the run ended'
   return `the run ended at ${run.world.nowUs / 1000} ms, before its time`
 }
 

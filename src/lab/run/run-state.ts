@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { SkippingDetector } from '../../check/findings/routine.ts'
+import type { DetectorWithSkipHint } from '../../check/findings/event-skipping.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -15,17 +15,17 @@ import type { MeasureSelector } from '../language/measure-selector.ts'
 import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
 import type { LinearizabilityCheck } from './history-check.ts'
-import type { ClientWorkload } from './workloads.ts'
+import type { WorkloadState } from './workloads.ts'
 
 /** The inputs that, together with a lab, determine one run. An omitted seed or knob takes the lab's default. */
-export interface RunChoice {
+export interface RunInputs {
   readonly seed?: number
   readonly settings?: KnobSettings
   /** Commands scheduled from the start, in addition to the lab's own script. */
   readonly commands?: readonly ScheduledCommand[]
   /**
-   * When the run ends, in microseconds. Without it, `runLab` uses the lab's end time, but a run from `startRun` or a
-   * `Session` is open-ended.
+   * When the run ends, in microseconds. If it is null or omitted, `runLab` uses the lab's end time, whereas a run from
+   * `startRun` or a `Session` is open-ended.
    */
   readonly untilUs?: number | null
 }
@@ -34,12 +34,9 @@ export interface RunChoice {
 export interface AnalysisOptions {
   /** The findings to detect (default all). */
   readonly findings?: readonly FindingName[]
-  /**
-   * Whether to check the lab's goals and linearizability after every event (default true). It has nothing to do with
-   * the judge of exercises.
-   */
-  readonly judging?: boolean
-  /** Whether to narrate the run as a story and update its panels (default false). */
+  /** Whether to check the lab's goals and linearizability after every event (default true). */
+  readonly incrementalChecks?: boolean
+  /** Whether to collect what is only needed for display: the story and the panels' states (default false). */
   readonly narrating?: boolean
 }
 
@@ -47,29 +44,29 @@ export interface AnalysisOptions {
 export interface RunSetup {
   readonly lab: Lab
   readonly spec: SimSpec
-  /** The knob values at the start. */
+  /** The knob settings at the start. */
   readonly settings: KnobSettings
-  /** The commands from the `RunChoice`. They include neither the lab's own script nor those issued during the run. */
+  /** The commands that the caller scheduled before the start. The lab's own script is not included. */
   readonly commands: readonly ScheduledCommand[]
   /** When the run ends; null if it is open-ended. */
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   /** One detector for each kind of finding that the run looks for. */
-  readonly detectors: readonly SkippingDetector[]
-  readonly judging: boolean
+  readonly detectors: readonly DetectorWithSkipHint[]
+  readonly incrementalChecks: boolean
   readonly narrating: boolean
 }
 
-/** An entry of `RunState.log`: a command that was given to the run, and what became of it. */
+/** An entry of `RunState.commandLog`: a command that was given to the run, and what became of it. */
 export interface CommandLogEntry {
-  /** `2` for the run's third command. If that is a key press, `2.0` is the first of the key's delayed commands. */
-  readonly id: string
   /**
-   * Whether this is one of the commands that a lab's key executes some time after it was pressed, rather than a command
-   * that was issued directly.
+   * The command's index in the order issued, such as `2`. If command `2` is a key press that schedules further commands
+   * for later, those get `2.0`, `2.1` and so on.
    */
-  readonly isPartOfKey: boolean
+  readonly id: string
+  /** Whether a lab key scheduled this command to run some time after the key was pressed. */
+  readonly isScheduledByKeyPress: boolean
   readonly command: ScheduledCommand
   /** The command as it would be written in a script. */
   readonly text: string
@@ -88,17 +85,18 @@ export interface WaitingCommand {
   readonly id: string
   readonly command: ScheduledCommand
   /** Whether the command's condition is being checked after every event. */
-  readonly isWatching: boolean
+  readonly isAwaitingCondition: boolean
   /**
-   * When to execute a command that waits for a condition or for its targets; null until the condition has held or the
-   * targets exist. Always null for a command with a fixed time or event index.
+   * When to execute a command that has no fixed time. Null until its condition has held, or until what it acts on (such
+   * as a leader) exists. Always null for a command with a fixed time or event index.
    */
   readonly dueUs: number | null
 }
 
 /**
- * A remaining step of a command in progress: resolving its targets, or applying one of the resulting actions. `id` is
- * that of the command's log entry, and `verb` is the key under which the action is noted in `lastExecutedUs`.
+ * A piece of work left in a command that is being executed. The `command` is first resolved into simulator actions,
+ * such as one crash per node, and then each `action` is applied. `id` identifies the command's log entry, and `verb` is
+ * its word in a script, such as `crash`.
  */
 export type CommandStep = { readonly id: string } & (
   | { readonly command: Command }
@@ -116,7 +114,7 @@ export interface GoalReached {
 
 /**
  * The mutable state of a run, with everything derived from it so far. `advanceRun` (scheduler.ts) updates it in place.
- * The contents of `world`, `counters`, `views`, `detectorStates` and `skipsRoutineUntilUs` are modified, so `copyRun`
+ * The contents of `world`, `counters`, `views`, `detectorStates` and `canSkipEventsUntilUs` are modified, so `copyRun`
  * copies those. The other fields get a new value when the run changes, so copies can share them.
  */
 export interface RunState {
@@ -125,43 +123,42 @@ export interface RunState {
   /** The latest event; null before the first. */
   event: TraceEvent | null
   ended: boolean
-  // The current knob values.
   settings: KnobSettings
-  /** Every command in the order issued. A key's delayed commands come directly after the key. */
-  log: readonly CommandLogEntry[]
-  /** In log order, which is also the order of execution for commands that are due at the same moment. */
+  /** Every command in the order issued. A key press is followed by the commands that it scheduled for later. */
+  commandLog: readonly CommandLogEntry[]
+  /** In the order of `commandLog`. Commands that are due at the same moment are executed in this order. */
   waitingCommands: readonly WaitingCommand[]
-  // The remaining steps of the commands in progress, next first. They go before anything else that is due.
+  // What remains of the commands being executed, next first, such as the second crash of `crash(n1,n2)`. These steps go
+  // before anything else that is due.
   commandSteps: readonly CommandStep[]
-  // Each client's progress through the requests that the lab makes it send.
-  workloads: readonly ClientWorkload[]
+  // How far each client has got with the requests that the lab's workloads make it send.
+  workloadStates: readonly WorkloadState[]
   /**
-   * The latest microsecond that had events, and how many it has had so far, not counting those produced by commands. It
-   * lets a command be placed between two events of the same microsecond (see `RunPosition`).
+   * The latest microsecond in which events happened, and their number so far. With it, a command can be scheduled
+   * between two events of one microsecond (see `RunPosition`). Events caused by commands are not counted, so that
+   * adding a command does not shift the others.
    */
-  instant: { readonly us: number; readonly events: number }
+  latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
   /** A cache of each node's view, invalidated by the node's next event. */
   readonly views: Map<NodeId, NodeView | undefined>
   /** One state for each of `setup.detectors`. */
   readonly detectorStates: unknown[]
-  /**
-   * For each detector, the time until which it can skip routine events: those that only send messages and set timers.
-   */
-  readonly skipsRoutineUntilUs: number[]
+  /** For each detector, the time until which it can skip the events that only send messages and set timers. */
+  readonly canSkipEventsUntilUs: number[]
   /**
    * Caches whether a fault is active; undefined if that has to be computed again. Only a simulator action (an `act`
    * event) or the start of a node can change the answer, so those clear it.
    */
   faulty: boolean | undefined
-  // The incremental linearizability check. Null if `judging` is off or the check cannot handle the history.
-  liveCheck: LinearizabilityCheck
+  // The incremental linearizability check. Null if `incrementalChecks` is off or the check cannot handle the history.
+  linearizabilityCheck: LinearizabilityCheck
   /** A cache of the checkers' verdicts on the current history, each with the step budget that it was given. */
   verdicts: Map<Consistency, { readonly budget: number; readonly verdict: Verdict }>
   /**
-   * A cache of measures and operation counts, which goals request after every event. It is valid until `history`,
-   * `lastExecutedUs` or `ended` changes.
+   * Caches measures (metrics of the run, such as latency) and operation counts, because goals read them after every
+   * event. Valid until `history`, `lastExecutedUs` or `ended` changes.
    */
   measureCache: WeakMap<MeasureSelector | Condition, number | null>
   /** The goals reached so far, by id. */
@@ -174,7 +171,10 @@ export interface RunState {
   readonly counters: RunCounters
   /** The story so far; empty unless the run is narrated. */
   story: Story
-  /** What each panel's `observe` has collected from the events so far; empty unless the run is narrated. */
+  /**
+   * What each panel has collected from the events so far. Empty unless `setup.narrating` is on, which means that the
+   * run is displayed.
+   */
   panelStates: PanelStates
 }
 
@@ -185,5 +185,5 @@ export const copyRun = (run: RunState): RunState => ({
   counters: copyJson(run.counters),
   views: new Map(run.views),
   detectorStates: [...run.detectorStates],
-  skipsRoutineUntilUs: [...run.skipsRoutineUntilUs],
+  canSkipEventsUntilUs: [...run.canSkipEventsUntilUs],
 })

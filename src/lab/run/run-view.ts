@@ -1,5 +1,5 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
-import { type Scoreboard, scoreboardOf } from '../../check/findings/scoreboard.ts'
+import { type OperationTally, tallyOperations } from '../../check/findings/operation-tally.ts'
 import type { Consistency, Verdict } from '../../check/verdict.ts'
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -7,7 +7,7 @@ import { copyJson } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { simPlanOf } from '../../sim/plan.ts'
+import { compileSpec } from '../../sim/compiled-spec.ts'
 import { countMessages, hasActiveFault, isCut, messagesInFlight, nodeView } from '../../sim/simulator.ts'
 import type { InFlightMessage, World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
@@ -38,7 +38,10 @@ const DEFAULT_STEP_BUDGET = 20_000
  */
 export class RunView implements ConditionContext {
   protected readonly run: RunState
-  /** The events that the creator of this view has retained, oldest first. It may be empty, or only the latest ones. */
+  /**
+   * The events that were kept, oldest first. `runLab` keeps all of them with its `trace` option and otherwise none. A
+   * `Session` keeps only the latest ones.
+   */
   readonly trace: readonly TraceEvent[]
   #cache: {
     messagesInFlight?: readonly InFlightMessage[]
@@ -78,17 +81,15 @@ export class RunView implements ConditionContext {
   get ended(): boolean {
     return this.run.ended
   }
-  /** The knob values at the start. */
   get initialSettings(): KnobSettings {
     return this.run.setup.settings
   }
-  /** The current knob values. */
   get settings(): KnobSettings {
     return this.run.settings
   }
   /** Every command so far, with its outcome. */
-  get log(): readonly CommandLogEntry[] {
-    return this.run.log
+  get commandLog(): readonly CommandLogEntry[] {
+    return this.run.commandLog
   }
   get lastExecutedUs(): { readonly [verb: string]: number } {
     return this.run.lastExecutedUs
@@ -100,9 +101,9 @@ export class RunView implements ConditionContext {
   get counters(): RunCounters {
     return this.run.counters
   }
-  // The counts per interval behind the lab's rate charts.
-  get tallies(): RunState['story']['tallies'] {
-    return this.run.story.tallies
+  // The data for the lab's rate charts: how many events occurred in each time interval.
+  get rateCounts(): RunState['story']['rateCounts'] {
+    return this.run.story.rateCounts
   }
   // The time without faults after which the cluster counts as settled.
   get settlingUs(): number {
@@ -142,17 +143,19 @@ export class RunView implements ConditionContext {
    */
   details(node: NodeId): NodeDetails {
     const state = this.world.nodes[node]?.state
-    return (state && simPlanOf(this.spec).nodes.get(node)?.protocol.details?.(state)) ?? {}
+    return (state && compileSpec(this.spec).nodes.get(node)?.protocol.details?.(state)) ?? {}
   }
   /**
    * The `details` that a crashed node would have after recovering from its disk, so that a panel can show what it still
    * holds. The run is not changed.
    */
   detailsAfterRestart(node: NodeId): NodeDetails {
-    const plan = simPlanOf(this.spec).nodes.get(node)
-    if (plan?.protocol.details === undefined) return {}
-    const { durable, config = plan.spec.config } = this.world.nodes[node] ?? {}
-    return plan.protocol.details(plan.protocol.boot(node, plan.spec.peers, durable && copyJson(durable), config))
+    const compiledNode = compileSpec(this.spec).nodes.get(node)
+    if (compiledNode?.protocol.details === undefined) return {}
+    const { durable, config = compiledNode.spec.config } = this.world.nodes[node] ?? {}
+    return compiledNode.protocol.details(
+      compiledNode.protocol.boot(node, compiledNode.spec.peers, durable && copyJson(durable), config),
+    )
   }
   /**
    * What the node believes itself to be in charge of, and in which term, as a leader does. It equals
@@ -160,7 +163,7 @@ export class RunView implements ConditionContext {
    */
   authority(node: NodeId): NodeView['authority'] {
     const state = this.world.nodes[node]?.state
-    const protocol = simPlanOf(this.spec).nodes.get(node)?.protocol
+    const protocol = compileSpec(this.spec).nodes.get(node)?.protocol
     return state && protocol?.authority ? protocol.authority(state) : this.view(node).authority
   }
   /**
@@ -175,14 +178,14 @@ export class RunView implements ConditionContext {
   }
   /** The names of the Byzantine strategies that a node can be given. */
   get strategies(): readonly string[] {
-    return [...simPlanOf(this.spec).strategies.keys()]
+    return [...compileSpec(this.spec).strategies.keys()]
   }
   isCut(from: NodeId, to: NodeId): boolean {
     return isCut(this.run.world, from, to)
   }
   // Whether any fault is active.
   get faulty(): boolean {
-    // Not cached at time 0, because a node that is down counts as a fault only once time has advanced.
+    // Not cached at time 0, when nodes that have yet to start are down without that being a fault.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.faulty ??= hasActiveFault(this.spec, this.world)
     return this.run.faulty
@@ -192,8 +195,8 @@ export class RunView implements ConditionContext {
     this.#cache.messagesInFlight ??= messagesInFlight(this.run.world)
     return this.#cache.messagesInFlight
   }
-  // How many messages other than heartbeats are in flight between servers. Unlike `messagesInFlight`, it ignores those
-  // to or from clients.
+  // How many messages that could still change a replica are in flight: those between servers, other than heartbeats.
+  // `messagesInFlight` lists all messages.
   get inFlight(): number {
     this.#cache.inFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
@@ -213,7 +216,7 @@ export class RunView implements ConditionContext {
     const index = this.run.setup.detectors.findIndex(detector => detector.name === name)
     return this.run.setup.detectors[index]?.report(this.run.detectorStates[index], this) ?? []
   }
-  /** All findings so far, earliest first. */
+  /** Everything that the detectors have found so far, such as stale reads, earliest first. */
   get findings(): readonly Finding[] {
     this.#cache.findings ??= this.run.setup.detectors
       .flatMap((detector, index) => detector.report(this.run.detectorStates[index], this))
@@ -221,15 +224,14 @@ export class RunView implements ConditionContext {
     return this.#cache.findings
   }
   /** Counts of the operations' outcomes, such as how many acknowledged writes were kept and how many were lost. */
-  get scoreboard(): Scoreboard {
-    return scoreboardOf(this.history, this.findings)
+  get scoreboard(): OperationTally {
+    return tallyOperations(this.history, this.findings)
   }
   /** The story of the run, including the checkers' findings. */
   get story(): readonly StoryLine[] {
     this.#cache.story ??= storyLinesOfRun(this.run, this.findings)
     return this.#cache.story
   }
-  /** The goals reached so far, by id. */
   get goals(): { readonly [goal: string]: GoalReached } {
     return this.run.goals
   }
@@ -244,7 +246,7 @@ export class RunView implements ConditionContext {
    */
   verdict(consistency: Consistency, budget: number = DEFAULT_STEP_BUDGET): Verdict {
     const { history, run, lab } = this
-    const live = consistency === 'linearizable' ? incrementalVerdictOf(run.liveCheck, history, lab) : null
+    const live = consistency === 'linearizable' ? incrementalVerdictOf(run.linearizabilityCheck, history, lab) : null
     if (live !== null) return live
     const cached = run.verdicts.get(consistency)
     if (cached !== undefined && cached.budget >= budget) return cached.verdict
@@ -252,7 +254,7 @@ export class RunView implements ConditionContext {
     run.verdicts.set(consistency, { budget, verdict })
     return verdict
   }
-  /** The value of a measure; null if there is nothing to measure. */
+  /** The value of a metric of the run, such as its median latency; null if there is nothing to measure yet. */
   measure(selector: MeasureSelector): number | null {
     const cached = this.run.measureCache.get(selector)
     if (cached !== undefined) return cached

@@ -3,17 +3,17 @@ import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/sim
 import type { RunPosition } from '../language/command.ts'
 import { recordEvent, recordReachedGoals } from './record-event.ts'
 import { createRequestAction } from './resolve-targets.ts'
-import { runCommandStep, skipWaitingCommands, startCommand } from './run-commands.ts'
+import { handleDueCommand, runCommandStep, skipWaitingCommands } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
 /**
- * The order of things that are due in the same microsecond, lowest first: `request` is a workload's next request, and
- * `event` a simulator event. A command normally goes last. It is pinned, and goes first, if it is overdue or if its
- * position says "after n events of this microsecond" and those n have happened.
+ * Breaks ties between things that are due in the same microsecond, lowest first. `request` is a workload's next
+ * request, and `event` is a simulator event. A command normally goes last. It is urgent if its time has already passed,
+ * or if it is scheduled after n events of this microsecond and those have happened.
  */
-const TIE_ORDER = { pinnedCommand: 0, request: 1, event: 2, command: 3 } as const
+const TIE_ORDER = { urgentCommand: 0, request: 1, event: 2, command: 3 } as const
 
 type DueItem = { readonly us: number; readonly order: number } & (
   | { readonly type: 'command'; readonly command: WaitingCommand }
@@ -21,10 +21,10 @@ type DueItem = { readonly us: number; readonly order: number } & (
   | { readonly type: 'event' }
 )
 
-/** The position in the run at which a waiting command starts; null if that is not known yet. */
+/** When a waiting command is due: a time and, optionally, a number of events at that time. Null if not yet known. */
 const startPositionOf = (
   { world }: RunState,
-  { command: { when }, isWatching, dueUs }: WaitingCommand,
+  { command: { when }, isAwaitingCondition, dueUs }: WaitingCommand,
 ): RunPosition | null => {
   const now = { atUs: world.nowUs, after: 0 }
   if (dueUs !== null) return dueUs <= world.nowUs ? now : { atUs: dueUs }
@@ -34,7 +34,7 @@ const startPositionOf = (
     case 'index':
       return world.nextIndex > when.index ? now : null
     case 'when':
-      return isWatching ? null : when.from
+      return isAwaitingCondition ? null : when.from
     case 'soon':
       return null
   }
@@ -49,9 +49,9 @@ const nextCommand = (run: RunState): DueItem | undefined => {
     if (position === null) continue
     const us = Math.max(position.atUs, nowUs)
     if (next !== undefined && next.us <= us) continue
-    const eventsBefore = run.instant.us === us ? run.instant.events : 0
-    const isPinned = position.atUs < nowUs || (position.after !== undefined && position.after <= eventsBefore)
-    next = { us, order: isPinned ? TIE_ORDER.pinnedCommand : TIE_ORDER.command, type: 'command', command }
+    const eventsBefore = run.latestInstant.us === us ? run.latestInstant.events : 0
+    const isUrgent = position.atUs < nowUs || (position.after !== undefined && position.after <= eventsBefore)
+    next = { us, order: isUrgent ? TIE_ORDER.urgentCommand : TIE_ORDER.command, type: 'command', command }
   }
   return next
 }
@@ -60,9 +60,9 @@ const comesBefore = (us: number, order: number, other: DueItem | undefined): boo
   other === undefined || us < other.us || (us === other.us && order < other.order)
 
 const nextDue = (run: RunState): DueItem | undefined => {
-  const { world, workloads } = run
+  const { world, workloadStates } = run
   let next = nextCommand(run)
-  workloads.forEach(({ nextUs }, workload) => {
+  workloadStates.forEach(({ nextUs }, workload) => {
     if (nextUs === null) return
     const us = Math.max(nextUs, world.nowUs)
     if (comesBefore(us, TIE_ORDER.request, next)) next = { us, order: TIE_ORDER.request, type: 'request', workload }
@@ -73,23 +73,26 @@ const nextDue = (run: RunState): DueItem | undefined => {
     : next
 }
 
-/** Whether a command, a client's request or a simulator event is due at or before this time. */
+/**
+ * Whether a command, a client's request or a simulator event is due at or before this time. The rest of a partly
+ * executed command is always due.
+ */
 export const isAnythingDue = (run: RunState, us: number): boolean =>
   run.commandSteps.length > 0 || (nextDue(run)?.us ?? Number.POSITIVE_INFINITY) <= us
 
 /**
- * The current position in the run. If a later replay schedules a command at this position, it executes between the same
- * two events as a command issued now.
+ * The current time and, if more is due at that time, the number of its events that have happened. A replay that
+ * schedules a command at this position executes it between the same two events as a command issued now.
  */
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
   if (!isAnythingDue(run, nowUs)) return { atUs: nowUs }
-  return { atUs: nowUs, after: run.instant.us === nowUs ? run.instant.events : 0 }
+  return { atUs: nowUs, after: run.latestInstant.us === nowUs ? run.latestInstant.events : 0 }
 }
 
 /** Sends the next request of a client's workload. Returns null if the simulator refuses it. */
 const sendRequest = (run: RunState, index: number): TraceEvent | null => {
-  const workload = run.workloads[index]
+  const workload = run.workloadStates[index]
   if (workload === undefined) return null
   const { lab, spec } = run.setup
   const request = createRequestAction(
@@ -101,7 +104,7 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
   const event = applyAction(spec, run.world, request.action)
   const op = 'refused' in event || event.cause.type !== 'invoke' ? null : event.cause.request.id
   run.generatedValueCount = request.generatedValueCount
-  run.workloads = run.workloads.with(index, workloadAfterRequest(workload, op, spec.seed))
+  run.workloadStates = run.workloadStates.with(index, workloadAfterRequest(workload, op, spec.seed))
   return 'refused' in event ? null : event
 }
 
@@ -120,22 +123,23 @@ export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | 
   if (next === undefined || next.us > limitUs) return undefined
   if (next.type !== 'event') idleUntil(run.world, next.us)
   if (next.type === 'command') {
-    startCommand(run, next.command)
+    handleDueCommand(run, next.command)
     return null
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.setup.spec, run.world)
   if (!event) return null
-  run.instant = { us: next.us, events: run.instant.us === next.us ? run.instant.events + 1 : 1 }
+  run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
   return recordEvent(run, event)
 }
 
 /**
- * Advances the clock to `us` without any event; the caller must first have performed everything that is due by then. If
- * `us` is the end of the run, also marks it as ended, checks the goals once more and skips the commands still waiting.
+ * Advances the clock without any event. The caller must first have performed everything that is due by `toUs`. If that
+ * is the run's end time, this also marks the run as ended, checks the goals once more and skips the commands still
+ * waiting.
  */
-export const idleRunUntil = (run: RunState, us: number): void => {
-  idleUntil(run.world, us)
-  if (run.ended || us !== run.setup.untilUs) return
+export const advanceRunClock = (run: RunState, toUs: number): void => {
+  idleUntil(run.world, toUs)
+  if (run.ended || toUs !== run.setup.untilUs) return
   run.ended = true
   run.measureCache = new WeakMap()
   recordReachedGoals(run, new RunView(run))

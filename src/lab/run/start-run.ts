@@ -7,35 +7,39 @@ import { EMPTY_STORY } from '../story/story.ts'
 import { createRunCounters } from './counters.ts'
 import { INITIAL_LINEARIZABILITY_CHECK } from './history-check.ts'
 import { addCommand } from './run-commands.ts'
-import type { AnalysisOptions, RunChoice, RunSetup, RunState } from './run-state.ts'
+import type { AnalysisOptions, RunInputs, RunSetup, RunState } from './run-state.ts'
 import { startWorkloads } from './workloads.ts'
 
-const setUpRun = (lab: Lab, choice: RunChoice, { findings, judging, narrating }: AnalysisOptions): RunSetup => {
-  const settings = completeKnobSettings(lab, choice.settings ?? {})
-  const spec = buildSimSpec(lab, settings, choice.seed ?? lab.seed)
+const setUpRun = (
+  lab: Lab,
+  inputs: RunInputs,
+  { findings, incrementalChecks, narrating }: AnalysisOptions,
+): RunSetup => {
+  const settings = completeKnobSettings(lab, inputs.settings ?? {})
+  const spec = buildSimSpec(lab, settings, inputs.seed ?? lab.seed)
   const nodesOfKind = (kind: 'server' | 'client'): readonly NodeId[] =>
     spec.nodes.filter(node => node.kind === kind).map(node => node.id)
   return {
     lab,
     spec,
     settings,
-    commands: choice.commands ?? [],
-    untilUs: choice.untilUs ?? null,
+    commands: inputs.commands ?? [],
+    untilUs: inputs.untilUs ?? null,
     servers: nodesOfKind('server'),
     clients: nodesOfKind('client'),
     detectors:
       findings === undefined ? findingDetectors : findingDetectors.filter(({ name }) => findings.includes(name)),
-    judging: judging ?? true,
+    incrementalChecks: incrementalChecks ?? true,
     narrating: narrating ?? false,
   }
 }
 
 /**
- * Creates a run in its initial state, with the lab's script and the chosen commands scheduled. No event happens until
+ * Creates a run in its initial state, with the lab's script and `inputs.commands` scheduled. No event happens until
  * `advanceRun` is called.
  */
-export const startRun = (lab: Lab, choice: RunChoice, options: AnalysisOptions = {}): RunState => {
-  const setup = setUpRun(lab, choice, options)
+export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
+  const setup = setUpRun(lab, inputs, options)
   const { spec, settings } = setup
   const nodes = spec.nodes.map(node => node.id)
   const run: RunState = {
@@ -44,19 +48,19 @@ export const startRun = (lab: Lab, choice: RunChoice, options: AnalysisOptions =
     event: null,
     ended: false,
     settings,
-    log: [],
+    commandLog: [],
     waitingCommands: [],
     commandSteps: [],
-    workloads: startWorkloads(lab.workloads, nodes, spec.seed),
-    instant: { us: 0, events: 0 },
+    workloadStates: startWorkloads(lab.workloads, nodes, spec.seed),
+    latestInstant: { us: 0, events: 0 },
     generatedValueCount: 0,
     views: new Map(),
     detectorStates: setup.detectors.map(detector => detector.initial),
-    skipsRoutineUntilUs: setup.detectors.map(() => 0),
+    canSkipEventsUntilUs: setup.detectors.map(() => 0),
     faulty: undefined,
     verdicts: new Map(),
     measureCache: new WeakMap(),
-    liveCheck: setup.judging ? INITIAL_LINEARIZABILITY_CHECK : null,
+    linearizabilityCheck: setup.incrementalChecks ? INITIAL_LINEARIZABILITY_CHECK : null,
     goals: {},
     lastExecutedUs: {},
     counters: createRunCounters(),

@@ -1,4 +1,4 @@
-/** The 95 % quantile of the standard normal distribution, two-sided. */
+/** The critical value for a two-sided 95 % interval: the 97.5th percentile of the standard normal distribution. */
 const Z_95 = 1.959963984540054
 
 /**

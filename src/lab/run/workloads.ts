@@ -2,22 +2,21 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { quantileMs } from '../../sim/distribution.ts'
-import { randomSubjectOf, sampleUniform } from '../../sim/random.ts'
+import { sampleFromUniformMs } from '../../sim/distribution.ts'
+import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 import type { Workload } from '../definition/lab.ts'
 
 /**
- * A number for each kind of random choice that a workload makes, which goes into the hash that yields the sample. They
- * differ from the simulator's numbers, so that the choices are independent. Changing them would change every run with a
- * workload.
+ * The ids of a workload's random streams, one for each kind of random choice. They differ from the simulator's
+ * `RANDOM_STREAMS`, so that the choices are independent. Changing an id would change every run that has a workload.
  */
 const WORKLOAD_STREAMS = { interval: 101, kind: 102, key: 103, think: 104 } as const
 
 /**
- * One client's progress through one workload. Its random samples depend only on the seed, the workload, the client and
- * the request number, so that a fault elsewhere does not change the arrivals of an open-loop workload.
+ * How far one client has got with one workload. Its random samples depend only on the seed, the workload, the client
+ * and the request number, so that a fault elsewhere does not change the arrivals of an open-loop workload.
  */
-export interface ClientWorkload {
+export interface WorkloadState {
   readonly workload: Workload
   readonly client: NodeId
   /** How many requests the client has sent. */
@@ -28,36 +27,39 @@ export interface ClientWorkload {
   readonly waitsFor: string | null
 }
 
-const sample = (seed: number, stream: number, { workload, client, requests }: ClientWorkload): number =>
-  sampleUniform(seed, stream, randomSubjectOf(`${workload.name}/${client}`), requests)
+const sample = (seed: number, stream: number, { workload, client, requests }: WorkloadState): number =>
+  sampleUniform(seed, stream, randomSubstreamOf(`${workload.name}/${client}`), requests)
 
-const dueIfWithinLimits = (load: ClientWorkload, us: number): number | null =>
-  us > load.workload.endUs || load.requests >= load.workload.count ? null : us
+const dueIfWithinLimits = (state: WorkloadState, us: number): number | null =>
+  us > state.workload.endUs || state.requests >= state.workload.count ? null : us
 
-const sampleDelayUs = (seed: number, state: ClientWorkload): number => {
+const sampleDelayUs = (seed: number, state: WorkloadState): number => {
   const { load } = state.workload
-  if (load.type === 'closed') return msToUs(quantileMs(load.thinkMs, sample(seed, WORKLOAD_STREAMS.think, state)))
+  if (load.type === 'closed')
+    return msToUs(sampleFromUniformMs(load.thinkMs, sample(seed, WORKLOAD_STREAMS.think, state)))
   const meanMs = 1000 / load.ratePerS
   if (!load.even)
-    return msToUs(quantileMs({ exponential: { mean: meanMs } }, sample(seed, WORKLOAD_STREAMS.interval, state)))
+    return msToUs(
+      sampleFromUniformMs({ exponential: { mean: meanMs } }, sample(seed, WORKLOAD_STREAMS.interval, state)),
+    )
   // Evenly spaced requests start at a random point of the first interval.
   return msToUs(state.requests === 0 ? meanMs * sample(seed, WORKLOAD_STREAMS.interval, state) : meanMs)
 }
 
 /**
- * The initial state of each workload for each of its clients, with the first request scheduled. Clients that are not in
- * `present`, the nodes of this run, are left out.
+ * The initial state of each workload for each of its clients, with the first request scheduled. Knob settings can leave
+ * a client out of the run, so only the clients in `nodesInRun` are included.
  */
 export const startWorkloads = (
   workloads: readonly Workload[],
-  present: readonly NodeId[],
+  nodesInRun: readonly NodeId[],
   seed: number,
-): readonly ClientWorkload[] =>
+): readonly WorkloadState[] =>
   workloads.flatMap(workload =>
     workload.clients
-      .filter(client => present.includes(client))
+      .filter(client => nodesInRun.includes(client))
       .map(client => {
-        const state: ClientWorkload = { workload, client, requests: 0, nextUs: null, waitsFor: null }
+        const state: WorkloadState = { workload, client, requests: 0, nextUs: null, waitsFor: null }
         return { ...state, nextUs: dueIfWithinLimits(state, workload.startUs + sampleDelayUs(seed, state)) }
       }),
   )
@@ -73,23 +75,23 @@ const chooseWeighted = (mix: Workload['mix'], u: number): OperationKind => {
 
 /** The kind and key of the client's next request. */
 export const nextWorkloadRequest = (
-  load: ClientWorkload,
+  state: WorkloadState,
   seed: number,
 ): { readonly kind: OperationKind; readonly key: string } => {
-  const { mix, keys } = load.workload
-  const kind = chooseWeighted(mix, sample(seed, WORKLOAD_STREAMS.kind, load))
-  return { kind, key: keys[Math.floor(sample(seed, WORKLOAD_STREAMS.key, load) * keys.length)] ?? '' }
+  const { mix, keys } = state.workload
+  const kind = chooseWeighted(mix, sample(seed, WORKLOAD_STREAMS.kind, state))
+  return { kind, key: keys[Math.floor(sample(seed, WORKLOAD_STREAMS.key, state) * keys.length)] ?? '' }
 }
 
 /**
- * Returns a client's progress after it has sent a request. `op` is the id of the resulting operation, or null if the
- * simulator refused the request. A closed loop then waits for `op`; an open loop, or a closed one that was refused,
- * schedules its next request.
+ * The state of a workload after its client has sent a request. `op` is the id of the resulting operation, or null if
+ * the simulator refused the request. A closed loop waits for `op`, if there is one. Otherwise the next request is
+ * scheduled.
  */
-export const workloadAfterRequest = (load: ClientWorkload, op: string | null, seed: number): ClientWorkload => {
-  const next = { ...load, requests: load.requests + 1 }
-  const sentUs = load.nextUs ?? 0
-  if (load.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, waitsFor: op }
+export const workloadAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
+  const next = { ...state, requests: state.requests + 1 }
+  const sentUs = state.nextUs ?? 0
+  if (state.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, waitsFor: op }
   return { ...next, nextUs: dueIfWithinLimits(next, sentUs + Math.max(1, sampleDelayUs(seed, next))) }
 }
 
@@ -98,18 +100,18 @@ export const workloadAfterRequest = (load: ClientWorkload, op: string | null, se
  * given up.
  */
 export const workloadsAfterEvent = (
-  loads: readonly ClientWorkload[],
+  states: readonly WorkloadState[],
   event: TraceEvent,
   seed: number,
-): readonly ClientWorkload[] => {
-  if (!event.effects.some(({ type }) => type === 'completed')) return loads
-  return loads.map(load =>
-    event.effects.some(effect => effect.type === 'completed' && effect.op === load.waitsFor)
+): readonly WorkloadState[] => {
+  if (!event.effects.some(({ type }) => type === 'completed')) return states
+  return states.map(state =>
+    event.effects.some(effect => effect.type === 'completed' && effect.op === state.waitsFor)
       ? {
-          ...load,
+          ...state,
           waitsFor: null,
-          nextUs: dueIfWithinLimits(load, event.atUs + Math.max(1, sampleDelayUs(seed, load))),
+          nextUs: dueIfWithinLimits(state, event.atUs + Math.max(1, sampleDelayUs(seed, state))),
         }
-      : load,
+      : state,
   )
 }

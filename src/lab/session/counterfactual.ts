@@ -7,19 +7,23 @@ import { Session } from './session.ts'
 export interface Counterfactual {
   /** The run without the command, played up to the same simulated time as the original. */
   readonly without: Session
-  /** The first event that differs between the runs, ignoring the command's own events; null if there is none so far. */
+  /**
+   * The first point at which the runs with and without the command differ, apart from the events that the command
+   * itself produced. Null if they have not differed so far.
+   */
   readonly divergence: {
     readonly atUs: number
-    /**
-     * The event's index in the run with the command, and in the run without it; null if that run has no more events by
-     * then.
-     */
+    /** The index of the first differing event in the run with the command; null if that run has no events left. */
     readonly withIndex: number | null
+    /** The same for the run without the command. */
     readonly withoutIndex: number | null
   } | null
 }
 
-/** Serialises an event for comparison. Event indexes are left out, because the command's own events shift them. */
+/**
+ * Serialises an event so that the runs with and without a command can be compared. Event indexes, including a message's
+ * `sentAt`, are left out, because the command's own events shift them.
+ */
 const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   event &&
   canonicalJson({ atUs: event.atUs, cause: event.cause, effects: event.effects } as unknown as Json).replaceAll(
@@ -36,9 +40,13 @@ export const runWithoutCommand = (session: Session, commandIndex: number): Count
   const remaining = commands.toSpliced(commandIndex, 1)
   const without = Session.create(lab, { seed, settings, commands: remaining }).advanceTo(nowUs)
   const runWith = (script: typeof commands) =>
-    runLab(lab, { seed, settings, commands: script, untilUs: nowUs }, { trace: true, judging: false, findings: [] })
+    runLab(
+      lab,
+      { seed, settings, commands: script, untilUs: nowUs },
+      { trace: true, incrementalChecks: false, findings: [] },
+    )
   const full = runWith(commands)
-  const command = full.log.find(entry => entry.command === commands[commandIndex])
+  const command = full.commandLog.find(entry => entry.command === commands[commandIndex])
   const traceWith = full.trace.filter(event => !command?.events.includes(event.index))
   const traceWithout = runWith(remaining).trace
   for (let k = 0; k < Math.max(traceWith.length, traceWithout.length); k++) {

@@ -26,11 +26,11 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
 }
 
 /**
- * Whether one of the keys that a lab defines can have an effect when only the `present` nodes take part in the run: at
- * least one of its commands must name no absent node. A group is absent if all its members are. A role such as `leader`
- * never counts as absent, because a node may take it later.
+ * Whether pressing a lab key can have an effect in a run whose knob settings leave some of the lab's nodes out. It can
+ * if all the nodes that one of its commands names are `present`. A group is present if any member is. A role such as
+ * `leader` always is, because a node may take it later.
  */
-export const isKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
+export const isLabKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
   const isPresent = (name: string): boolean => {
     const group = lookup(lab.groups, name)
     if (group !== undefined) return group.some(node => present.includes(node))

@@ -23,56 +23,59 @@ const sendIndexOf = ({ cause }: TraceEvent): number | null =>
   cause.type === 'deliver' || cause.type === 'arrive' ? cause.message.sentAt : null
 
 /**
- * Tracks, event by event, the faults that keep messages from arriving. A timeout is a reaction to missing messages, so
- * those faults count among its causes.
+ * Finds the causal edges that come from messages not arriving. A timeout is a reaction to a missing message, so the
+ * fault that stopped the message counts among the timeout's causes.
  */
-class SilenceTracker {
-  /** The index of the event that last cut each directed link. */
-  readonly #cuts = new Map<string, number>()
+class MissingMessageTracker {
+  /** For each directed link, the index of the event that last cut it. */
+  readonly #cutEventByLink = new Map<string, number>()
   /** For each node that is down or paused, the index of the event that stopped it. */
-  readonly #down = new Map<NodeId, number>()
-  /** For each node, the indexes of the events that lost a message to it since its last timer fired. */
-  readonly #missed = new Map<NodeId, number[]>()
+  readonly #stopEventByNode = new Map<NodeId, number>()
+  /**
+   * For each node, the indexes of the events in which a message to it was lost. They become causes of the node's next
+   * timeout, and are then cleared.
+   */
+  readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
   /**
-   * Records an event, and returns the indexes of the earlier events that may have caused it by silence. For a timer,
-   * those are the losses of messages to its node, and whatever stopped the nodes that are down or paused. For a lost
-   * message, they are its sending and the fault that lost it.
+   * Records an event, and returns the indexes of its possible causes among earlier losses and faults. A timeout may be
+   * due to the messages that its node missed, or to any node's crash or pause. The loss of a message is due to its
+   * sending and to the fault that stopped it.
    */
   causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
     if (cause.type === 'timer') {
-      causes.push(...(this.#missed.get(cause.node) ?? []), ...this.#down.values())
-      this.#missed.delete(cause.node)
+      causes.push(...(this.#lossEventsByRecipient.get(cause.node) ?? []), ...this.#stopEventByNode.values())
+      this.#lossEventsByRecipient.delete(cause.node)
     }
     if (cause.type === 'act' && cause.kind === 'cut')
-      for (const link of cause.links) this.#cuts.set(link.join('>'), index)
+      for (const link of cause.links) this.#cutEventByLink.set(link.join('>'), index)
     for (const effect of effects) {
-      if (effect.type === 'status' && effect.status === 'up') this.#down.delete(effect.node)
-      else if (effect.type === 'status') this.#down.set(effect.node, index)
+      if (effect.type === 'status' && effect.status === 'up') this.#stopEventByNode.delete(effect.node)
+      else if (effect.type === 'status') this.#stopEventByNode.set(effect.node, index)
       if (effect.type !== 'lost') continue
       const { from, to, sentAt } = effect.message
-      const fault = effect.reason === 'cut' ? this.#cuts.get(`${from}>${to}`) : this.#down.get(to)
+      const fault = effect.reason === 'cut' ? this.#cutEventByLink.get(`${from}>${to}`) : this.#stopEventByNode.get(to)
       causes.push(sentAt, ...(fault === undefined ? [] : [fault]))
-      this.#missed.set(to, [...(this.#missed.get(to) ?? []), index])
+      this.#lossEventsByRecipient.set(to, [...(this.#lossEventsByRecipient.get(to) ?? []), index])
     }
     return causes.filter(causeIndex => causeIndex < index)
   }
 }
 
 /**
- * The direct predecessors of each event: the previous event of the same process, the send of the message that it
- * delivers, and the faults that kept messages from arriving.
+ * The direct causes of each event, by index: the previous event of the same process and, for a delivery, the sending of
+ * the message. A timeout or a message loss also has the faults that may have led to it.
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()
-  const silence = new SilenceTracker()
+  const missingMessages = new MissingMessageTracker()
   const predecessorsOf = new Map<number, readonly number[]>()
   const inWindow = new Set(events.map(event => event.index))
   for (const event of events) {
     const processes = processesOf(event)
     const sendIndex = sendIndexOf(event)
-    const direct = [...processes.flatMap(node => lastEventOf.get(node) ?? []), ...silence.causesOf(event)]
+    const direct = [...processes.flatMap(node => lastEventOf.get(node) ?? []), ...missingMessages.causesOf(event)]
     const all = sendIndex === null ? direct : [...direct, sendIndex]
     predecessorsOf.set(
       event.index,

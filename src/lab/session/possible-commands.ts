@@ -33,7 +33,7 @@ const restartChoices = (nodes: readonly NodeId[]): readonly CommandChoice[] => [
   choice('start it with an empty disk', { verb: 'restart', nodes, disk: 'lost' }),
 ]
 
-/** The commands for a node. The common faults come first, because the screen lists only nine choices at a time. */
+/** The menu items for a node. The common faults come first, because the screen lists only nine items at a time. */
 const nodeChoices = (session: Session, node: NodeId): readonly CommandChoice[] => {
   const nodes = [node]
   const state = session.world.nodes[node]

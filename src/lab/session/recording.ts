@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { addCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
-import { advanceRun, idleRunUntil, isAnythingDue } from '../run/scheduler.ts'
-import type { IssuedCommand } from './command-tree.ts'
+import { advanceRun, advanceRunClock, isAnythingDue } from '../run/scheduler.ts'
+import type { IssuedCommand } from './undo-stack.ts'
 
 /** The state of a run at one moment, and the last command that the learner had issued by then. */
 interface Snapshot {
@@ -11,35 +11,33 @@ interface Snapshot {
 }
 
 /**
- * A run with the snapshots needed to rewind it. Its `run` is the state at the cursor, the point up to which it has been
- * played. Immutable: `seekRecording` returns a new one, and copies the run once for that rather than once per event.
+ * A run that can be rewound. It is itself the snapshot at the playback position, the point up to which the run has been
+ * played. Immutable: `seekRecording` returns a new recording, and copies the run state once per seek rather than once
+ * per event.
  */
 export interface RunRecording extends Snapshot {
-  /** The latest events up to the cursor (the moment of `run`), oldest first. */
+  /** The events just before the playback position, oldest first; at most `MAX_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
   /**
-   * Snapshots taken just after certain events, including events after the cursor. Rewinding replays the run from one of
-   * these.
+   * Snapshots taken at regular event counts, both before and after the playback position. Rewinding replays the run
+   * from one of them.
    */
   readonly snapshots: readonly Snapshot[]
 }
 
 /**
- * `RunRecording.events` holds at most `MAX_EVENTS`. After a rewind it holds at least `MIN_EVENTS`, if the run has had
- * that many.
+ * Limits on the length of `RunRecording.events`. The maximum bounds memory use. A rewind discards the events after the
+ * new position, and replays earlier ones if fewer than the minimum would remain.
  */
 const MAX_EVENTS = 4096
 const MIN_EVENTS = 256
-/**
- * The number of events between snapshots near the cursor, the point up to which the run has been played. It is small,
- * so that stepping back is cheap.
- */
-const NEAR_SPACING = 64
-/** How many events either side of the cursor count as near. */
-const NEAR_CURSOR_EVENTS = 1024
-const MAX_FAR_SNAPSHOTS = 64
+/** The number of events between snapshots near the playback position. It is small, so that stepping back is cheap. */
+const DENSE_SNAPSHOT_SPACING = 64
+/** Snapshots are kept dense within this many events of the playback position, and sparse elsewhere. */
+const DENSE_SNAPSHOT_RANGE = 1024
+const MAX_SPARSE_SNAPSHOTS = 64
 
-/** A recording whose cursor and only snapshot are at `run`, which must not have advanced yet. */
+/** Starts a recording from the initial state of a run, before its first event. */
 export const startRunRecording = (run: RunState): RunRecording => {
   const start = { run, lastIssued: null }
   return { ...start, events: [], snapshots: [start] }
@@ -51,47 +49,48 @@ const latest = (snapshots: readonly Snapshot[]): Snapshot =>
   snapshots.reduce((best, snapshot) => (eventCountOf(snapshot) >= eventCountOf(best) ? snapshot : best))
 
 /**
- * The number of events between snapshots far from the cursor. It grows with the run, so that the number of snapshots
- * stays bounded.
+ * The number of events between snapshots outside `DENSE_SNAPSHOT_RANGE`. It grows with the run, so that the number of
+ * snapshots stays bounded.
  */
-const farSpacing = (events: number): number => {
-  let distance = NEAR_SPACING
-  while (events / distance > MAX_FAR_SNAPSHOTS) distance *= 2
+const sparseSnapshotSpacing = (events: number): number => {
+  let distance = DENSE_SNAPSHOT_SPACING
+  while (events / distance > MAX_SPARSE_SNAPSHOTS) distance *= 2
   return distance
 }
 
-const thinSnapshots = (snapshots: readonly Snapshot[], cursor: number): readonly Snapshot[] => {
-  const distance = farSpacing(eventCountOf(latest(snapshots)))
+const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): readonly Snapshot[] => {
+  const distance = sparseSnapshotSpacing(eventCountOf(latest(snapshots)))
   return snapshots.filter(
     snapshot =>
-      eventCountOf(snapshot) % distance === 0 || Math.abs(eventCountOf(snapshot) - cursor) < NEAR_CURSOR_EVENTS,
+      eventCountOf(snapshot) % distance === 0 ||
+      Math.abs(eventCountOf(snapshot) - playbackIndex) < DENSE_SNAPSHOT_RANGE,
   )
 }
 
 /**
- * Whether a snapshot is valid for a run with these commands: it has received exactly those of them that were issued
- * before its moment. After an undo or a new command, later snapshots may not be.
+ * Whether a run with these commands passes through the snapshot. That requires the snapshot to contain all the commands
+ * issued before it was taken, and no others. An undo or a new command can invalidate later snapshots.
  */
-const isOnBranch = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
+const agreesWithCommands = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
   if (lastIssued !== null && commands[lastIssued.number - 1] !== lastIssued) return false
   const next = commands[lastIssued?.number ?? 0]
   return next === undefined || (next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs)
 }
 
 /**
- * The state from which to replay a run with these commands: the latest valid snapshot, or the cursor, that `isBefore`
- * the destination. If fewer than `MIN_EVENTS` of the events before it are known, an earlier snapshot is used, so that
- * the replay produces them again.
+ * Chooses where the replay for a seek starts: at the latest snapshot before the target that agrees with `commands`. The
+ * current playback position counts as a snapshot. The recording must end up with `MIN_EVENTS` recent events, so if it
+ * holds too few from before that snapshot, the replay starts earlier and regenerates them.
  */
 const findReplayStart = (
   recording: RunRecording,
   commands: readonly IssuedCommand[],
-  isBefore: (snapshot: Snapshot) => boolean,
+  isBeforeTarget: (snapshot: Snapshot) => boolean,
 ): RunRecording => {
-  const snapshots = recording.snapshots.filter(snapshot => isOnBranch(commands, snapshot))
-  const candidates = isOnBranch(commands, recording) ? [...snapshots, recording] : snapshots
+  const snapshots = recording.snapshots.filter(snapshot => agreesWithCommands(commands, snapshot))
+  const candidates = agreesWithCommands(commands, recording) ? [...snapshots, recording] : snapshots
   // The first snapshot is the start of the run, so it always qualifies.
-  const start = latest(candidates.filter((snapshot, i) => i === 0 || isBefore(snapshot)))
+  const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
   if (start === recording) return { ...recording, snapshots }
   const index = eventCountOf(start)
   const events = recording.events.filter(event => event.index < index)
@@ -103,8 +102,8 @@ const findReplayStart = (
 }
 
 /**
- * Where to seek to: the time `us`, or with `Infinity` for as long as there are events. The seek stops earlier once the
- * run has had `index` events, or `shouldStop` returns true.
+ * Where a seek stops: at the time `us`, after `index` events in all, or when `shouldStop` returns true, whichever comes
+ * first. With `us: Infinity`, it also stops when no events are left.
  */
 export interface SeekTarget {
   readonly us: number
@@ -113,8 +112,8 @@ export interface SeekTarget {
 }
 
 /**
- * Returns the recording with its cursor moved forwards or backwards to the target. `commands` are all that the learner
- * has issued and not undone, and each is added to the run at the event index where it was issued.
+ * Returns the recording with its playback position moved forwards or backwards to the target. `commands` are all that
+ * the learner has issued and not undone. Each is added to the run at the event index where it was issued.
  */
 export const seekRecording = (
   recording: RunRecording,
@@ -122,8 +121,9 @@ export const seekRecording = (
   { index = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
 ): RunRecording => {
   const us = Math.max(0, target.us)
-  const isBefore = (snapshot: Snapshot): boolean => snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index
-  const start = findReplayStart(recording, commands, isBefore)
+  const isBeforeTarget = (snapshot: Snapshot): boolean =>
+    snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index
+  const start = findReplayStart(recording, commands, isBeforeTarget)
   const events = [...start.events]
   const snapshots = [...start.snapshots]
   const untilUs = Math.min(us, start.run.setup.untilUs ?? us)
@@ -139,15 +139,16 @@ export const seekRecording = (
     }
     const event = advanceRun(run, untilUs)
     if (event === undefined) {
-      if (us !== Number.POSITIVE_INFINITY) idleRunUntil(run, untilUs)
+      if (us !== Number.POSITIVE_INFINITY) advanceRunClock(run, untilUs)
       break
     }
     if (event === null) continue
     events.push(event)
     const eventCount = run.world.nextIndex
-    // Snapshots are dense only near a target that is given as an event index. Elsewhere they are sparse, because
-    // copying a large run takes longer than replaying its events.
-    const spacing = index - eventCount < NEAR_CURSOR_EVENTS ? NEAR_SPACING : farSpacing(eventCount)
+    // Snapshots are sparse, because copying a large run takes longer than replaying its events. They are dense only
+    // just before a target `index`. A seek to a time cannot tell how many events remain.
+    const spacing =
+      index - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
     if (eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount))
       snapshots.push({ run: copyRun(run), lastIssued })
   }

@@ -2,7 +2,7 @@ import { fnv1a64 } from '../../sim/fnv.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { completeKnobSettings } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import { parseKnobs } from '../language/knob-text.ts'
+import { parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { parseScript, printScheduledCommand, printScript } from '../language/script-text.ts'
 
@@ -19,7 +19,7 @@ export class RunCodeError extends Error {
  * settings and commands have not been checked against the lab; `checkRunCode` does that.
  */
 export interface RunCode {
-  /** The lab's id. */
+  /** The lab's id, or the path of its file. */
   readonly lab: string
   readonly seed: number
   readonly settings: KnobSettings
@@ -76,10 +76,10 @@ const unescapeLabId = (field: string): string => {
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
 /**
- * Formats a run as one line: `netsplit1:lab:seed:knobs:commands:end@moment:hash-check`. `knobs` lists only those that
- * differ from the lab's defaults, `end` and `moment` are `endUs` and `atUs` in ms, `hash` is the lab's, and `check` is
- * a checksum of the rest. The code contains no whitespace or quotes, so it survives chat apps, line wrapping and,
- * within single quotes, sh, PowerShell and cmd.exe.
+ * Formats a run as one line: `netsplit1:lab:seed:knobs:commands:end@position:hash-checksum`. `knobs` lists only the
+ * settings that differ from the lab's defaults. `end` is when the run ends and `position` is how far it had been
+ * played, both in ms. `hash` identifies the version of the lab. The code contains no whitespace or quotes, so it
+ * survives chat apps, line wrapping and, within single quotes, sh, PowerShell and cmd.exe.
  */
 export const formatRunCode = (
   lab: Lab,
@@ -167,7 +167,7 @@ export const checkRunCode = (code: RunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {
     parseScript(printScript(code.commands), lab.names)
-    parseKnobs(settings.join(' '), lab.names)
+    parseKnobSettings(settings.join(' '), lab.names)
   } catch (error) {
     if (error instanceof ScriptError)
       throw new RunCodeError(`this run code does not fit the lab ${lab.id}: ${error.message}`)

@@ -2,24 +2,17 @@ import { isOpen } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
+import type { PanelPageContext } from '../panels/data-source.ts'
 import type { Picture } from '../panels/picture.ts'
 import { panelSourcesOf } from '../panels/resolve-panels.ts'
-import type { PanelViewpoint } from '../panels/source.ts'
 import { isCommandHandled } from '../run/run-commands.ts'
-import type { RunChoice, RunState } from '../run/run-state.ts'
+import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
-import {
-  type CommandTree,
-  commandsUpTo,
-  EMPTY_COMMAND_TREE,
-  issueCommand,
-  redoCommand,
-  undoCommand,
-} from './command-tree.ts'
 import { type RunRecording, type SeekTarget, seekRecording, startRunRecording } from './recording.ts'
 import { formatRunCode } from './run-code.ts'
+import { commandsUpTo, EMPTY_UNDO_STACK, issueCommand, redoCommand, type UndoStack, undoCommand } from './undo-stack.ts'
 
 // The layers of a run, from the inside out:
 //
@@ -33,10 +26,10 @@ import { formatRunCode } from './run-code.ts'
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
 //
-// 1. `session.press('p')` creates a command at the cursor, and advances the run until it has been executed.
+// 1. `session.press('p')` creates a command at the playback position, and advances the run until it is executed.
 // 2. `seekRecording` (recording.ts) copies the run, so that the old session is unchanged, and adds the command.
 // 3. `advanceRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
-// 4. `startCommand` (run/run-commands.ts) expands the key into its commands.
+// 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands.
 // 5. `resolveTargets` (run/resolve-targets.ts) determines which nodes `left` and `right` currently mean.
 // 6. `applyAction` (sim/simulator.ts) cuts the links between them, which produces an event.
 // 7. `recordEvent` (run/record-event.ts) updates the findings and goals.
@@ -45,25 +38,25 @@ import { formatRunCode } from './run-code.ts'
 
 /**
  * An interactive run of a lab. Immutable: every method that changes something returns a new session. The lab, the seed,
- * the knobs and the commands determine the run, and the cursor marks how far it has been played.
+ * the knob settings and the commands determine the run, and the playback position says how far it has been played.
  */
 export class Session extends RunView {
   readonly #recording: RunRecording
-  readonly #tree: CommandTree
+  readonly #undoStack: UndoStack
 
-  private constructor(recording: RunRecording, tree: CommandTree) {
+  private constructor(recording: RunRecording, undoStack: UndoStack) {
     super(recording.run, recording.events)
     this.#recording = recording
-    this.#tree = tree
+    this.#undoStack = undoStack
   }
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
-  static create(lab: Lab, choice: RunChoice = {}): Session {
-    return new Session(startRunRecording(startRun(lab, choice, { narrating: true })), EMPTY_COMMAND_TREE)
+  static create(lab: Lab, inputs: RunInputs = {}): Session {
+    return new Session(startRunRecording(startRun(lab, inputs, { narrating: true })), EMPTY_UNDO_STACK)
   }
 
-  #goTo(target: SeekTarget, tree: CommandTree = this.#tree): Session {
-    return new Session(seekRecording(this.#recording, commandsUpTo(tree.last), target), tree)
+  #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Session {
+    return new Session(seekRecording(this.#recording, commandsUpTo(undoStack.last), target), undoStack)
   }
 
   /**
@@ -75,29 +68,29 @@ export class Session extends RunView {
     return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
-  /** What the lab's panel of this name shows now; undefined if the lab has no such panel. */
-  picture(panel: string, viewpoint: PanelViewpoint): Picture | undefined {
+  /**
+   * The current contents of the lab's panel with this name, as data for drawing; undefined if there is no such panel.
+   */
+  picture(panel: string, viewpoint: PanelPageContext): Picture | undefined {
     return panelSourcesOf(this.lab).get(panel)?.picture(this, viewpoint, this.run.panelStates.get(panel))
   }
 
-  /** One event forward. */
-  step(): Session {
+  stepForward(): Session {
     return this.seek({ index: this.index + 1 })
   }
 
-  /** One event back. */
-  back(): Session {
+  stepBack(): Session {
     return this.seek({ index: this.index - 1 })
   }
 
-  /** Moves the cursor to just after the first `to.index` events, or to the time `to.us`. */
+  /** Moves the playback position to just after the first `to.index` events, or to the time `to.us`. */
   seek(to: { readonly index: number } | { readonly us: number }): Session {
     return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.index })
   }
 
   /**
-   * Moves the cursor to a time, forwards or backwards. Stops early after `stop.events` events, or at the next event for
-   * which `stop.isAt` is true.
+   * Moves the playback position to a time, forwards or backwards. Stops early after `stop.events` events, or at the
+   * next event for which `stop.isAt` is true.
    */
   advanceTo(
     us: number,
@@ -110,35 +103,38 @@ export class Session extends RunView {
   }
 
   /**
-   * Issues a command at the cursor. It is executed immediately, unless it waits for a condition or is scheduled for a
-   * later time. If the session was rewound, the commands that had been issued after the cursor are dropped.
+   * Issues a command at the playback position. It is executed immediately, unless it waits for a condition or is
+   * scheduled for a later time. If the session was rewound, the commands issued after this position are dropped.
    */
   command({ do: action, when }: ScheduledCommand): Session {
     const { nowUs, index } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#recording.lastIssued
-    const tree = issueCommand({ command, atUs: nowUs, atIndex: index, previous })
-    return this.#goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, tree)
+    const undoStack = issueCommand({ command, atUs: nowUs, atIndex: index, previous })
+    return this.#goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, undoStack)
   }
 
-  /** Presses one of the lab's keys, or the key of a knob that can change during a run. */
+  /**
+   * Presses a keyboard key that the lab defines: one that runs commands, or one that cycles through a knob's values
+   * during the run.
+   */
   press(key: string): Session {
     return this.command({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }
 
-  /** Removes the last command, and replays the run to the cursor's time without it. */
+  /** Removes the last command, and replays the run to the current time without it. */
   undo(): Session {
-    return this.#goTo({ us: this.nowUs }, undoCommand(this.#tree))
+    return this.#goTo({ us: this.nowUs }, undoCommand(this.#undoStack))
   }
-  /** Restores the command that was last undone, and replays the run to the cursor's time with it. */
+  /** Restores the command that was last undone, and replays the run to the current time with it. */
   redo(): Session {
-    return this.#goTo({ us: this.nowUs }, redoCommand(this.#tree))
+    return this.#goTo({ us: this.nowUs }, redoCommand(this.#undoStack))
   }
   get canUndo(): boolean {
-    return this.#tree.last !== null
+    return this.#undoStack.last !== null
   }
   get canRedo(): boolean {
-    return this.#tree.undone.length > 0
+    return this.#undoStack.undone.length > 0
   }
 
   /**
@@ -149,22 +145,22 @@ export class Session extends RunView {
     settings,
     seed = this.seed,
     commands = this.run.setup.commands,
-  }: Pick<RunChoice, 'settings' | 'seed' | 'commands'> = {}): Session {
+  }: Pick<RunInputs, 'settings' | 'seed' | 'commands'> = {}): Session {
     const { untilUs } = this.run.setup
     return Session.create(this.lab, { seed, settings: { ...this.initialSettings, ...settings }, commands, untilUs })
   }
 
   /**
-   * All commands that have not been undone, including those after the cursor: first those that the session was created
-   * with, then those that the learner issued. The lab's own script is not included.
+   * All commands that have not been undone, including those after the playback position: first those that the session
+   * was created with, then those that the learner issued. The lab's own script is not included.
    */
   get commands(): readonly ScheduledCommand[] {
-    return [...this.run.setup.commands, ...commandsUpTo(this.#tree.last).map(({ command }) => command)]
+    return [...this.run.setup.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
   }
 
   /**
-   * The run code for this session, including the cursor's time. The run ends at the lab's end time or at the cursor,
-   * whichever is later.
+   * The run code for this session, including the playback position. The run that it describes ends at the lab's end
+   * time or at the playback position, whichever is later.
    */
   code(): string {
     const { lab, seed, initialSettings: settings, commands, nowUs } = this
@@ -173,8 +169,9 @@ export class Session extends RunView {
 }
 
 /**
- * The timing of a command that is issued at this position in the run. A condition is watched from here, a future time
- * is kept, and anything else is executed here, so that a replay executes it at the same point.
+ * Ties a command's timing to the position at which it is issued, so that a replay executes it at the same point. A
+ * `when` command awaits its condition from `position` on. A command for a future time is unchanged. Every other command
+ * is scheduled at `position`.
  */
 const scheduleFrom = (when: CommandTiming, position: RunPosition): CommandTiming => {
   switch (when.type) {

@@ -3,21 +3,18 @@ import { runToCompletion } from '../../check/sliced-work.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runLab } from '../run/run-lab.ts'
-import type { RunChoice } from '../run/run-state.ts'
+import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding counts at the end of a run: it is `final`, so that no later event can overturn it.
- * `unacked-but-kept`, a write that took effect without being acknowledged, counts too. It is never marked final,
- * because a later event could still undo the write.
+ * Whether a finding that is still present at the end of a run counts as having occurred. It normally has to be `final`:
+ * a write that looks lost might turn up if the run went on. `unacked-but-kept` (an unacknowledged write took effect)
+ * counts regardless, because its detector never marks it final during a run.
  */
-export const isSettledFinding = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
+export const countsAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
-/**
- * Runs the lab, and returns whether it has the finding when it ends. Findings that could still be overturned do not
- * count (see `isSettledFinding`).
- */
-export const showsFinding = (lab: Lab, choice: RunChoice, finding: FindingName): boolean =>
-  runLab(lab, choice, { findings: [finding], judging: false }).findings.some(isSettledFinding)
+/** Runs the lab, and returns whether the finding has occurred by the end of the run (see `countsAtEndOfRun`). */
+export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
+  runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(countsAtEndOfRun)
 
 /**
  * Shrinks a run's commands to a set in which every command is needed to produce the finding, and rounds their times. It
@@ -27,11 +24,11 @@ export const showsFinding = (lab: Lab, choice: RunChoice, finding: FindingName):
  */
 export function* shortenRunStepwise(
   lab: Lab,
-  choice: RunChoice,
+  inputs: RunInputs,
   finding: FindingName,
 ): Generator<readonly ScheduledCommand[], readonly ScheduledCommand[], void> {
-  const shows = (commands: readonly ScheduledCommand[]): boolean => showsFinding(lab, { ...choice, commands }, finding)
-  let kept = choice.commands ?? []
+  const shows = (commands: readonly ScheduledCommand[]): boolean => showsFinding(lab, { ...inputs, commands }, finding)
+  let kept = inputs.commands ?? []
   for (let previousLength = -1; previousLength !== kept.length; ) {
     previousLength = kept.length
     for (let size = Math.ceil(previousLength / 2); size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
@@ -43,7 +40,7 @@ export function* shortenRunStepwise(
       }
     }
     for (const index of kept.keys()) {
-      for (const moved of withRoundTimes(kept, index)) {
+      for (const moved of simplerTimingVariants(kept, index)) {
         yield kept
         if (!shows(moved)) continue
         kept = moved
@@ -55,8 +52,8 @@ export function* shortenRunStepwise(
 }
 
 /** Runs `shortenRunStepwise` to completion, and returns the commands that are needed to produce the finding. */
-export const shortenRun = (lab: Lab, choice: RunChoice, finding: FindingName): readonly ScheduledCommand[] =>
-  runToCompletion(shortenRunStepwise(lab, choice, finding))
+export const shortenRun = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
+  runToCompletion(shortenRunStepwise(lab, inputs, finding))
 
 /**
  * The gaps to try between two commands, in order of preference: those that are easiest to follow on the screen come
@@ -65,11 +62,18 @@ export const shortenRun = (lab: Lab, choice: RunChoice, finding: FindingName): r
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
 /**
- * Yields variants of the commands with rounder times. First the command at `index` moves earlier, to one of `GAPS_MS`
- * after its predecessor, taking all later ones with it. Then only its own time is rounded up, to 10 ms and to 1 ms. A
- * command without a fixed time yields nothing.
+ * Yields variants of the commands in which the one at `index` has a simpler time:
+ *
+ * 1. Earlier, one of `GAPS_MS` after the previous command. All later commands move with it.
+ * 2. Rounded up to a multiple of 10 ms.
+ * 3. Rounded up to a multiple of 1 ms.
+ *
+ * Yields nothing if the command has no fixed time.
  */
-function* withRoundTimes(commands: readonly ScheduledCommand[], index: number): Generator<readonly ScheduledCommand[]> {
+function* simplerTimingVariants(
+  commands: readonly ScheduledCommand[],
+  index: number,
+): Generator<readonly ScheduledCommand[]> {
   const timeOf = (command: ScheduledCommand | undefined): number =>
     command?.when.type === 'at' ? command.when.atUs : Number.NaN
   const [previousUs, currentUs] = [Math.ceil(timeOf(commands[index - 1]) / 10_000) * 10_000, timeOf(commands[index])]

@@ -7,7 +7,10 @@ import { sum } from '../../kernel/sum.ts'
  */
 export type LatencyHistogram = Uint32Array
 
-/** Dropping these low bits of a 32-bit float leaves its exponent and 11 bits of its mantissa. */
+/**
+ * A duration's bin is its 32-bit float without these low bits. The exponent and 11 bits of the mantissa remain, which
+ * gives three significant decimal digits.
+ */
 const DROPPED_BITS = 12
 const bits = new Int32Array(1)
 const float = new Float32Array(bits.buffer)

@@ -1,5 +1,5 @@
 import type { Distribution } from '../../sim/spec.ts'
-import type { QuorumStore, WarsLatencies } from './wars.ts'
+import type { WarsLatencies, WarsModel } from './wars.ts'
 
 /**
  * The fit that Bailis et al. (see `PUBLISHED_LATENCIES`) give for the latencies measured at LinkedIn and Yammer: a
@@ -32,24 +32,24 @@ const ymmr = warsLatencies(
 )
 
 /**
- * The latencies from Bailis et al., VLDB 2012, table 3 and section 5.5: LinkedIn with SSDs and with spinning disks,
- * Yammer, and a WAN of three data centres.
+ * The message latencies from Bailis et al., VLDB 2012, table 3 and section 5.5: LinkedIn with SSDs and with spinning
+ * disks, Yammer, and a WAN of three data centres.
  */
 const PUBLISHED_LATENCIES = {
-  'lnkd-ssd': { legs: lnkdSsd, remoteMs: 0 },
-  'lnkd-disk': { legs: lnkdDisk, remoteMs: 0 },
-  ymmr: { legs: ymmr, remoteMs: 0 },
-  wan: { legs: lnkdDisk, remoteMs: 75 },
+  'lnkd-ssd': { latencies: lnkdSsd, remoteMs: 0 },
+  'lnkd-disk': { latencies: lnkdDisk, remoteMs: 0 },
+  ymmr: { latencies: ymmr, remoteMs: 0 },
+  wan: { latencies: lnkdDisk, remoteMs: 75 },
 } as const
 
 /** The name of a latency profile from the paper on probabilistically bounded staleness, such as `lnkd-ssd`. */
 export type PublishedLatencyName = keyof typeof PUBLISHED_LATENCIES
 
 /**
- * A quorum store of `n` identical replicas with one of the published latency profiles. A read waits for `r` of them and
- * a write for `w`.
+ * The model of a quorum store with `n` identical replicas, whose latencies come from Bailis et al., "Probabilistically
+ * Bounded Staleness". A read waits for `r` replicas and a write for `w`.
  */
-export const quorumStoreOfProfile = (latency: PublishedLatencyName, n: number, r: number, w: number): QuorumStore => {
-  const { legs, remoteMs } = PUBLISHED_LATENCIES[latency]
-  return { replicas: new Array<WarsLatencies>(n).fill(legs), r, w, remoteMs }
+export const warsModelOfProfile = (profile: PublishedLatencyName, n: number, r: number, w: number): WarsModel => {
+  const { latencies, remoteMs } = PUBLISHED_LATENCIES[profile]
+  return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, remoteMs }
 }

@@ -1,31 +1,35 @@
-import { quantileMs } from '../../sim/distribution.ts'
+import { sampleFromUniformMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 
-/** The table divides the probabilities into 2^INTERVAL_BITS equal intervals. */
+/** A `QuantileTable` divides the probabilities from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
 /**
- * The top `INTERVAL_BITS` of a random 32-bit word choose the interval, and these remaining bits the position within it.
+ * A random 32-bit word stands for a probability. Its top `INTERVAL_BITS` select one of the table's intervals, and these
+ * remaining bits give the offset within that interval.
  */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
 /**
- * The largest relative error that interpolation may have within an interval. It is tested at three points, and an
- * interval that fails is computed exactly instead.
+ * The largest relative error allowed for an interpolated quantile. If it is exceeded at 1/4, 1/2 or 3/4 of a
+ * probability interval, the quantiles in that interval are computed exactly instead.
  */
-const TOLERANCE = 1e-4
+const MAX_INTERPOLATION_ERROR = 1e-4
 
-/** A precomputed inverse CDF, for sampling a distribution millions of times. */
+/**
+ * A precomputed inverse CDF, for sampling a distribution millions of times. It is piecewise linear over equal intervals
+ * of probability.
+ */
 export interface QuantileTable {
   readonly distribution: Distribution
   /**
-   * The quantile at the start of each interval; NaN if the distribution curves or jumps too much there for linear
-   * interpolation.
+   * The quantile at the start of each probability interval; NaN if the distribution curves or jumps too much there for
+   * linear interpolation.
    */
-  readonly values: Float64Array
-  /** How much the quantile increases over each interval. */
-  readonly growth: Float64Array
+  readonly startValues: Float64Array
+  /** How much the quantile increases from the start of each probability interval to its end. */
+  readonly deltas: Float64Array
 }
 
 /** Maps a random 32-bit word to a number strictly between 0 and 1. */
@@ -37,27 +41,27 @@ const fractionOf = (word: number): number => (word + 0.5) / 0x100000000
  */
 export const createQuantileTable = (distribution: Distribution): QuantileTable => {
   const quantileAt = (interval: number): number =>
-    quantileMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
-  const values = new Float64Array(INTERVAL_COUNT)
-  const growth = new Float64Array(INTERVAL_COUNT)
+    sampleFromUniformMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
+  const startValues = new Float64Array(INTERVAL_COUNT)
+  const deltas = new Float64Array(INTERVAL_COUNT)
   for (let interval = 0; interval < INTERVAL_COUNT; interval++) {
     const [from, to] = [quantileAt(interval), quantileAt(interval + 1)]
     const isLinear = [0.25, 0.5, 0.75].every(offset => {
       const value = quantileAt(interval + offset)
-      return Math.abs(from + offset * (to - from) - value) <= TOLERANCE * Math.abs(value)
+      return Math.abs(from + offset * (to - from) - value) <= MAX_INTERPOLATION_ERROR * Math.abs(value)
     })
-    values[interval] = isLinear ? from : Number.NaN
-    growth[interval] = to - from
+    startValues[interval] = isLinear ? from : Number.NaN
+    deltas[interval] = to - from
   }
-  return { distribution, values, growth }
+  return { distribution, startValues, deltas }
 }
 
 /** Samples the distribution with a random 32-bit word. The result is in ms and never negative. */
-export const sampleQuantileMs = ({ distribution, values, growth }: QuantileTable, word: number): number => {
+export const sampleQuantileMs = ({ distribution, startValues, deltas }: QuantileTable, word: number): number => {
   const interval = word >>> OFFSET_BITS
-  const from = values[interval] as number
+  const from = startValues[interval] as number
   const value = Number.isNaN(from)
-    ? quantileMs(distribution, fractionOf(word))
-    : from + ((growth[interval] as number) * (word & (INTERVAL_WIDTH - 1))) / INTERVAL_WIDTH
+    ? sampleFromUniformMs(distribution, fractionOf(word))
+    : from + ((deltas[interval] as number) * (word & (INTERVAL_WIDTH - 1))) / INTERVAL_WIDTH
   return Math.max(value, 0)
 }

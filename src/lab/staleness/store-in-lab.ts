@@ -1,32 +1,35 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Distribution, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
-import type { QuorumStore, WarsLatencies } from './wars.ts'
+import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/** The nodes that coordinate the write and the read that follows it. Either may be a replica itself. */
+/**
+ * The coordinators in a staleness experiment, in which one write is followed by one read. Either may itself be a
+ * replica.
+ */
 export interface QuorumCoordinators {
   readonly write: NodeId
   readonly read: NodeId
 }
 
 /**
- * Models these replicas of a lab as a quorum store for the staleness trials (wars.ts). Its latencies are those of the
- * lab's links between the coordinators and the replicas, and 0 from a node to itself.
+ * Models these replicas of a lab as a quorum store, for estimating the staleness of its reads. The latencies are those
+ * of the lab's links between the coordinators and the replicas, and 0 from a node to itself.
  */
-export const quorumStoreOfLab = (
+export const warsModelOfLab = (
   spec: SimSpec,
   replicas: readonly NodeId[],
   coordinators: QuorumCoordinators,
-  { r, w }: Pick<QuorumStore, 'r' | 'w'>,
-): QuorumStore => {
-  const leg = (from: NodeId, to: NodeId): Distribution => (from === to ? 0 : linkSpecOf(spec, from, to).latencyMs)
-  const legs = replicas.map(
+  { r, w }: Pick<WarsModel, 'r' | 'w'>,
+): WarsModel => {
+  const latencyOf = (from: NodeId, to: NodeId): Distribution => (from === to ? 0 : linkSpecOf(spec, from, to).latencyMs)
+  const latencies = replicas.map(
     (replica): WarsLatencies => ({
-      write: leg(coordinators.write, replica),
-      acknowledgement: leg(replica, coordinators.write),
-      read: leg(coordinators.read, replica),
-      response: leg(replica, coordinators.read),
+      write: latencyOf(coordinators.write, replica),
+      acknowledgement: latencyOf(replica, coordinators.write),
+      read: latencyOf(coordinators.read, replica),
+      response: latencyOf(replica, coordinators.read),
     }),
   )
-  return { replicas: legs, r, w, remoteMs: 0 }
+  return { replicas: latencies, r, w, remoteMs: 0 }
 }

@@ -2,84 +2,83 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { mean } from '../../kernel/sum.ts'
 import { clientOptions } from '../../protocols/clients/client.ts'
 import { quorumOptions } from '../../protocols/quorum/config.ts'
-import { quorum } from '../../protocols/quorum/quorum.ts'
+import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { preferenceList } from '../../protocols/quorum/state.ts'
-import { quantileMs } from '../../sim/distribution.ts'
+import { sampleFromUniformMs } from '../../sim/distribution.ts'
 import type { SimSpec } from '../../sim/spec.ts'
-import type { KnobSettings, Lab, LabTradeoff } from '../definition/lab.ts'
+import type { KnobSettings, Lab, StalenessExperiment } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import { fractionAtMost, histogramPercentileMs } from './histogram.ts'
-import { quorumStoreOfLab } from './store-in-lab.ts'
+import { warsModelOfLab } from './store-in-lab.ts'
 import { runStalenessTrials } from './wars.ts'
 
 /** One point of the chart of latency against staleness: the result for one value of a knob. */
 export interface TradeoffPoint {
-  /** The name of the knob's value. */
-  readonly value: string
+  /** The value of the knob that the chart varies, as it is written in the knob settings. */
+  readonly knobValue: string
   readonly label: string
   /** The median latency of a write plus that of a read. */
-  readonly waitMs: number
+  readonly writePlusReadMs: number
   /**
-   * The fraction of reads that return the old value, if they start the trade-off's `afterMs` after the write has
-   * returned.
+   * The fraction of reads that return the old value. Each read starts `lab.tradeoff.afterMs` after the write returned.
    */
-  readonly stale: number
+  readonly staleFraction: number
 }
 
 const TRIALS_PER_READER = 2000
 const SEED = 1
 
 const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
-  quantileMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
+  sampleFromUniformMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
 
 /**
- * Estimates the latency and staleness for the trade-off's writer and one reader, each using the server that it is
- * attached to. Returns null if those servers do not run the quorum protocol, or if R or W exceeds the number of
- * replicas.
+ * Estimates the latency and staleness when `writer` writes a value and `reader` then reads it, each through the server
+ * that it is attached to. Returns null if those servers do not run the quorum protocol, or if R or W exceeds the number
+ * of replicas.
  */
-const simulatePair = (
+const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
-  { writer, afterMs, key }: LabTradeoff,
+  { writer, afterMs, key }: StalenessExperiment,
   reader: NodeId,
-): Pick<TradeoffPoint, 'waitMs' | 'stale'> | null => {
+): Pick<TradeoffPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
   const [write, read] = [writer, reader].map(client => nodeOf(lab.nodes.find(({ id }) => id === client)?.at))
-  if (write?.protocol.name !== quorum.name || read?.protocol.name !== quorum.name) return null
+  if (write?.protocol.name !== quorumStore.name || read?.protocol.name !== quorumStore.name) return null
   const config = quorumOptions.withDefaults(write.config as object)
-  // A client's own R or W takes precedence over its coordinator's, unless it is 0.
+  // A client can override its coordinator's R or W. In a client's options, 0 means no override.
   const clientConfig = (client: NodeId) => clientOptions.withDefaults((nodeOf(client)?.config ?? {}) as object)
   const w = clientConfig(writer).w || config.w
   const r = clientConfig(reader).r || quorumOptions.withDefaults(read.config as object).r
   const replicas = preferenceList({ nodes: [write.id, ...write.peers].sort(), config }, key)
   if (Math.max(w, r) > replicas.length) return null
-  const store = quorumStoreOfLab(spec, replicas, { write: write.id, read: read.id }, { r, w })
-  const { writeMs, readMs, freshAfterMs } = runStalenessTrials(store, SEED, 0, TRIALS_PER_READER)
-  // The trials cover only the time at the coordinators, so the hops between the clients and their coordinators are
-  // added.
+  const model = warsModelOfLab(spec, replicas, { write: write.id, read: read.id }, { r, w })
+  const { writeMs, readMs, freshAfterMs } = runStalenessTrials(model, SEED, 0, TRIALS_PER_READER)
+  // The Monte Carlo trials cover only the round trips between the coordinators and the replicas. The latencies between
+  // the clients and their coordinators are added here.
   const [toWriter, fromWriter] = [medianMs(spec, writer, write.id), medianMs(spec, write.id, writer)]
   const [toReader, fromReader] = [medianMs(spec, reader, read.id), medianMs(spec, read.id, reader)]
   return {
-    waitMs:
+    writePlusReadMs:
       histogramPercentileMs(writeMs, 0.5) +
       histogramPercentileMs(readMs, 0.5) +
       toWriter +
       fromWriter +
       toReader +
       fromReader,
-    stale: 1 - fractionAtMost(freshAfterMs, fromWriter + afterMs + toReader),
+    staleFraction: 1 - fractionAtMost(freshAfterMs, fromWriter + afterMs + toReader),
   }
 }
 
-const pointsOf = (lab: Lab, tradeoff: LabTradeoff, settings: KnobSettings): readonly TradeoffPoint[] =>
+const pointsOf = (lab: Lab, tradeoff: StalenessExperiment, settings: KnobSettings): readonly TradeoffPoint[] =>
   tradeoff.knob.values.flatMap(({ name, label }) => {
     const spec = buildSimSpec(lab, { ...settings, [tradeoff.knob.name]: name }, SEED)
-    const results = tradeoff.readers.flatMap(reader => simulatePair({ lab, spec }, tradeoff, reader) ?? [])
+    const results = tradeoff.readers.flatMap(reader => estimateWriteThenRead({ lab, spec }, tradeoff, reader) ?? [])
     if (results.length === 0) return []
     return {
-      value: name,
+      knobValue: name,
       label,
-      waitMs: mean(results.map(({ waitMs }) => waitMs)),
-      stale: mean(results.map(({ stale }) => stale)),
+      writePlusReadMs: mean(results.map(({ writePlusReadMs }) => writePlusReadMs)),
+      staleFraction: mean(results.map(({ staleFraction }) => staleFraction)),
     }
   })
 
@@ -90,9 +89,9 @@ const pointsOf = (lab: Lab, tradeoff: LabTradeoff, settings: KnobSettings): read
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
 
 /**
- * The latency and the fraction of stale reads for each value of the knob that the lab's `tradeoff` names, on the lab's
- * network without faults and with the other knobs at `settings`. They are estimated by Monte Carlo trials (wars.ts),
- * not by running the lab. Empty if the lab has no `tradeoff`.
+ * The points of the lab's chart of latency against stale reads: one for each value of the knob `lab.tradeoff.knob`,
+ * with the other knobs at `settings`. They are Monte Carlo estimates for the lab's network without faults; the lab
+ * itself is not run. Empty if the lab has no such chart.
  */
 export const tradeoffPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffPoint[] => {
   const { tradeoff } = lab

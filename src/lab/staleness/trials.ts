@@ -2,10 +2,10 @@ import { wilsonInterval } from '../run/wilson-interval.ts'
 import { histogramPercentileMs, type LatencyHistogram, mergeHistograms } from './histogram.ts'
 
 /**
- * The delays after a write has returned at which the fraction of fresh reads, those that see the write, is reported, in
- * ms.
+ * How long after a write returns a read may start, in ms. For each of these delays, the report gives the probability
+ * that the read sees the write.
  */
-export const READ_AFTER_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
+export const READ_DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
 
 /**
  * The combined results of a batch of Monte Carlo trials, each of one write and one read of a quorum store (see
@@ -13,18 +13,17 @@ export const READ_AFTER_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
  */
 export interface StalenessTrials {
   readonly count: number
-  /** For each delay in `READ_AFTER_MS`, the number of trials in which a read after that delay was fresh. */
-  readonly fresh: readonly number[]
-  /** For each trial, how long after the write returned a read had to start in order to see it. */
+  /** For each delay in `READ_DELAYS_MS`, the number of trials in which a read after that delay saw the write. */
+  readonly freshCountByDelay: readonly number[]
+  /** The distribution of the time from a write's return until reads see the write (t-visibility in Bailis et al.). */
   readonly freshAfterMs: LatencyHistogram
-  /** The latencies of the reads and of the writes. */
   readonly readMs: LatencyHistogram
   readonly writeMs: LatencyHistogram
 }
 
 export const mergeStalenessTrials = (a: StalenessTrials, b: StalenessTrials): StalenessTrials => ({
   count: a.count + b.count,
-  fresh: a.fresh.map((count, index) => count + (b.fresh[index] ?? 0)),
+  freshCountByDelay: a.freshCountByDelay.map((count, index) => count + (b.freshCountByDelay[index] ?? 0)),
   freshAfterMs: mergeHistograms(a.freshAfterMs, b.freshAfterMs),
   readMs: mergeHistograms(a.readMs, b.readMs),
   writeMs: mergeHistograms(a.writeMs, b.writeMs),
@@ -34,7 +33,7 @@ export const mergeStalenessTrials = (a: StalenessTrials, b: StalenessTrials): St
 export interface StalenessReport {
   readonly trials: number
   /**
-   * For each delay `tMs` in `READ_AFTER_MS`, the probability `p` that a read sees the write if it starts that long
+   * For each delay `tMs` in `READ_DELAYS_MS`, the probability `p` that a read sees the write if it starts that long
    * after the write returned. `lo` and `hi` bound its 95 % confidence interval.
    */
   readonly pConsistent: readonly {
@@ -51,10 +50,16 @@ export interface StalenessReport {
 }
 
 /** Summarises the trials as probabilities and 99.9th percentiles. */
-export const stalenessReport = ({ count, fresh, freshAfterMs, readMs, writeMs }: StalenessTrials): StalenessReport => ({
+export const stalenessReport = ({
+  count,
+  freshCountByDelay,
+  freshAfterMs,
+  readMs,
+  writeMs,
+}: StalenessTrials): StalenessReport => ({
   trials: count,
-  pConsistent: READ_AFTER_MS.map((tMs, index) => {
-    const hits = fresh[index] ?? 0
+  pConsistent: READ_DELAYS_MS.map((tMs, index) => {
+    const hits = freshCountByDelay[index] ?? 0
     const [lo, hi] = wilsonInterval(hits, count)
     return { tMs, p: hits / count, lo, hi }
   }),

@@ -15,7 +15,7 @@ import { RANDOM_STREAMS, sampleWords } from '../../sim/random.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
 import { createQuantileTable, type QuantileTable, sampleQuantileMs } from './quantile-table.ts'
-import { READ_AFTER_MS, type StalenessTrials } from './trials.ts'
+import { READ_DELAYS_MS, type StalenessTrials } from './trials.ts'
 
 /**
  * The distributions of the four one-way latencies between a coordinator and one replica, in ms. Their initials give the
@@ -28,9 +28,12 @@ export interface WarsLatencies {
   readonly response: Distribution
 }
 
-/** A quorum store as the WARS model sees it: nothing but latencies and quorum sizes. */
-export interface QuorumStore {
-  /** One entry for each of the N replicas. */
+/**
+ * The parameters of a quorum store in the WARS model (write, acknowledgement, read, response) of Bailis et al.: only
+ * its message latencies and quorum sizes.
+ */
+export interface WarsModel {
+  /** The message latencies to and from each of the N replicas. */
   readonly replicas: readonly WarsLatencies[]
   /** How many responses a read waits for. */
   readonly r: number
@@ -43,10 +46,10 @@ export interface QuorumStore {
   readonly remoteMs: number
 }
 
-/** For each of the four message legs, the table from which its latency is sampled. */
-type LegTables = { readonly [leg in keyof WarsLatencies]: QuantileTable }
+/** For each of the four messages, the table from which its latency is sampled. */
+type LatencyTables = { readonly [leg in keyof WarsLatencies]: QuantileTable }
 
-const tablesOf = ({ replicas }: QuorumStore): readonly LegTables[] => {
+const tablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
   const tables = new Map<Distribution, QuantileTable>()
   const tableOf = (distribution: Distribution): QuantileTable => {
     const table = tables.get(distribution) ?? createQuantileTable(distribution)
@@ -79,43 +82,44 @@ const chooseReplica = (word: number, count: number): number => Math.floor((word 
  * Runs `count` trials, starting with trial number `first`. A trial depends only on the seed and its number, so trials
  * can be run in any batches and merged.
  */
-export const runStalenessTrials = (store: QuorumStore, seed: number, first: number, count: number): StalenessTrials => {
-  const { r, w, remoteMs } = store
-  const n = store.replicas.length
-  const tables = tablesOf(store)
-  const fresh = READ_AFTER_MS.map(() => 0)
+export const runStalenessTrials = (model: WarsModel, seed: number, first: number, count: number): StalenessTrials => {
+  const { r, w, remoteMs } = model
+  const n = model.replicas.length
+  const tables = tablesOf(model)
+  const freshCountByDelay = READ_DELAYS_MS.map(() => 0)
   const freshAfterMs = createLatencyHistogram()
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
   const words = new Uint32Array(4)
-  // With the seed, `subject` selects the random numbers. Here it is the trial's number, split into two 32-bit words.
-  const subject = { hi: 0, lo: 0 }
+  // Each trial has a random substream of its own. Its id is the trial's number, split into two 32-bit words.
+  const substream = { hi: 0, lo: 0 }
   const writeArrivalMs = new Float64Array(n)
   const ackArrivalMs = new Float64Array(n)
   const readArrivalMs = new Float64Array(n)
   const responseArrivalMs = new Float64Array(n)
   for (let trial = first; trial < first + count; trial++) {
-    subject.hi = Math.floor(trial / 0x100000000)
-    subject.lo = trial
-    let writer = -1
-    let reader = -1
+    substream.hi = Math.floor(trial / 0x100000000)
+    substream.lo = trial
+    let replicaLocalToWriter = -1
+    let replicaLocalToReader = -1
     if (remoteMs > 0) {
-      // Draws 0 to n - 1 give the replicas' latencies, so draw n is free for placing the two coordinators.
-      sampleWords(seed, RANDOM_STREAMS.staleness, subject, n, words)
-      writer = chooseReplica(words[0] as number, n)
-      reader = chooseReplica(words[1] as number, n)
+      // Chooses the replica that is local to each coordinator. Samples 0 to n - 1 of the substream give the replicas'
+      // latencies, so this takes sample n.
+      sampleWords(seed, RANDOM_STREAMS.staleness, substream, n, words)
+      replicaLocalToWriter = chooseReplica(words[0] as number, n)
+      replicaLocalToReader = chooseReplica(words[1] as number, n)
     }
     for (let i = 0; i < n; i++) {
-      const legs = tables[i] as LegTables
-      const toWriterMs = i === writer ? 0 : remoteMs
-      const toReaderMs = i === reader ? 0 : remoteMs
-      sampleWords(seed, RANDOM_STREAMS.staleness, subject, i, words)
-      writeArrivalMs[i] = sampleQuantileMs(legs.write, words[0] as number) + toWriterMs
+      const replicaTables = tables[i] as LatencyTables
+      const toWriterMs = i === replicaLocalToWriter ? 0 : remoteMs
+      const toReaderMs = i === replicaLocalToReader ? 0 : remoteMs
+      sampleWords(seed, RANDOM_STREAMS.staleness, substream, i, words)
+      writeArrivalMs[i] = sampleQuantileMs(replicaTables.write, words[0] as number) + toWriterMs
       ackArrivalMs[i] =
-        (writeArrivalMs[i] as number) + sampleQuantileMs(legs.acknowledgement, words[1] as number) + toWriterMs
-      readArrivalMs[i] = sampleQuantileMs(legs.read, words[2] as number) + toReaderMs
+        (writeArrivalMs[i] as number) + sampleQuantileMs(replicaTables.acknowledgement, words[1] as number) + toWriterMs
+      readArrivalMs[i] = sampleQuantileMs(replicaTables.read, words[2] as number) + toReaderMs
       responseArrivalMs[i] =
-        (readArrivalMs[i] as number) + sampleQuantileMs(legs.response, words[3] as number) + toReaderMs
+        (readArrivalMs[i] as number) + sampleQuantileMs(replicaTables.response, words[3] as number) + toReaderMs
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number
@@ -129,8 +133,8 @@ export const runStalenessTrials = (store: QuorumStore, seed: number, first: numb
     }
     recordDurationMs(writeMs, writeReturnedMs)
     recordDurationMs(freshAfterMs, afterMs)
-    for (let i = READ_AFTER_MS.length - 1; i >= 0 && afterMs <= (READ_AFTER_MS[i] as number); i--)
-      fresh[i] = (fresh[i] as number) + 1
+    for (let i = READ_DELAYS_MS.length - 1; i >= 0 && afterMs <= (READ_DELAYS_MS[i] as number); i--)
+      freshCountByDelay[i] = (freshCountByDelay[i] as number) + 1
   }
-  return { count, fresh, freshAfterMs, readMs, writeMs }
+  return { count, freshCountByDelay, freshAfterMs, readMs, writeMs }
 }

@@ -37,8 +37,8 @@ export interface RelayedReply {
 }
 
 /**
- * How many of the latest relayed replies are kept. If more are in flight at once, the story shows only the last hop of
- * the oldest (see `replyPathOf`).
+ * How many replies that servers passed on are remembered. The limit bounds the story's size. If more are in flight at
+ * once, the story draws only the last hop of the oldest ones.
  */
 const MAX_RELAYED_REPLIES = 24
 
@@ -61,10 +61,13 @@ export const trackRelayedReplies = (
 }
 
 /**
- * Prepends to `arrows` the reply that led to each of them, one hop back: the bank replied to the shop, and so the shop
- * replied to Alice.
+ * Adds the previous hop of each reply in `arrows` that a server passed on. For the shop's reply to Alice, it prepends
+ * the bank's reply to the shop.
  */
-export const replyPathOf = (arrows: readonly StoryArrow[], relayed: readonly RelayedReply[]): readonly StoryArrow[] => [
+export const withPreviousHops = (
+  arrows: readonly StoryArrow[],
+  relayed: readonly RelayedReply[],
+): readonly StoryArrow[] => [
   ...relayed
     .filter(({ outgoing }) => arrows.some(({ message }) => message.id === outgoing.id))
     .map(({ incoming }) => incoming),

@@ -29,8 +29,8 @@ export const DEFAULT_SENTENCES: { readonly [key: string]: string } = {
 }
 
 /**
- * The default template for each finding, short enough for one line of the story. `{by}` is the finding's `by`,
- * `{nodes}` are all its nodes, `{node}` is the first of them, and `{others}` are the rest.
+ * The default template for each finding, short enough for one line of the story. `{by}` is the affected client.
+ * `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the rest.
  */
 export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} reads an old value',
@@ -51,7 +51,7 @@ export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
   disagreement: '{nodes} decide differently',
 }
 
-/** A description of each finding that names no node, for tables that summarise many runs. */
+/** A phrase for each kind of finding, for tables that summarise many runs. The phrases mention no particular node. */
 export const FINDING_SUMMARIES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',

@@ -1,5 +1,5 @@
 import type { Finding } from '../../check/finding.ts'
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isCut } from '../../sim/simulator.ts'
@@ -9,6 +9,7 @@ import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunSetup, RunState } from '../run/run-state.ts'
 import { DEFAULT_SENTENCES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
+import { countEventInRateCharts } from './rate-counts.ts'
 import { recordNetworkChange } from './record-network-change.ts'
 import { formatSentence } from './sentence.ts'
 import {
@@ -21,7 +22,6 @@ import {
   type StoryLine,
   storyLinesWithFindings,
 } from './story.ts'
-import { tallyEvent } from './tallies.ts'
 
 /** Returns a function that gives a node's display name in this lab: `Alice`, `n1`, `the bank`. */
 export const displayNamesOf =
@@ -29,7 +29,7 @@ export const displayNamesOf =
   (id: NodeId): string => {
     const node = lab.nodes.find(candidate => candidate.id === id)
     if (node === undefined) return id
-    return lab.called[id] ?? (node.kind === 'client' ? formatName(id) : /\d/.test(id) ? id : `the ${id}`)
+    return lab.called[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
   }
 
 const storyContextOf = (
@@ -58,9 +58,9 @@ const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: 
 }
 
 /**
- * Returns the run's story with a line for a command. Its text is the pressed key's `tells`, or else the knob's new
- * value, or else a description of the command. `event` is the first event that the command produced, if any. No line is
- * added if `tells` is empty, or if the command makes a client send a request, which is narrated itself.
+ * Returns the run's story with a line about a command appended. The line is the pressed lab key's `storyText`, or else
+ * the knob's new value, or else a description of the command. An empty `storyText` adds no line. Nor does a client's
+ * request, because `narrateEvent` reports it. `event` is the first event that the command produced, if any.
  */
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
@@ -73,7 +73,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const defaultText = isRepair
     ? 'The network is repaired'
     : formatSentence(isByLearner ? `You ${description}` : description, {})
-  const text = key?.tells ?? describeKnobChange(run.setup, run.settings, command) ?? defaultText
+  const text = key?.storyText ?? describeKnobChange(run.setup, run.settings, command) ?? defaultText
   if (text === '') return run.story
   return narrateAction(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
@@ -82,18 +82,22 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
  * Narrates a fault that strikes some time after its key was pressed, or that ends by itself, if the lab has a template
  * such as `after crash` for it.
  */
-const narrateDelayedFault = ({ story, log, setup: { lab } }: RunState, { cause, atUs, index }: TraceEvent): Story => {
+const narrateDelayedFault = (
+  { story, commandLog, setup: { lab } }: RunState,
+  { cause, atUs, index }: TraceEvent,
+): Story => {
   if (cause.type !== 'act') return story
   const template = lab.story[`after ${cause.kind.replace('message-', '')}`]
   const isAlreadyNarrated = (entry: CommandLogEntry): boolean =>
-    !entry.isPartOfKey && entry.atUs === atUs && entry.events.includes(index)
-  if (!template || log.some(isAlreadyNarrated)) return story
+    !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
+  if (!template || commandLog.some(isAlreadyNarrated)) return story
   return narrateAction(story, formatSentence(template, { node: cause.nodes.map(displayNamesOf(lab)) }), { atUs, index })
 }
 
 /**
- * Returns the run's story after an event, with its lines, its network history and the counts for its charts updated.
- * `history` is the clients' operations up to and including this event.
+ * Returns the run's story updated for an event. Besides its lines, that updates the other data that a `Story` holds for
+ * display: the network's state over time and the counts for rate charts. `history` is the clients' operations up to and
+ * including this event.
  */
 export const narrateRun = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
   const story = recordNetworkChange(
@@ -101,8 +105,8 @@ export const narrateRun = (run: RunState, event: TraceEvent, history: StoryConte
     event,
     (from, to) => isCut(run.world, from, to),
   )
-  const tallies = tallyEvent(story.tallies, run.setup.lab.charts, event)
-  return tallies === story.tallies ? story : { ...story, tallies }
+  const rateCounts = countEventInRateCharts(story.rateCounts, run.setup.lab.charts, event)
+  return rateCounts === story.rateCounts ? story : { ...story, rateCounts }
 }
 
 /** Caches the latest lines of each run. The screen requests them for every frame, and usually they have not changed. */
@@ -115,7 +119,7 @@ const hasSameNarration = (a: Finding, b: Finding | undefined): boolean =>
   a === b ||
   (a.name === b?.name && a.atIndex === b.atIndex && a.atUs === b.atUs && a.by === b.by && `${a.nodes}` === `${b.nodes}`)
 
-/** The lines of a run's story, with a line for each of these findings inserted in event order. */
+/** The lines of a run's story, with a line for each finding (such as a stale read) inserted in event order. */
 export const storyLinesOfRun = (
   { setup, story, world }: RunState,
   findings: readonly Finding[],
@@ -136,8 +140,8 @@ const isDefined = <T>(value: T | undefined): value is T => value !== undefined
 
 /**
  * Previews a run that the learner has not seen yet, without running it: a line for each command that has a fixed time.
- * The lab's scripted commands that are due after it opens (`openAtMs`) come first, and then `commands`. The lines
- * belong to no event, so their `index` is a placeholder.
+ * The lab's script comes first, and then `commands`. The learner sees the run only from `lab.openAtMs` on, so the
+ * script's earlier commands are left out. The lines belong to no event, so their `index` is a placeholder.
  */
 export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
@@ -147,7 +151,7 @@ export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[
       const first = key?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {
-        return { ...line, kind: 'you', text: key?.tells ?? formatSentence(describeCommand(first), {}) }
+        return { ...line, kind: 'action', text: key?.storyText ?? formatSentence(describeCommand(first), {}) }
       }
       const template =
         lab.story[`asks ${first.kind}`] ??

@@ -9,21 +9,24 @@ export type TemplateValues = { readonly [name: string]: readonly string[] }
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-/** Separates a sentence from its plural: `An order fails // {times} orders fail`. */
-const PLURAL_SEPARATOR = / \/\/ (?=.*\{#?times\})/
+/** Separates a sentence from its wording for a repeated event: `An order fails // {times} orders fail`. */
+const REPEATED_FORM_SEPARATOR = / \/\/ (?=.*\{#?times\})/
 
 /** Capitalises a sentence, unless it starts with a node id such as `n1`, which must match its label on the screen. */
 const capitalise = (text: string): string =>
   /^[a-z][a-z-]*\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)
 
 /**
- * Fills in a sentence template and capitalises it. `{node}` inserts a value, or several joined as `n3 and n5`.
- * `{agrees|agree}` chooses the singular or plural to match the preceding value. `{#missing}` spells out a number up to
- * ten. A plural form after ` // ` is left out (see `formatRepeatedSentence`).
+ * Fills in a sentence template and capitalises it.
+ *
+ * - `{node}` inserts a value, or several joined as `n3 and n5`.
+ * - `{agrees|agree}` chooses the singular or plural to match the preceding value.
+ * - `{#missing}` spells out a number up to ten.
+ * - The text after ` // ` is the wording for a repeated event. Only `formatRepeatedSentence` uses it.
  */
 export const formatSentence = (template: string, values: TemplateValues): string => {
   let isPlural = false
-  const [once = ''] = template.split(PLURAL_SEPARATOR)
+  const [once = ''] = template.split(REPEATED_FORM_SEPARATOR)
   const text = once.replace(/\{([^{}]*)\}/g, (_, inside: string) => {
     const [singular = '', plural] = inside.split('|')
     if (plural !== undefined) return isPlural ? plural : singular
@@ -35,14 +38,14 @@ export const formatSentence = (template: string, values: TemplateValues): string
 }
 
 /**
- * The sentence for something that happened `times` times in a row: the template's plural form if it has one (`An order
- * fails // {times} orders fail`), and otherwise the sentence with a count.
+ * The sentence for something that happened `times` times in a row. It uses the template's wording for repeats, if there
+ * is one (`An order fails // {times} orders fail`), and otherwise appends a count.
  */
 export const formatRepeatedSentence = (template: string, values: TemplateValues, times: number): string => {
   const text = formatSentence(template, values)
   if (times === 1) return text
-  const [, plural] = template.split(PLURAL_SEPARATOR)
-  if (plural !== undefined) return formatSentence(plural, { ...values, times: [`${times}`] })
+  const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
+  if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
   const countText = times === 2 ? 'twice' : `${times} times`
   // The count goes in parentheses here, because "An order fails, 3 times" would suggest a single order.
   return /^(An?|One|Somebody) |[.?!]$/.test(text) ? `${text} (${countText})` : `${text}, ${countText}`

@@ -9,25 +9,30 @@ import {
   createStoryArrow,
   isAmongArrows,
   type RelayedReply,
-  replyPathOf,
   type StoryArrow,
   trackRelayedReplies,
+  withPreviousHops,
 } from './arrows.ts'
 import { FINDING_SENTENCES, outcomeKeyOf } from './default-sentences.ts'
+import type { RateCounts } from './rate-counts.ts'
 import { formatRepeatedSentence, placeholdersIn, type TemplateValues } from './sentence.ts'
-import type { RateTallies } from './tallies.ts'
 
 /** One sentence of the story of a run. */
 export interface StoryLine {
   readonly atUs: number
-  /** The index of the event that the line describes. */
+  /** The index in the run's trace of the event that the line describes. */
   readonly index: number
   /**
-   * `you` is a command or a fault, whether or not the learner caused it. `asks` and `ends` are the start and end of a
-   * request, `lost` is a lost message, and `machine` is something that a node does. An `aside` is a remark about the
-   * story itself, such as that time passes, and has no timestamp of its own.
+   * What the line is about:
+   *
+   * - `action`: a command or a fault.
+   * - `asks` and `ends`: the start and the end of a client's request.
+   * - `lost`: a lost message.
+   * - `machine`: something that a node does.
+   * - `finding`: something that a detector found, such as a stale read.
+   * - `aside`: a remark, such as that time passes. It has no timestamp of its own.
    */
-  readonly kind: 'you' | 'asks' | 'ends' | 'lost' | 'machine' | 'finding' | 'aside'
+  readonly kind: 'action' | 'asks' | 'ends' | 'lost' | 'machine' | 'finding' | 'aside'
   /** True for a finding that is good news, such as convergence. */
   readonly good?: boolean
   readonly text: string
@@ -52,31 +57,37 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 }
 
 /**
- * The story of a run so far: its events as sentences, which are still templates, and the other records that are kept as
- * it plays. Immutable. `storyLinesWithFindings` turns it into text.
+ * The story of a run so far: a sentence template for each notable event, and the data for drawing arrows, the network
+ * and rate charts beside the sentences. Immutable. `storyLinesWithFindings` turns it into text.
  */
 export interface Story {
   readonly entries: readonly StoryEntry[]
-  /** The replies that servers have relayed, kept to draw the path of the reply that a client receives. */
+  /**
+   * The latest replies that servers passed on. When one reaches its client, the line about it gets arrows for both
+   * hops.
+   */
   readonly relayedReplies: readonly RelayedReply[]
   /**
    * Each change in the cut links or node statuses, oldest first, so that a timeline can show the network as it was at
    * the time.
    */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
-  /** The counts per interval behind the lab's rate charts. */
-  readonly tallies: RateTallies
+  /** The data for the lab's rate charts: how many events occurred in each time interval. */
+  readonly rateCounts: RateCounts
 }
 
-export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], tallies: new Map() }
+export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], rateCounts: new Map() }
 
 /** What the narration needs to know about the run. */
 export interface StoryContext {
   readonly history: History
   /**
-   * The sentence template for a key, such as `asks write` or a protocol's note. `node` is the node that made the note,
-   * and null for any other key. The lab's template overrides the protocol's and the default one. Empty means that the
-   * event is not narrated. So does undefined, except that a finding then uses `FINDING_SENTENCES`.
+   * Looks up a sentence template, preferring the lab's own. An event without a template, or with an empty one, is not
+   * narrated.
+   *
+   * `key` is a key of `DEFAULT_SENTENCES` (such as `asks write`), the name of a finding, or the text of a note in the
+   * trace (`out.note`). `node` is the author of such a note, and otherwise null. For findings, the caller supplies the
+   * default.
    */
   templateFor(key: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */
@@ -85,11 +96,11 @@ export interface StoryContext {
   serverOf(client: NodeId): NodeId | null
 }
 
-/** How many of the latest entries a story keeps. */
+/** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
 export const MAX_STORY_ENTRIES = 600
 /**
- * How many entries back to look for a loss that is already narrated, or an arrow that is already drawn. A heuristic:
- * anything older may be shown again.
+ * How many of the latest story entries are searched to avoid reporting a lost message, or drawing an arrow, twice. A
+ * heuristic: anything older may be shown again.
  */
 const LOOKBACK_ENTRIES = 24
 
@@ -112,18 +123,26 @@ const valuesOf = (op: Operation, context: StoryContext): TemplateValues => ({
   value: formatStoryValue(isRead(op) ? op.output : op.input),
 })
 
-/** The most specific template for a request: `alice asks read`, `alice asks`, `asks read`, or `asks`. */
-const requestTemplate = (key: string, { client, kind }: Operation, { templateFor }: StoryContext): string | undefined =>
-  templateFor(`${client} ${key} ${kind}`, null) ??
-  templateFor(`${client} ${key}`, null) ??
-  templateFor(`${key} ${kind}`, null) ??
-  templateFor(key, null)
+/**
+ * The most specific template for a request. For the verb `asks`, it tries `alice asks read`, `alice asks`, `asks read`
+ * and `asks`.
+ */
+const requestTemplate = (
+  verb: string,
+  { client, kind }: Operation,
+  { templateFor }: StoryContext,
+): string | undefined =>
+  templateFor(`${client} ${verb} ${kind}`, null) ??
+  templateFor(`${client} ${verb}`, null) ??
+  templateFor(`${verb} ${kind}`, null) ??
+  templateFor(verb, null)
 
 type NewEntry = Pick<StoryEntry, 'kind' | 'template' | 'values' | 'arrows'>
 
 const invocationEntries = (event: TraceEvent, context: StoryContext): readonly NewEntry[] => {
   const { cause } = event
-  // An event with `waited` only resumes a request that was invoked, and narrated, while its node was paused or busy.
+  // A request to a paused or busy node appears in the trace twice. The second event has `waited`, and is not narrated
+  // again.
   if (cause.type !== 'invoke' || cause.waited === true) return []
   const op = operationOf(context, cause.request.id)
   const template = op && requestTemplate('asks', op, context)
@@ -146,16 +165,16 @@ const completionEntries = (
 ): readonly NewEntry[] => {
   const op = operationOf(context, effect.op)
   if (op === undefined) return []
-  const key = outcomeKeyOf({ ...op, outcome: effect.outcome })
-  const template = requestTemplate(key, op, context)
+  const verb = outcomeKeyOf({ ...op, outcome: effect.outcome })
+  const template = requestTemplate(verb, op, context)
   if (!template) return []
   const reason = effect.reason === undefined ? [] : [effect.reason]
   return [{ kind: 'ends', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
 }
 
 /**
- * A lost message is narrated if its operation is still pending, or if the operation's client sent it and a `drop`
- * command lost it.
+ * Narrates a lost message if it belongs to a pending operation. A client's message that was dropped by a `drop` command
+ * is narrated even if the operation has ended.
  */
 const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: StoryContext): readonly NewEntry[] => {
   const { message, reason } = effect
@@ -164,14 +183,14 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // Repeated losses on a link are narrated once (see `isRepeatedLoss`). That compares all values, so `value` is
-  // included only if the template shows it.
+  // `isRepeatedLoss` treats two losses as the same only if all their placeholders agree. So the operation's `value` is
+  // left out unless the sentence shows it.
   const valueField = placeholdersIn(template).includes('value') ? { value: formatStoryValue(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
 }
 
-/** Narrates a protocol's note, if the protocol or the lab has a template for it. */
+/** Narrates a note in the trace (`out.note`), if the protocol or the lab has a template for the note's text. */
 const noteEntries = (
   effect: Extract<TraceEffect, { type: 'note' }>,
   event: TraceEvent,
@@ -187,7 +206,8 @@ const noteEntries = (
     ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,
   )
   const noteValues = { ...Object.fromEntries(displayValues), ...(op ? valuesOf(op, context) : {}) }
-  // `node` is the node that made the note. The node that the note is about, such as a suspected peer, becomes `whom`.
+  // In a template, `{node}` is the note's author. So a `node` in the note's data, such as a suspected peer, is passed
+  // as `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
   return [{ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }]
 }
@@ -223,13 +243,13 @@ const differingPlaceholders = (a: StoryEntry, b: NewEntry): readonly string[] =>
   placeholdersIn(b.template).filter(name => !sameWords(lookup(a.values, name), lookup(b.values, name)))
 
 /**
- * Merges an entry into the previous one if they share a template: as a repetition if all placeholders agree, or as a
- * list if they differ in one (`n1 cannot reach n3, n4 and n5`). Only losses and nodes' actions form lists. Returns null
- * if they cannot be merged. The limits are heuristics: a list takes only what happens within 50 ms of its first item,
- * and a line keeps at most 8 arrows.
+ * Merges an entry into the previous one with the same template, or returns null if it cannot. Identical entries become
+ * a repetition. Entries about lost messages or about what nodes do can also form a list, if they differ in one
+ * placeholder: `n1 cannot reach n3, n4 and n5`. The limits are heuristics: a list takes only what happens within 50 ms
+ * of its first item, and a line keeps at most 8 arrows.
  */
 const mergeEntries = (last: StoryEntry, entry: NewEntry, event: TraceEvent): StoryEntry | null => {
-  if (last.template !== entry.template || last.kind === 'you' || last.kind === 'finding') return null
+  if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
   const different = differingPlaceholders(last, entry)
   const [name] = different
   const next = { ...last, arrows: [...last.arrows, ...entry.arrows].slice(0, 8) }
@@ -254,26 +274,29 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
     )
 
 /**
- * Appends a line of the kind `you`: a command or a fault, whether or not the learner caused it. Braces are removed from
- * `text`, so that it is not taken for a template.
+ * Appends a line about a command or a fault. Braces are removed from `text`, so that it is not taken for a template.
  */
 export const narrateAction = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: [
     ...story.entries.slice(1 - MAX_STORY_ENTRIES),
-    { ...at, kind: 'you', template: text.replace(/[{}]/g, ''), values: {}, times: 1, arrows: [] },
+    { ...at, kind: 'action', template: text.replace(/[{}]/g, ''), values: {}, times: 1, arrows: [] },
   ],
 })
 
-/** Drops the arrows that are already drawn, so that a message appears only in the first row that mentions it. */
-const withNewArrows = (entries: readonly StoryEntry[], entry: NewEntry): NewEntry => {
+/**
+ * The timeline draws an entry's messages as arrows. This drops those that an earlier entry draws, so that each message
+ * appears once.
+ */
+const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewEntry): NewEntry => {
   const isDrawn = (candidate: StoryArrow): boolean =>
     entries.slice(-LOOKBACK_ENTRIES).some(({ arrows }) => isAmongArrows(candidate, arrows))
   return { ...entry, arrows: entry.arrows.filter(candidate => !isDrawn(candidate)) }
 }
 
 /**
- * Removes the arrows of lost messages from the rows in which they were sent, because those would show them arriving.
+ * Removes from earlier entries the arrows of messages that have now been lost. Otherwise the timeline would show those
+ * messages arriving.
  */
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
@@ -293,8 +316,8 @@ export const narrateEvent = (story: Story, event: TraceEvent, context: StoryCont
   for (const original of entriesOf(event, context)) {
     if (isRepeatedLoss(entries, original)) continue
     entries = withoutLostArrows(entries, original)
-    const path = original.kind === 'ends' ? replyPathOf(original.arrows, story.relayedReplies) : original.arrows
-    const entry = withNewArrows(entries, { ...original, arrows: path })
+    const arrows = original.kind === 'ends' ? withPreviousHops(original.arrows, story.relayedReplies) : original.arrows
+    const entry = withoutRepeatedArrows(entries, { ...original, arrows })
     const last = entries.at(-1)
     const merged = last === undefined ? null : mergeEntries(last, entry, event)
     if (merged !== null) entries = entries.with(-1, merged)

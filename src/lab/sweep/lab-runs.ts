@@ -5,7 +5,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../definition/lab.ts'
 import { checkRunHistory } from '../run/history-check.ts'
 import { runLab } from '../run/run-lab.ts'
-import type { RunChoice } from '../run/run-state.ts'
+import type { RunInputs } from '../run/run-state.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 import {
   createLatencyHistogram,
@@ -19,48 +19,55 @@ import { VIOLATES_CONSISTENCY } from './violates-consistency.ts'
 /** A run to repeat `count` times, with consecutive seeds. */
 export interface SeedSweep {
   readonly lab: Lab
-  readonly choice: RunChoice & { readonly seed: number }
+  readonly inputs: RunInputs & { readonly seed: number }
   readonly count: number
 }
 
-/** The number of runs in which something occurred, and the lowest seed among them. */
-interface Tally {
+/** How many runs of a sweep had a particular finding or verdict, and the lowest seed among those runs. */
+interface Occurrences {
   readonly runs: number
   readonly seed: number
 }
 
-type Tallies<Name extends string> = { [name in Name]?: Tally }
+type OccurrencesByName<Name extends string> = { [name in Name]?: Occurrences }
 
-const addTo = <Name extends string>(tallies: Tallies<Name>, name: Name, more: Tally): void => {
-  const { runs, seed } = tallies[name] ?? { ...more, runs: 0 }
-  tallies[name] = { runs: runs + more.runs, seed: Math.min(seed, more.seed) }
+const addOccurrences = <Name extends string>(byName: OccurrencesByName<Name>, name: Name, more: Occurrences): void => {
+  const { runs, seed } = byName[name] ?? { ...more, runs: 0 }
+  byName[name] = { runs: runs + more.runs, seed: Math.min(seed, more.seed) }
 }
 
-const mergeTallies = <Name extends string>(a: Tallies<Name>, b: Tallies<Name>): Tallies<Name> => {
+const mergeOccurrences = <Name extends string>(
+  a: OccurrencesByName<Name>,
+  b: OccurrencesByName<Name>,
+): OccurrencesByName<Name> => {
   const sum = { ...a }
-  for (const name in b) addTo(sum, name, b[name] as Tally)
+  for (const name in b) addOccurrences(sum, name, b[name] as Occurrences)
   return sum
 }
 
 /** The combined results of runs that differ only in their seeds. */
 export interface LabRunResults {
   readonly count: number
-  readonly findings: Readonly<Tallies<FindingName>>
+  readonly findings: Readonly<OccurrencesByName<FindingName>>
   /** The answers of the linearizability checker; empty if the lab does not request that verdict. */
-  readonly verdicts: Readonly<Tallies<Verdict['answer']>>
+  readonly verdicts: Readonly<OccurrencesByName<Verdict['answer']>>
   /**
    * For each command that could not be carried out and was skipped, by its text: in how many runs, and the reason in
    * one of them.
    */
   readonly skipped: { readonly [command: string]: { readonly runs: number; readonly why: string } }
-  /** The latencies of successful reads, and of all other successful operations. */
+  /** The latencies of successful reads. */
   readonly readMs: LatencyHistogram
+  /** The latencies of all other successful operations. */
   readonly writeMs: LatencyHistogram
 }
 
 type Skipped = { [command: string]: LabRunResults['skipped'][string] }
 
-/** Keeps the alphabetically first reason, so that the result does not depend on the order of the runs. */
+/**
+ * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
+ * is kept, so that the result does not depend on the order of the runs.
+ */
 const countSkipped = (skipped: Skipped, command: string, { runs, why }: Skipped[string]): void => {
   const previous = skipped[command] ?? { runs: 0, why }
   skipped[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
@@ -69,20 +76,28 @@ const countSkipped = (skipped: Skipped, command: string, { runs, why }: Skipped[
 /** The linearizability checker's step budget. A history that needs more remains undecided. */
 const CHECKER_STEPS_PER_RUN = 20_000
 
-/** Performs `count` runs, starting with run number `first`. Run k uses the seed `choice.seed + k`. */
-export const runSeedBatch = (lab: Lab, choice: SeedSweep['choice'], first: number, count: number): LabRunResults => {
-  const findings: Tallies<FindingName> = {}
-  const verdicts: Tallies<Verdict['answer']> = {}
+/** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
+export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): LabRunResults => {
+  const findings: OccurrencesByName<FindingName> = {}
+  const verdicts: OccurrencesByName<Verdict['answer']> = {}
   const skipped: Skipped = {}
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
-  for (let seed = choice.seed + first; seed < choice.seed + first + count; seed++) {
-    const { findings: runFindings, history, log } = runLab(lab, { ...choice, seed }, { judging: false })
+  for (let seed = inputs.seed + first; seed < inputs.seed + first + count; seed++) {
+    const {
+      findings: runFindings,
+      history,
+      commandLog,
+    } = runLab(lab, { ...inputs, seed }, { incrementalChecks: false })
     const thisRun = { runs: 1, seed }
-    for (const name of new Set(runFindings.map(finding => finding.name))) addTo(findings, name, thisRun)
+    for (const name of new Set(runFindings.map(finding => finding.name))) addOccurrences(findings, name, thisRun)
     if (lab.verdicts.includes('linearizable'))
-      addTo(verdicts, checkRunHistory('linearizable', history, lab, CHECKER_STEPS_PER_RUN, false).answer, thisRun)
-    const reasons = new Map(log.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
+      addOccurrences(
+        verdicts,
+        checkRunHistory('linearizable', history, lab, CHECKER_STEPS_PER_RUN, false).answer,
+        thisRun,
+      )
+    const reasons = new Map(commandLog.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
     for (const [text, why] of reasons) countSkipped(skipped, text, { runs: 1, why })
     for (const op of history)
       if (op.outcome === 'ok' && op.returnedUs !== null)
@@ -97,8 +112,8 @@ export const mergeRunResults = (a: LabRunResults, b: LabRunResults): LabRunResul
   for (const [command, more] of Object.entries(b.skipped)) countSkipped(skipped, command, more)
   return {
     count: a.count + b.count,
-    findings: mergeTallies(a.findings, b.findings),
-    verdicts: mergeTallies(a.verdicts, b.verdicts),
+    findings: mergeOccurrences(a.findings, b.findings),
+    verdicts: mergeOccurrences(a.verdicts, b.verdicts),
     skipped,
     readMs: mergeHistograms(a.readMs, b.readMs),
     writeMs: mergeHistograms(a.writeMs, b.writeMs),
@@ -106,10 +121,10 @@ export const mergeRunResults = (a: LabRunResults, b: LabRunResults): LabRunResul
 }
 
 /**
- * In how many `runs` of a sweep something occurred, and their proportion `p`, with its 95 % confidence interval from
- * `lo` to `hi`. The last three are fractions from 0 to 1.
+ * How often a finding or verdict occurred in a sweep. `runs` is the number of runs with it, and `p` is their
+ * proportion. `lo` and `hi` bound the 95 % confidence interval of `p`. All proportions are from 0 to 1.
  */
-export interface RunShare {
+export interface RunProportion {
   readonly runs: number
   readonly p: number
   readonly lo: number
@@ -118,38 +133,38 @@ export interface RunShare {
   readonly seed: number | null
 }
 
-const shareOf = (tally: Tally | undefined, count: number): RunShare => {
-  const { runs, seed } = tally ?? { runs: 0, seed: null }
+const proportionOf = (occurrences: Occurrences | undefined, count: number): RunProportion => {
+  const { runs, seed } = occurrences ?? { runs: 0, seed: null }
   const [lo, hi] = wilsonInterval(runs, count)
   return { runs, p: runs / count, lo, hi, seed }
 }
 
-/** The proportion of a sweep's runs that have one finding. */
-export interface FindingShare extends RunShare {
+/** The proportion of a sweep's runs in which `finding` occurred. */
+export interface FindingProportion extends RunProportion {
   readonly finding: FindingName
-  /** Whether the finding violates the guarantees of a strongly consistent database. */
+  /** Whether the finding violates strong consistency. The field's name is part of the JSON output. */
   readonly breaksPromise: boolean
 }
 
-/** The share of runs for every kind of finding, including those that never occurred. */
-export const findingShares = ({ count, findings }: LabRunResults): readonly FindingShare[] =>
+/** For every kind of finding, the proportion of a sweep's runs in which it occurred, even if that is 0. */
+export const findingProportions = ({ count, findings }: LabRunResults): readonly FindingProportion[] =>
   findingDetectors.map(({ name }) => ({
     finding: name,
-    ...shareOf(findings[name], count),
+    ...proportionOf(findings[name], count),
     breaksPromise: VIOLATES_CONSISTENCY[name],
   }))
 
 /** The proportion of a sweep's runs that are not linearizable. */
-export interface ViolationShare extends RunShare {
+export interface ViolationProportion extends RunProportion {
   /** Runs that the checker could not decide. They do not count as violations. */
   readonly undecided: number
 }
 
-/** The share of runs that are not linearizable; null if the lab does not request that verdict. */
-export const linearizabilityViolationShare = ({ count, verdicts }: LabRunResults): ViolationShare | null =>
+/** The proportion of runs that are not linearizable; null if the lab does not request that verdict. */
+export const nonLinearizableProportion = ({ count, verdicts }: LabRunResults): ViolationProportion | null =>
   Object.keys(verdicts).length === 0
     ? null
-    : { ...shareOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }
+    : { ...proportionOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }
 
 /** Percentiles of request latency, in ms. */
 export interface LatencyPercentiles {

@@ -1,8 +1,8 @@
 import type { FindingName } from '../../check/finding.ts'
 
 /**
- * Whether a finding violates the guarantees of a strongly consistent database. The other findings can occur even in a
- * correct one.
+ * For each kind of finding, whether it violates the guarantees of a strongly consistent database. Those marked false
+ * can occur even in a correct one.
  */
 export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
@@ -13,11 +13,13 @@ export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } =
   'split-brain': true,
   'duplicate-applied': true,
   disagreement: true,
-  // A write that timed out may still take effect.
+  // Allowed, because a write that timed out may still take effect.
   'unacked-but-kept': false,
-  // A read followed by a write is two operations, and another client may come between them.
+  // Allowed, because linearizability covers single operations. Another client may write between a read and the write
+  // based on it.
   'lost-update': false,
-  // Requests that overlap may take effect in either order.
+  // A server applied a client's requests in a different order than they were invoked. That is allowed for requests that
+  // overlap.
   'out-of-order': false,
   // Replicas may differ, and a deposed leader may not know it yet, as long as no client can tell.
   diverged: false,

@@ -1,31 +1,31 @@
-import type { Goal, Knob, KnobSettings, Lab, LabRun, Puzzle } from '../definition/lab.ts'
+import type { Goal, Knob, KnobSettings, Lab, Puzzle, RunRecipe } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { Session } from '../session/session.ts'
-import { findDecidingMoment } from './deciding-moment.ts'
-import { settingsAfterOnePress, settingsAtLastValues } from './knob-settings.ts'
-import { attemptGoal, explainLostGoal, type GoalAttempt } from './lost-goal.ts'
+import { settingsAfterPressingEachKnob, settingsAtLastValues } from './knob-settings.ts'
 import {
   commandsOfPresses,
-  firstFailingDay,
+  firstFailingScenario,
   type KeyPress,
   keyPressesIn,
   puzzleTimeLimitUs,
-  runOfDay,
+  runOfScenario,
 } from './puzzle.ts'
+import { replayUntilCondition } from './replay-until-condition.ts'
+import { attemptGoal, type GoalAttempt, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
-/** An attempt that a learner might make: knob settings and key presses. */
-interface Strategy {
+/** An attempt that a learner might make at a puzzle. */
+interface PuzzleAttempt {
   readonly settings: KnobSettings
   readonly presses: readonly KeyPress[]
 }
 
-const DO_NOTHING: Strategy = { settings: {}, presses: [] }
+const DO_NOTHING: PuzzleAttempt = { settings: {}, presses: [] }
 const SOLUTION_PATH = ['puzzle', 'solution']
 
-const strategyOf = ({ settings, commands }: LabRun): Strategy => ({ settings, presses: keyPressesIn(commands) })
+const attemptOf = ({ settings, commands }: RunRecipe): PuzzleAttempt => ({ settings, presses: keyPressesIn(commands) })
 
-const formatStrategy = ({ settings, presses }: Strategy): string =>
+const formatAttempt = ({ settings, presses }: PuzzleAttempt): string =>
   [
     ...Object.entries(settings).map(([knob, value]) => `${knob}=${value}`),
     ...presses.map(({ key, atUs }) => `${key}@${atUs / 1000}`),
@@ -34,38 +34,44 @@ const formatStrategy = ({ settings, presses }: Strategy): string =>
 const failureReason = (goal: Goal, { run }: GoalAttempt): string =>
   run.ended
     ? explainUnmetCondition(goal.when, run)
-    : `it is lost at ${run.nowUs / 1000} ms: ${explainLostGoal(goal, run)?.replace(/\.$/, '')}`
+    : `it is lost at ${run.nowUs / 1000} ms: ${whyGoalIsUnreachable(goal, run)?.replace(/\.$/, '')}`
 
-const runOfStrategy = (
+const runOfAttempt = (
   lab: Lab,
-  { settings, presses }: Strategy,
-): Pick<LabRun, 'settings' | 'commands' | 'untilUs'> => ({
+  { settings, presses }: PuzzleAttempt,
+): Pick<RunRecipe, 'settings' | 'commands' | 'untilUs'> => ({
   settings,
   commands: commandsOfPresses(presses),
   untilUs: puzzleTimeLimitUs(lab) ?? lab.untilUs + (presses.at(-1)?.atUs ?? 0),
 })
 
 /**
- * Why this strategy fails; null if it solves the puzzle. A `hold` puzzle tries only the knob settings, on each of its
- * scenarios ("days").
+ * Why this attempt fails; null if it solves the puzzle. A `hold` puzzle has no key presses, and tests the knob settings
+ * in each of its scenarios.
  */
-const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: Strategy): string | null => {
+const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
-    const failure = firstFailingDay(lab, puzzle, settings)
-    return failure && `on the day "${failure.day.say}", ${failureReason(failure.day.goal, failure)}`
+    const failure = firstFailingScenario(lab, puzzle, settings)
+    return failure && `on the day "${failure.scenario.description}", ${failureReason(failure.scenario.goal, failure)}`
   }
-  const attempt = attemptGoal(lab, puzzle, runOfStrategy(lab, { settings, presses }))
-  return attempt.isReached ? null : failureReason(puzzle, attempt)
+  const result = attemptGoal(lab, puzzle, runOfAttempt(lab, { settings, presses }))
+  return result.isReached ? null : failureReason(puzzle, result)
 }
 
-/** A solution must survive waits that are a quarter shorter or longer, because a learner cannot time keys exactly. */
-const SHORTER_FACTOR = 0.75
-const LONGER_FACTOR = 1.25
+/**
+ * A learner cannot time key presses exactly, so a puzzle's solution must still work if the delays between its presses
+ * are scaled by these factors.
+ */
+const SHORTER_DELAY_FACTOR = 0.75
+const LONGER_DELAY_FACTOR = 1.25
 
-/** Variants with the same keys and different timing: all waits shorter, all longer, and the two alternations. */
-const timingVariants = (lab: Lab, { settings, presses }: Strategy): readonly Strategy[] =>
-  [SHORTER_FACTOR, LONGER_FACTOR].flatMap(odd =>
-    [SHORTER_FACTOR, LONGER_FACTOR].map(even => {
+/**
+ * Four variants of an attempt with different delays between its key presses: all shorter, all longer, short-long-short,
+ * and long-short-long.
+ */
+const timingVariants = (lab: Lab, { settings, presses }: PuzzleAttempt): readonly PuzzleAttempt[] =>
+  [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].flatMap(odd =>
+    [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].map(even => {
       const openingUs = lab.openAtMs * 1000
       let atUs = openingUs
       let waits = 0
@@ -78,55 +84,61 @@ const timingVariants = (lab: Lab, { settings, presses }: Strategy): readonly Str
     }),
   )
 
-const distinct = (strategies: readonly Strategy[]): readonly Strategy[] => [
-  ...new Map(strategies.map(strategy => [formatStrategy(strategy), strategy])).values(),
+const distinct = (attempts: readonly PuzzleAttempt[]): readonly PuzzleAttempt[] => [
+  ...new Map(attempts.map(attempt => [formatAttempt(attempt), attempt])).values(),
 ]
 
 /** Why the solution fails or works only by luck; null if it is sound. */
 const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
-  const solution = strategyOf(puzzle.solution)
+  const solution = attemptOf(puzzle.solution)
   const why = whyFails(lab, puzzle, solution)
   if (why !== null) return `the solution does not solve the puzzle: ${why}. Correct the solution or the steps.`
   if (puzzle.kind === 'hold') {
-    const days = puzzle.days.map(day => ({ ...day, run: { ...day.run, seed: day.run.seed + 1 } }))
-    const unlucky = whyFails(lab, { ...puzzle, days }, solution)
+    const scenarios = puzzle.scenarios.map(scenario => ({
+      ...scenario,
+      run: { ...scenario.run, seed: scenario.run.seed + 1 },
+    }))
+    const unlucky = whyFails(lab, { ...puzzle, scenarios }, solution)
     return unlucky && `the solution needs luck: with the next seed, ${unlucky}. Leave more room in the budget.`
   }
-  const missed = distinct(timingVariants(lab, solution)).find(strategy => whyFails(lab, puzzle, strategy) !== null)
+  const missed = distinct(timingVariants(lab, solution)).find(attempt => whyFails(lab, puzzle, attempt) !== null)
   return missed
-    ? `the solution needs tight timing: "${formatStrategy(missed)}" fails. Widen the window, or let a key wait for its moment with @when.`
+    ? `the solution needs tight timing: "${formatAttempt(missed)}" fails. Widen the window, or let a key wait for its moment with @when.`
     : null
 }
 
-/** Checks that the moment which the puzzle's explanation points at (`why.at`) occurs in the solution. */
-const momentErrors = (lab: Lab, { why, days, solution }: Puzzle): readonly LabError[] => {
-  if (!why?.at) return []
-  const { settings, presses } = strategyOf(solution)
-  const day = days[why.day]
-  const run = day ? runOfDay(day, settings) : runOfStrategy(lab, { settings, presses })
-  if (findDecidingMoment(Session.create(lab, run), why.at, run.untilUs) !== null) return []
+/**
+ * Checks that the puzzle's decisive moment, at which playback stops for the explanation, occurs when the solution is
+ * played.
+ */
+const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): readonly LabError[] => {
+  if (!why?.decisiveMoment) return []
+  const { settings, presses } = attemptOf(solution)
+  const scenario = scenarios[why.scenarioIndex]
+  const run = scenario ? runOfScenario(scenario, settings) : runOfAttempt(lab, { settings, presses })
+  if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
       ['puzzle', 'why', 'at'],
-      `this never holds in the solution${day ? ` on the day "${day.say}"` : ''}. Name a moment of that run.`,
+      `this never holds in the solution${scenario ? ` on the day "${scenario.description}"` : ''}. Name a moment of that run.`,
     ),
   ]
 }
 
 /**
- * Naive strategies that must not solve the puzzle, keyed by their description in the error message. A single key is
- * tried at a sample of moments: when the lab opens, a quarter and half of the way to its end, and when the solution
- * presses it.
+ * Naive attempts that must not solve the puzzle, grouped by their description in the error message. A single key press
+ * is tried at a sample of moments: at `lab.openAtMs`, a quarter and half of the way to the end, and when the solution
+ * makes it.
  */
-const shortcuts = (
+const naiveAttempts = (
   lab: Lab,
   puzzle: Puzzle,
   keys: readonly string[],
   offeredKnobs: readonly Knob[],
-): { readonly [name: string]: readonly Strategy[] } => {
-  const { settings, presses } = strategyOf(puzzle.solution)
+): { readonly [name: string]: readonly PuzzleAttempt[] } => {
+  const { settings, presses } = attemptOf(puzzle.solution)
   const openingUs = lab.openAtMs * 1000
-  const moments = [0, 0.25, 0.5].map(share => openingUs + Math.round(share * (lab.untilUs - openingUs)))
+  const moments = [0, 0.25, 0.5].map(fraction => openingUs + Math.round(fraction * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [DO_NOTHING],
     'a single key': keys.flatMap(key =>
@@ -142,9 +154,9 @@ const shortcuts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Puzzles without an explanation (`why`) are exempt from "pressing each switch once", because their files may be
-    // older than that rule and have to keep passing.
-    const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterOnePress(offeredKnobs) }]
+    // Changing every knob once must not solve the puzzle. A puzzle without an explanation (`why`) is exempt, because
+    // its lab file may predate this check and has to remain valid.
+    const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,
       'turning everything on': [{ ...DO_NOTHING, settings: settingsAtLastValues(offeredKnobs) }],
@@ -163,16 +175,17 @@ const shortcuts = (
 }
 
 /**
- * Validates a lab's puzzle for a page that offers the keys in `letters`: the solution must work without luck or tight
- * timing, and no wrong attempt or naive strategy may. Returns the errors, if any.
+ * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. The solution must work without luck
+ * or tight timing. The wrong attempts listed in the lab file must fail, and so must naive ones such as doing nothing.
+ * Returns the errors, if any.
  */
-export const puzzleErrors = (lab: Lab, letters: readonly string[]): readonly LabError[] => {
+export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab
   if (puzzle === null) return []
-  const keys = letters.filter(letter => lab.keys.some(key => key.letter === letter))
-  const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && letters.includes(key))
+  const keys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
+  const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)
-  const notOffered = ({ settings, commands }: LabRun, path: DefinitionPath): readonly LabError[] =>
+  const notOffered = ({ settings, commands }: RunRecipe, path: DefinitionPath): readonly LabError[] =>
     [
       ...keyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),
@@ -180,33 +193,33 @@ export const puzzleErrors = (lab: Lab, letters: readonly string[]): readonly Lab
       control =>
         new LabError(path, `the page offers no ${control}; use its keys under "do" and its switches under "knobs".`),
     )
-  const solves = (strategy: Strategy): boolean => whyFails(lab, puzzle, strategy) === null
+  const solves = (attempt: PuzzleAttempt): boolean => whyFails(lab, puzzle, attempt) === null
   const problem = solutionProblem(lab, puzzle)
   return [
     ...notOffered(puzzle.solution, SOLUTION_PATH),
     ...(problem === null ? [] : [new LabError(SOLUTION_PATH, problem)]),
-    ...momentErrors(lab, puzzle),
-    ...puzzle.days
+    ...decisiveMomentErrors(lab, puzzle),
+    ...puzzle.scenarios
       .filter(({ run }) => Object.keys(run.settings).some(isOffered))
       .map(
-        ({ say }) =>
+        ({ description }) =>
           new LabError(
             ['puzzle', 'days'],
-            `the day "${say}" overrides a switch of the learner; give it a knob without a key.`,
+            `the day "${description}" overrides a switch of the learner; give it a knob without a key.`,
           ),
       ),
-    ...puzzle.wrong.flatMap((run, index) => {
+    ...puzzle.wrongAttempts.flatMap((run, index) => {
       const path = ['puzzle', 'wrong', index]
-      return solves(strategyOf(run))
+      return solves(attemptOf(run))
         ? new LabError(path, 'this wrong attempt solves the puzzle. Remove it, or make the puzzle stricter.')
         : notOffered(run, path)
     }),
-    ...Object.entries(shortcuts(lab, puzzle, keys, offeredKnobs)).flatMap(([name, strategies]) => {
-      const strategy = distinct(strategies).find(solves)
-      if (strategy === undefined) return []
+    ...Object.entries(naiveAttempts(lab, puzzle, keys, offeredKnobs)).flatMap(([name, attempts]) => {
+      const attempt = distinct(attempts).find(solves)
+      if (attempt === undefined) return []
       return new LabError(
         ['puzzle', 'steps'],
-        `${name}${strategy === DO_NOTHING ? '' : ` ("${formatStrategy(strategy)}")`} solves the puzzle. Make it stricter, or change the scenario.`,
+        `${name}${attempt === DO_NOTHING ? '' : ` ("${formatAttempt(attempt)}")`} solves the puzzle. Make it stricter, or change the scenario.`,
       )
     }),
   ]

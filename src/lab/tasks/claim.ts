@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import type { Claim, Lab, LabRun } from '../definition/lab.ts'
+import type { Claim, Lab, RunRecipe } from '../definition/lab.ts'
 import { countRequestOrders } from '../explore/explore.ts'
 import { searchRequestsOf, searchStartUs } from '../explore/requests.ts'
 import { printMeasureSelector } from '../language/measure-selector.ts'
@@ -10,65 +10,67 @@ import { computeStatistic, measuredValues, statisticOf } from '../run/measure.ts
 import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
-/** The result of one variant of a claim (one of `Claim.runs`), over all its seeds. */
-export interface VariantResult {
-  /** A label such as `policy=CP`; empty if the claim has only one variant. */
+/**
+ * The result of checking a claim (a lesson's statement about its lab) by simulation, for one variant: one of the
+ * combinations of settings that the claim covers.
+ */
+export interface ClaimVariantResult {
+  /** The settings that distinguish this variant of the claim, such as `policy=CP`; empty if it is the only one. */
   readonly label: string
   readonly holds: boolean
-  /** The number of runs: one per seed or, for a claim with `orders`, one per interleaving of the requests. */
-  readonly seeds: number
-  /** The number of runs in which the expectation held. */
-  readonly hits: number
-  /** `hits` as a fraction of `seeds`. */
-  readonly share: number
+  /** The number of runs: one per seed or, if the claim tries every order of the requests, one per order. */
+  readonly runCount: number
+  /** The number of runs in which the claim's `expect` condition held. */
+  readonly matchingRunCount: number
+  /** `matchingRunCount` divided by `runCount`. */
+  readonly proportion: number
   /**
-   * The 95 % confidence interval of `share` (Wilson 1927). For a claim with `orders` the share is exact, and both ends
-   * equal it.
+   * The 95 % confidence interval of `proportion` (Wilson 1927). If every order of the requests was tried, there is no
+   * sampling error, and both ends equal `proportion`.
    */
-  readonly interval: readonly [number, number]
+  readonly confidenceInterval: readonly [number, number]
   /**
-   * The claim's measure over all runs: the mean per run of a sum or count, or any other statistic over the pooled
-   * samples. Null if nothing was measured.
+   * The metric that the claim measures, over all runs. A sum or count is averaged per run. Any other statistic, such as
+   * median latency, is taken over the samples of all runs together. Null if nothing was measured.
    */
   readonly value: number | null
-  /**
-   * A description of the result. Where there is one, it names the first seed for which the expectation failed or, for a
-   * `never` claim, held.
-   */
-  readonly found: string
+  /** What the runs showed, in words: `it held in 19 of 20 runs, not for seed 7: …`. */
+  readonly description: string
 }
 
-/** The result of `checkClaim`. The claim `holds` if all its variants do. */
+/**
+ * The result of verifying a lesson's statement by simulation. The claim `holds` if it does in all its `variants`, the
+ * combinations of settings that it covers.
+ */
 export interface ClaimResult {
   readonly id: string
   readonly holds: boolean
-  readonly variants: readonly VariantResult[]
+  readonly variants: readonly ClaimVariantResult[]
   /** One sentence: what was claimed, and what was found. */
   readonly sentence: string
 }
 
-/** The raw results of one variant's runs. */
+/** What running one variant of a claim with each of its seeds has shown. */
 interface SeedResults {
-  /** The number of runs in which the expectation held. */
-  hits: number
-  /** The seed of the first run in which the expectation held. */
-  hitSeed: number | null
-  /** The first run in which the expectation did not hold. */
-  miss: { readonly seed: number; readonly why: string } | null
-  /** The measured values. */
+  /** The number of runs in which the claim's `expect` condition held. */
+  matchingRunCount: number
+  firstMatchingSeed: number | null
+  /** The first run in which the claim's `expect` condition did not hold, and why. */
+  firstMismatch: { readonly seed: number; readonly why: string } | null
+  /** The data for the claim's metric: one total per run for a sum or count, and otherwise every sample of every run. */
   readonly values: number[]
 }
 
-const runSeeds = (lab: Lab, claim: Claim, run: LabRun): SeedResults => {
-  const results: SeedResults = { hits: 0, values: [], miss: null, hitSeed: null }
+const runSeeds = (lab: Lab, claim: Claim, run: RunRecipe): SeedResults => {
+  const results: SeedResults = { matchingRunCount: 0, values: [], firstMismatch: null, firstMatchingSeed: null }
   const { expect, measure } = claim
   const findings = expect === null ? [] : findingNamesIn(expect)
-  for (let seed = run.seed; seed < run.seed + claim.seeds; seed++) {
-    const result = runLab(lab, { ...run, seed }, { findings, judging: false })
+  for (let seed = run.seed; seed < run.seed + claim.seedCount; seed++) {
+    const result = runLab(lab, { ...run, seed }, { findings, incrementalChecks: false })
     if (expect !== null && conditionHolds(expect, result)) {
-      results.hits++
-      results.hitSeed ??= seed
-    } else if (expect !== null) results.miss ??= { seed, why: explainUnmetCondition(expect, result) }
+      results.matchingRunCount++
+      results.firstMatchingSeed ??= seed
+    } else if (expect !== null) results.firstMismatch ??= { seed, why: explainUnmetCondition(expect, result) }
     if (measure === null) continue
     const values = measuredValues(measure, result.history, result.counters, result)
     // Per-run totals are averaged over the runs, whereas samples such as latencies are pooled.
@@ -79,13 +81,13 @@ const runSeeds = (lab: Lab, claim: Claim, run: LabRun): SeedResults => {
   return results
 }
 
-const shareHolds = (claim: Claim, hits: number): boolean => {
-  const { share, seeds } = claim
+const hasExpectedFrequency = (claim: Claim, matchingRunCount: number): boolean => {
+  const { expectedFrequency, seedCount } = claim
   if (claim.expect === null) return true
-  if (share === 'always') return hits === seeds
-  if (share === 'never') return hits === 0
-  if (share === 'sometimes') return hits > 0 && hits < seeds
-  return hits / seeds >= share[0] && hits / seeds <= share[1]
+  if (expectedFrequency === 'always') return matchingRunCount === seedCount
+  if (expectedFrequency === 'never') return matchingRunCount === 0
+  if (expectedFrequency === 'sometimes') return matchingRunCount > 0 && matchingRunCount < seedCount
+  return matchingRunCount / seedCount >= expectedFrequency[0] && matchingRunCount / seedCount <= expectedFrequency[1]
 }
 
 const measuredValue = (claim: Claim, values: readonly number[]): number | null => {
@@ -102,48 +104,61 @@ const valueHolds = (claim: Claim, value: number | null): boolean =>
 const describeResults = (claim: Claim, results: SeedResults, value: number | null): string => {
   const parts: string[] = []
   if (claim.expect !== null) {
-    parts.push(`it held in ${results.hits} of ${formatCount(claim.seeds, 'run')}`)
-    if (claim.share !== 'never' && results.miss !== null)
-      parts.push(`not for seed ${results.miss.seed}: ${results.miss.why}`)
-    if (claim.share === 'never' && results.hitSeed !== null) parts.push(`first for seed ${results.hitSeed}`)
+    parts.push(`it held in ${results.matchingRunCount} of ${formatCount(claim.seedCount, 'run')}`)
+    if (claim.expectedFrequency !== 'never' && results.firstMismatch !== null)
+      parts.push(`not for seed ${results.firstMismatch.seed}: ${results.firstMismatch.why}`)
+    if (claim.expectedFrequency === 'never' && results.firstMatchingSeed !== null)
+      parts.push(`first for seed ${results.firstMatchingSeed}`)
   }
   if (claim.measure !== null) parts.push(`${printMeasureSelector(claim.measure)} is ${value ?? 'not measured'}`)
   return parts.join(', ')
 }
 
-const checkOverAllOrders = (lab: Lab, claim: Claim, run: LabRun, finding: FindingName): VariantResult => {
+const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: FindingName): ClaimVariantResult => {
   const requests = searchRequestsOf(lab, run.commands)
   const orderCounts =
     requests &&
     countRequestOrders({ lab, choice: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
-  const { orders: seeds, showing: hits } = orderCounts ?? { orders: 1, showing: 0 }
-  const share = hits / seeds
-  const holds = orderCounts !== null && shareHolds({ ...claim, seeds }, hits)
-  const found =
+  const { orders: seedCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
+  const proportion = matchingRunCount / seedCount
+  const holds = orderCounts !== null && hasExpectedFrequency({ ...claim, seedCount }, matchingRunCount)
+  const description =
     orderCounts === null
       ? 'orders can only be counted for a few requests without times'
-      : `it held in ${hits} of ${formatCount(seeds, 'order')}`
-  return { label: run.label, holds, seeds, hits, share, interval: [share, share], value: null, found }
+      : `it held in ${matchingRunCount} of ${formatCount(seedCount, 'order')}`
+  return {
+    label: run.label,
+    holds,
+    runCount: seedCount,
+    matchingRunCount,
+    proportion,
+    confidenceInterval: [proportion, proportion],
+    value: null,
+    description,
+  }
 }
 
-const checkVariant = (lab: Lab, claim: Claim, run: LabRun): VariantResult => {
-  if (claim.orders !== null) return checkOverAllOrders(lab, claim, run, claim.orders)
+const checkVariant = (lab: Lab, claim: Claim, run: RunRecipe): ClaimVariantResult => {
+  if (claim.findingToCount !== null) return checkOverAllOrders(lab, claim, run, claim.findingToCount)
   const results = runSeeds(lab, claim, run)
   const value = measuredValue(claim, results.values)
   return {
     label: run.label,
-    holds: shareHolds(claim, results.hits) && valueHolds(claim, value),
-    seeds: claim.seeds,
-    hits: results.hits,
-    share: results.hits / claim.seeds,
-    interval: wilsonInterval(results.hits, claim.seeds),
+    holds: hasExpectedFrequency(claim, results.matchingRunCount) && valueHolds(claim, value),
+    runCount: claim.seedCount,
+    matchingRunCount: results.matchingRunCount,
+    proportion: results.matchingRunCount / claim.seedCount,
+    confidenceInterval: wilsonInterval(results.matchingRunCount, claim.seedCount),
     value,
-    found: describeResults(claim, results, value),
+    description: describeResults(claim, results, value),
   }
 }
 
-const describeExpectation = ({ expect, share, atLeast, atMost }: Claim): string => {
-  const frequency = typeof share === 'string' ? share : `in ${share[0] * 100} to ${share[1] * 100} % of the runs`
+const describeExpectation = ({ expect, expectedFrequency, atLeast, atMost }: Claim): string => {
+  const frequency =
+    typeof expectedFrequency === 'string'
+      ? expectedFrequency
+      : `in ${expectedFrequency[0] * 100} to ${expectedFrequency[1] * 100} % of the runs`
   return [
     ...(expect === null ? [] : [frequency]),
     ...(atLeast === null ? [] : [`at least ${atLeast}`]),
@@ -151,9 +166,12 @@ const describeExpectation = ({ expect, share, atLeast, atMost }: Claim): string 
   ].join(', ')
 }
 
-/** Performs all of a claim's runs. The claim holds if all its variants do. */
+/**
+ * Verifies a claim, a statement that a lesson makes about its lab, by simulation. The claim must hold in every variant,
+ * that is, with every combination of settings that it lists.
+ */
 export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
-  const variants = claim.runs.map(run => checkVariant(lab, claim, run))
+  const variants = claim.variants.map(run => checkVariant(lab, claim, run))
   const reported = variants.find(variant => !variant.holds) ?? variants[0]
   const label = reported === undefined || reported.label === '' ? '' : ` (${reported.label})`
   const holds = variants.every(variant => variant.holds)
@@ -162,36 +180,41 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
     id: claim.id,
     holds,
     variants,
-    sentence: `the claim ${claim.id}${label} ${verdict}: expected ${describeExpectation(claim) || 'a number'}, and ${reported?.found ?? ''}.`,
+    sentence: `the claim ${claim.id}${label} ${verdict}: expected ${describeExpectation(claim) || 'a number'}, and ${reported?.description ?? ''}.`,
   }
 }
 
 /**
- * The figures of a claim that prose may quote. `value`, `hits` and `seeds` are as in `VariantResult`. `percent` is the
- * share of runs in which the expectation held, and `low` and `high` bound its 95 % confidence interval.
+ * The statistics that a lesson's text can quote from the simulation that verified one of its claims:
+ *
+ * - `value`: the metric that the claim measures.
+ * - `seeds`: the number of runs.
+ * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
+ * - `low` and `high`: the 95 % confidence interval of `percent`.
  */
-export type ClaimFigure = 'value' | 'hits' | 'seeds' | 'percent' | 'low' | 'high'
+export type ClaimStatistic = 'value' | 'hits' | 'seeds' | 'percent' | 'low' | 'high'
 
 /**
- * A figure of a claim's first variant, or of the one with this label. `percent`, `low` and `high` are in percent. Null
- * if there is no such variant, or if `value` was not measured.
+ * Reads one statistic from the result of verifying a claim, for a lesson to quote. `label`, such as `policy=CP`,
+ * selects a variant of the claim (default: the first). Null if there is no such variant, or if `value` was not
+ * measured.
  */
-export const claimFigure = (result: ClaimResult, figure: ClaimFigure, label?: string): number | null => {
+export const claimStatistic = (result: ClaimResult, statistic: ClaimStatistic, label?: string): number | null => {
   const variant =
     label === undefined ? result.variants[0] : result.variants.find(candidate => candidate.label === label)
   if (variant === undefined) return null
-  switch (figure) {
+  switch (statistic) {
     case 'value':
       return variant.value
     case 'hits':
-      return variant.hits
+      return variant.matchingRunCount
     case 'seeds':
-      return variant.seeds
+      return variant.runCount
     case 'percent':
-      return variant.share * 100
+      return variant.proportion * 100
     case 'low':
-      return variant.interval[0] * 100
+      return variant.confidenceInterval[0] * 100
     case 'high':
-      return variant.interval[1] * 100
+      return variant.confidenceInterval[1] * 100
   }
 }

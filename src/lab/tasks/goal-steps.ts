@@ -9,10 +9,10 @@ import type { RunView } from '../run/run-view.ts'
  */
 export interface GoalStepState {
   /** The step's text for the learner. */
-  readonly say: string
+  readonly description: string
   readonly done: boolean
-  /** The step's progress text, with measured values filled in; null if it has none. */
-  readonly now: string | null
+  /** How far the step has got, with measured values filled in; null if the step has no such text. */
+  readonly progressText: string | null
 }
 
 const formatValue = (value: number): string =>
@@ -30,10 +30,10 @@ const interpolateMeasures = (text: string, context: ConditionContext): string | 
 
 /** The current state of each of a goal's steps. */
 export const goalStepStates = (goal: Goal, context: ConditionContext): readonly GoalStepState[] =>
-  goal.steps.map(({ say, when, now }) => ({
-    say,
+  goal.steps.map(({ description, when, progressTemplate }) => ({
+    description,
     done: conditionHolds(when, context),
-    now: now === null ? null : interpolateMeasures(now, context),
+    progressText: progressTemplate === null ? null : interpolateMeasures(progressTemplate, context),
   }))
 
 /**

@@ -1,35 +1,35 @@
-import type { Goal, Lab, LabRun } from '../definition/lab.ts'
+import type { Goal, Lab, RunRecipe } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runToGoal } from '../run/run-lab.ts'
-import { attemptGoal, explainLostGoal } from './lost-goal.ts'
+import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 /** Performs the run, and explains why it does not reach the goal; null if it does. */
-export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: LabRun): string | null => {
+export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: RunRecipe): string | null => {
   const result = runToGoal(lab, goal, run)
   if (result.goals[goal.id] !== undefined) return null
-  const skipped = result.log.filter(entry => entry.state === 'skipped' && !entry.isPartOfKey)
+  const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
   return [explainUnmetCondition(goal.when, result), ...skipped.map(({ text, why }) => `"${text}" was skipped: ${why}`)]
     .filter(reason => reason !== '')
     .join('; ')
 }
 
-/** Why the solution runs into one of the goal's dead ends (`lost`) before it reaches the goal; null if it does not. */
+/** Explains which of the goal's dead ends the solution runs into before it reaches the goal; null if none. */
 const deadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
-  if (goal.lost.length === 0) return null
+  if (goal.deadEnds.length === 0) return null
   const { isReached, run } = attemptGoal(lab, goal, goal.solution)
-  return isReached ? null : `on the way it counts as lost ("${explainLostGoal(goal, run)}")`
+  return isReached ? null : `on the way it counts as lost ("${whyGoalIsUnreachable(goal, run)}")`
 }
 
 /** Validates a goal: its solution must reach it, and none of its wrong attempts may. Returns the errors, if any. */
 export const goalErrors = (lab: Lab, goal: Goal): readonly LabError[] => {
-  const { id, solution, wrong } = goal
+  const { id, solution, wrongAttempts } = goal
   const path = ['goals', lab.goals.indexOf(goal)]
   const failure = explainUnreachedGoal(lab, goal, solution) ?? deadEndOfSolution(lab, goal)
   const message = `the solution "${solution.text}" does not reach the goal ${id}: ${failure}. Correct the solution, or what the goal asks for.`
   return [
     ...(failure === null ? [] : [new LabError([...path, 'solution'], message)]),
-    ...wrong.flatMap((run, index) =>
+    ...wrongAttempts.flatMap((run, index) =>
       explainUnreachedGoal(lab, goal, run) === null
         ? new LabError(
             [...path, 'wrong', index],

@@ -6,12 +6,12 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunView } from '../run/run-view.ts'
 
 const runOf = (lab: Lab, { run, options }: Prediction): RunView => {
-  const findings = options.flatMap(({ truth }) => (truth === null ? [] : findingNamesIn(truth)))
-  return runLab(lab, run, { findings, judging: false })
+  const findings = options.flatMap(({ rightWhen }) => (rightWhen === null ? [] : findingNamesIn(rightWhen)))
+  return runLab(lab, run, { findings, incrementalChecks: false })
 }
 
-const holdsIn = (run: RunView, { truth }: Prediction['options'][number]): boolean =>
-  truth !== null && conditionHolds(truth, run)
+const holdsIn = (run: RunView, { rightWhen }: Prediction['options'][number]): boolean =>
+  rightWhen !== null && conditionHolds(rightWhen, run)
 
 /**
  * The index of the option that comes true in the run, or -1 if none does. The right answer is always computed, never
@@ -23,10 +23,10 @@ export const trueOptionIndex = (lab: Lab, prediction: Prediction): number => {
 }
 
 /**
- * Validates a prediction: exactly one option must come true, and it must not name a misconception. Returns the errors,
- * if any.
+ * Validates a prediction in a lab file. Exactly one option must come true in its run, and that option must not be
+ * tagged with a misconception. Returns the errors, if any.
  */
-export const predictionErrors = (lab: Lab, prediction: Prediction): readonly LabError[] => {
+export const predictionDefinitionErrors = (lab: Lab, prediction: Prediction): readonly LabError[] => {
   const { id, options } = prediction
   const path = ['predictions', lab.predictions.indexOf(prediction), 'options']
   const run = runOf(lab, prediction)
@@ -47,8 +47,8 @@ export const predictionErrors = (lab: Lab, prediction: Prediction): readonly Lab
       new LabError(path, `${quoted} are all true at the end of the run of the prediction ${id}. Only one may be true.`),
     ]
   }
-  const reasons = options.flatMap(({ say, truth }) =>
-    truth === null ? [] : [`"${say}": ${explainUnmetCondition(truth, run)}`],
+  const reasons = options.flatMap(({ say, rightWhen }) =>
+    rightWhen === null ? [] : [`"${say}": ${explainUnmetCondition(rightWhen, run)}`],
   )
   const sentence =
     reasons.length === 0

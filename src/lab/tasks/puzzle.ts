@@ -1,8 +1,7 @@
-import type { KnobSettings, Lab, LabRun, Puzzle, PuzzleDay } from '../definition/lab.ts'
+import type { KnobSettings, Lab, Puzzle, PuzzleScenario, RunRecipe } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import { attemptGoal, type GoalAttempt } from './lost-goal.ts'
+import { attemptGoal, type GoalAttempt } from './unreachable-goal.ts'
 
-/** A key, and when it is pressed. */
 export interface KeyPress {
   readonly key: string
   readonly atUs: number
@@ -21,8 +20,8 @@ export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly Ke
 export const commandsOfPresses = (presses: readonly KeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
-/** The knob settings and commands with which a learner tries to solve a puzzle. */
-export type PuzzleMoves = Pick<LabRun, 'settings' | 'commands'>
+/** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
+export type PuzzleMoves = Pick<RunRecipe, 'settings' | 'commands'>
 
 /**
  * The number of moves in an attempt at a puzzle. Every command is a move, and so is every knob that is not at its
@@ -32,29 +31,29 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit of an attempt at a `break` puzzle, in which the learner presses keys to make the system fail. Null for
- * a lab without workloads (clients that keep making requests), because it becomes idle by itself.
+ * The time limit for a puzzle in which the learner presses keys to make the system fail. Only a lab with workloads
+ * (clients that keep making requests) has one. Any other run comes to rest by itself.
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
 /**
- * The run for one day of a `hold` puzzle, in which the learner's knob settings must survive several scenarios, called
- * days. The day's own settings override the learner's.
+ * The run that tests the learner's knob settings in one of a puzzle's scenarios. The scenario's own settings override
+ * the learner's.
  */
-export const runOfDay = ({ run }: PuzzleDay, settings: KnobSettings): LabRun => ({
+export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
 
-/** The first day (scenario) of a `hold` puzzle on which these knob settings fail; null if they hold on every day. */
-export const firstFailingDay = (
+/** The first of a puzzle's test scenarios in which these knob settings fail; null if they pass all of them. */
+export const firstFailingScenario = (
   lab: Lab,
-  { days }: Puzzle,
+  { scenarios }: Puzzle,
   settings: KnobSettings,
-): (GoalAttempt & { readonly day: PuzzleDay }) | null => {
-  for (const day of days) {
-    const attempt = attemptGoal(lab, day.goal, runOfDay(day, settings))
-    if (!attempt.isReached) return { ...attempt, day }
+): (GoalAttempt & { readonly scenario: PuzzleScenario }) | null => {
+  for (const scenario of scenarios) {
+    const attempt = attemptGoal(lab, scenario.goal, runOfScenario(scenario, settings))
+    if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null
 }
@@ -66,11 +65,16 @@ export const firstFailingDay = (
 const SIMULTANEOUS_US = 100
 
 /**
- * The author's explanation (`because`) for the wrong attempt of the puzzle that these moves match, by knob settings and
- * order of keys. If several attempts match, counting the solution, they are told apart by which keys follow a wait.
- * Null unless exactly one remains and it has an explanation.
+ * Looks up the learner's moves among the wrong attempts that the puzzle's author listed, and returns the author's
+ * explanation. Moves match if they have the same knob settings and the same keys in the same order. If several attempts
+ * match, counting the solution, they must also agree on whether time passed before each key press. Returns null unless
+ * exactly one matches and it has an explanation.
  */
-export const explainKnownMistake = (lab: Lab, { wrong, solution }: Puzzle, moves: PuzzleMoves): string | null => {
+export const explainKnownMistake = (
+  lab: Lab,
+  { wrongAttempts, solution }: Puzzle,
+  moves: PuzzleMoves,
+): string | null => {
   const settingsAndKeysOf = ({ settings, commands }: PuzzleMoves): string =>
     [
       ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
@@ -80,7 +84,7 @@ export const explainKnownMistake = (lab: Lab, { wrong, solution }: Puzzle, moves
     keyPressesIn(commands)
       .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
       .join()
-  const similar = [{ ...solution, because: null }, ...wrong].filter(
+  const similar = [{ ...solution, because: null }, ...wrongAttempts].filter(
     attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves),
   )
   const [match, secondMatch] =

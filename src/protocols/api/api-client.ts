@@ -1,12 +1,12 @@
 /**
- * A client of an API (`api.ts`) whose one operation is to fetch a page of many items. It fetches them in a loop, and
+ * A client of an API (`api.ts`) that loads web pages, each made of many data items. It fetches the items in a loop, and
  * each technique that makes a loop of remote calls bearable is an option:
  *
  * - `itemsPerCall`: several items in one call (batching; Fowler, "Patterns of Enterprise Application Architecture",
  *   2002: Remote Facade).
- * - `callsInFlight`: calls that do not wait for one another (pipelining). If the items are `chained`, so that each
- *   names the next, neither technique helps, because the next call needs the last reply. `coarse` lets the server
- *   follow the chain, in one call.
+ * - `callsInFlight`: calls that do not wait for one another (pipelining).
+ * - `coarse`: a single call, for which the server collects all the items. Only this helps if each item names the next
+ *   (`chained`), because every call then needs the previous reply.
  * - `cacheMs`: a page may be reused for this long without a request (RFC 9111's freshness lifetime), so later writes
  *   are not seen. `conditional` requests a cached page only if it has changed (RFC 9110, section 13.1.2), and `delta`
  *   accepts just the difference (RFC 3229).
@@ -77,21 +77,23 @@ type ApiClientConfig = ConfigOf<typeof apiClientOptions>
 /** Opening a connection takes two round trips: the TCP handshake and the TLS 1.3 handshake. */
 const HANDSHAKE_ROUND_TRIPS = 2
 
-/** The CPU time for processing one item that is already in memory. */
-const LOCAL_ITEM_NS = 100
+/** The CPU time to process one data item that the client already has in memory, and so need not fetch. */
+const IN_MEMORY_ITEM_NS = 100
 
-/** An operation in progress: a page that is being fetched, or a write. */
-type Page = {
+/** An operation in progress: a read, which fetches all the data items of a web page, or a write. */
+type PendingOperation = {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /** How many items must be requested from the server: 0 if the page is available locally, and 1 for a write. */
-  readonly needed: number
-  // 'opening' a connection, 'asking' for items, or 'reading': all replies are in, and the CPU is still at work.
-  phase: 'opening' | 'asking' | 'reading'
-  // The index of the next item to request.
-  next: number
-  received: number
+  /**
+   * How many data items to request from the server; 0 if the client already has them. A write counts as 1, so that it
+   * makes exactly one call.
+   */
+  readonly itemsToFetch: number
+  // 'connecting' to the server, 'fetching' items, or 'processing' them on the CPU once all replies are in.
+  phase: 'connecting' | 'fetching' | 'processing'
+  nextItemIndex: number
+  itemsReceived: number
   calls: number
   inFlight: number
   value: Json
@@ -104,79 +106,94 @@ type CachedPage = { value: Json; version: number; atUs: number }
 
 type ApiClientMemory = {
   config: ApiClientConfig
-  open: { [op: string]: Page }
+  open: { [op: string]: PendingOperation }
   cache: { [key: string]: CachedPage }
   cpuNs: number
   calls: number
-  // How many pages were served from the cache without a request.
-  hits: number
-  /** Until when the CPU is busy parsing replies, in nanoseconds of the node's clock. */
-  readsUntilNs: number
+  // How many reads were served from the cache without a request.
+  cacheHits: number
+  /** In nanoseconds of the node's clock. */
+  cpuBusyUntilNs: number
 }
-/** Fires when the CPU has finished with the operation whose id follows the colon, even if that is a write. */
+/** Fires when the CPU has finished with the operation whose id follows the colon. Writes use the `read:` prefix too. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
 /**
- * Keeps the CPU busy for `ns` nanoseconds after its current work; `now` is in microseconds. With the option `many`, the
- * work starts at once, because each of the many clients has its own CPU.
+ * Keeps the CPU busy for `ns` nanoseconds after its current work; `now` is in microseconds. With the option `many`,
+ * this node stands for many clients with a CPU each, so the work starts at once.
  */
 const spendCpu = (memory: ApiClientMemory, ns: number, now: number): void => {
   memory.cpuNs += ns
-  memory.readsUntilNs = (memory.config.many ? now * 1000 : Math.max(memory.readsUntilNs, now * 1000)) + ns
+  memory.cpuBusyUntilNs = (memory.config.many ? now * 1000 : Math.max(memory.cpuBusyUntilNs, now * 1000)) + ns
 }
 
-/** Spends the last CPU time on a page, and sets a timer to finish the page afterwards. */
+/**
+ * Gives the CPU the last `ns` nanoseconds of work on an operation, and sets a timer to complete the operation when that
+ * work is done.
+ */
 const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
   spendCpu(memory, ns, now)
-  out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.readsUntilNs / 1000) - now)))
+  out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
 }
 
 /** After its own write, the client must not reuse an older version of the page (RFC 9111, section 4.4). */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
   delete cache[key]
-  for (const page of Object.values(open)) if (page.key === key) page.minVersion = Math.max(page.minVersion, version)
+  for (const pending of Object.values(open))
+    if (pending.key === key) pending.minVersion = Math.max(pending.minVersion, version)
 }
 
 const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): void => {
-  const page = memory.open[op]
-  if (page === undefined) return
+  const pending = memory.open[op]
+  if (pending === undefined) return
   delete memory.open[op]
-  const { kind, key, value, version, servedBy } = page
+  const { kind, key, value, version, servedBy } = pending
   const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
   if (kind === 'write') invalidate(memory, key, version)
-  // Serving a page from the cache does not renew its freshness.
-  else if (usesCache && page.calls > 0 && version >= page.minVersion) memory.cache[key] = { value, version, atUs: now }
+  // Only a result that came from the server is stored. A cache hit makes no calls, and must not renew the entry's
+  // freshness.
+  else if (usesCache && pending.calls > 0 && version >= pending.minVersion)
+    memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
   out.complete(op as RequestId, { outcome: 'ok', output, ...(servedBy === null ? {} : { servedBy }) })
 }
 
 /**
- * Called when all items have arrived. What remains is to parse the last reply, which takes `parseNs`, and to process
- * any items that count as local because the options changed during the fetch.
+ * Starts the CPU work that remains once all replies are in: parsing the last reply, which takes `parseNs`.
+ *
+ * Normally that is all. But the options may have changed during the fetch, so that there are more `items` than were
+ * requested, or all data is now in memory (`atHand`). Those items are charged as in-memory items.
  */
-const readPage = (memory: ApiClientMemory, op: string, page: Page, parseNs: number, now: number, out: Out): void => {
-  page.phase = 'reading'
+const startFinalProcessing = (
+  memory: ApiClientMemory,
+  op: string,
+  pending: PendingOperation,
+  parseNs: number,
+  now: number,
+  out: Out,
+): void => {
+  pending.phase = 'processing'
   const { atHand, items } = memory.config
-  const local = page.kind === 'write' ? 0 : atHand ? items : items - page.needed
-  scheduleFinish(memory, op, parseNs + Math.max(0, local) * LOCAL_ITEM_NS, now, out)
+  const inMemoryItems = pending.kind === 'write' ? 0 : atHand ? items : items - pending.itemsToFetch
+  scheduleFinish(memory, op, parseNs + Math.max(0, inMemoryItems) * IN_MEMORY_ITEM_NS, now, out)
 }
 
-const createRequest = (memory: ApiClientMemory, op: string, page: Page, count: number): ApiRequest => {
+const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOperation, count: number): ApiRequest => {
   const { config } = memory
   const { conditional, delta, fields, format, gzip, connection, headBytes } = config
-  const cached = lookup(memory.cache, page.key)
-  const have = page.kind === 'read' && (conditional || delta) && cached !== undefined ? cached.version : null
-  page.calls += 1
+  const cached = lookup(memory.cache, pending.key)
+  const have = pending.kind === 'read' && (conditional || delta) && cached !== undefined ? cached.version : null
+  pending.calls += 1
   return {
     t: 'ask',
-    id: `${op}/${page.calls}`,
+    id: `${op}/${pending.calls}`,
     op: op as RequestId,
-    kind: page.kind,
-    key: page.key,
-    input: page.input,
-    from: page.next,
+    kind: pending.kind,
+    key: pending.key,
+    input: pending.input,
+    from: pending.nextItemIndex,
     count,
     fields: [...fields],
     format,
@@ -188,19 +205,19 @@ const createRequest = (memory: ApiClientMemory, op: string, page: Page, count: n
   }
 }
 
-/** Sends as many calls as may be in flight at once. */
-const sendCalls = (memory: ApiClientMemory, op: string, page: Page, out: Out): void => {
+/** Requests the operation's next items from the server, in as many calls as may be in flight at once. */
+const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {
   const { chained, coarse, itemsPerCall, callsInFlight, servers } = memory.config
   const to = servers[0]
   if (to === undefined) return
-  const batchSize = coarse || itemsPerCall === 0 ? page.needed : itemsPerCall
+  const batchSize = coarse || itemsPerCall === 0 ? pending.itemsToFetch : itemsPerCall
   const [size, window] = chained && !coarse ? [1, 1] : [batchSize, callsInFlight]
-  page.phase = 'asking'
-  while (page.inFlight < window && page.next < page.needed) {
-    const count = Math.min(size, page.needed - page.next)
-    const request = createRequest(memory, op, page, count)
-    page.next += count
-    page.inFlight += 1
+  pending.phase = 'fetching'
+  while (pending.inFlight < window && pending.nextItemIndex < pending.itemsToFetch) {
+    const count = Math.min(size, pending.itemsToFetch - pending.nextItemIndex)
+    const request = createRequest(memory, op, pending, count)
+    pending.nextItemIndex += count
+    pending.inFlight += 1
     memory.calls += 1
     out.send(to, request)
   }
@@ -211,9 +228,9 @@ const sendHello = (op: string, n: number, { config }: ApiClientMemory, out: Out)
   if (to !== undefined) out.send(to, { t: 'hello', op: op as RequestId, n })
 }
 
-const startFetch = (memory: ApiClientMemory, op: string, page: Page, out: Out): void => {
+const startFetch = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {
   if (memory.config.connection === 'new') sendHello(op, 1, memory, out)
-  else sendCalls(memory, op, page, out)
+  else sendCalls(memory, op, pending, out)
 }
 
 const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number, out: Out): void => {
@@ -227,14 +244,14 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
   const cached = lookup(memory.cache, key)
   const isFresh = cached !== undefined && now - cached.atUs < config.cacheMs * 1000
   const isLocal = kind === 'read' && (config.atHand || isFresh)
-  const page: Page = {
+  const pending: PendingOperation = {
     kind,
     key,
     input,
-    needed: kind === 'write' ? 1 : isLocal ? 0 : config.items,
-    phase: 'opening',
-    next: 0,
-    received: 0,
+    itemsToFetch: kind === 'write' ? 1 : isLocal ? 0 : config.items,
+    phase: 'connecting',
+    nextItemIndex: 0,
+    itemsReceived: 0,
     calls: 0,
     inFlight: 0,
     value: cached?.value ?? null,
@@ -242,38 +259,38 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
     minVersion: 0,
     servedBy: null,
   }
-  memory.open[op] = page
+  memory.open[op] = pending
   if (!isLocal) {
-    startFetch(memory, op, page, out)
+    startFetch(memory, op, pending, out)
     return
   }
-  if (isFresh) memory.hits += 1
-  page.phase = 'reading'
-  scheduleFinish(memory, op, config.items * LOCAL_ITEM_NS, now, out)
+  if (isFresh) memory.cacheHits += 1
+  pending.phase = 'processing'
+  scheduleFinish(memory, op, config.items * IN_MEMORY_ITEM_NS, now, out)
 }
 
 const onReply = (memory: ApiClientMemory, from: NodeId, m: ApiReply, now: number, out: Out): void => {
-  const page = memory.open[m.op]
-  if (page === undefined) return
-  page.inFlight -= 1
-  page.received += page.kind === 'write' ? 1 : m.count
-  page.value = m.value
-  page.version = m.version
-  page.servedBy = from
-  if (page.received >= page.needed) readPage(memory, m.op, page, m.readNs, now, out)
+  const pending = memory.open[m.op]
+  if (pending === undefined) return
+  pending.inFlight -= 1
+  pending.itemsReceived += pending.kind === 'write' ? 1 : m.count
+  pending.value = m.value
+  pending.version = m.version
+  pending.servedBy = from
+  if (pending.itemsReceived >= pending.itemsToFetch) startFinalProcessing(memory, m.op, pending, m.readNs, now, out)
   else {
     spendCpu(memory, m.readNs, now)
-    sendCalls(memory, m.op, page, out)
+    sendCalls(memory, m.op, pending, out)
   }
 }
 
 const onMessage = (memory: ApiClientMemory, from: NodeId, m: ApiMessage, now: number, out: Out): void => {
   switch (m.t) {
     case 'welcome': {
-      const page = memory.open[m.op]
-      if (page?.phase !== 'opening') return
+      const pending = memory.open[m.op]
+      if (pending?.phase !== 'connecting') return
       if (m.n < HANDSHAKE_ROUND_TRIPS) sendHello(m.op, m.n + 1, memory, out)
-      else sendCalls(memory, m.op, page, out)
+      else sendCalls(memory, m.op, pending, out)
       break
     }
     case 'reply':
@@ -319,22 +336,25 @@ const on = (
 }
 
 const view = ({ memory }: ApiClientState): NodeView => {
-  const { open, calls, hits, cpuNs } = memory
-  const pages = Object.values(open).filter(({ kind }) => kind === 'read')
-  const first = pages[0]
+  const { open, calls, cacheHits, cpuNs } = memory
+  const reads = Object.values(open).filter(({ kind }) => kind === 'read')
+  const first = reads[0]
   return {
     role: 'client',
     values: {},
     facts: [
-      ...(first === undefined ? [] : [numberFact('items', first.received, `/${first.needed}`)]),
+      ...(first === undefined ? [] : [numberFact('items', first.itemsReceived, `/${first.itemsToFetch}`)]),
       numberFact('calls', calls),
-      ...(hits > 0 ? [numberFact('from memory', hits)] : []),
+      ...(cacheHits > 0 ? [numberFact('from memory', cacheHits)] : []),
       decimalFact('cpu', cpuNs / 1e6, cpuNs < 1e8 ? 2 : 0, ' ms'),
     ],
   }
 }
 
-/** A client that fetches pages of items from `apiServer` or `edgeCache`, in many calls or few. */
+/**
+ * A client that fetches the data items of a web page from `apiServer` or `edgeCache`. Its options set how it batches,
+ * pipelines and caches the calls.
+ */
 export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, Partial<ApiClientConfig>> = {
   name: 'api-client',
   revision: 2,
@@ -346,8 +366,8 @@ export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTim
       cache: {},
       cpuNs: 0,
       calls: 0,
-      hits: 0,
-      readsUntilNs: 0,
+      cacheHits: 0,
+      cpuBusyUntilNs: 0,
     },
   }),
   on,

@@ -1,10 +1,10 @@
 /**
  * An API server whose replies have a size and cost CPU time: the server's side of HTTP, as far as transport is
- * concerned. A key stands for a page of items, each with the same fields. The page has a value that clients write, and
- * a version that increases with each write.
+ * concerned. Each key names a resource, which is the list of data items for one web page. All items have the same
+ * fields. A resource has a value that clients write, and a version that increases with each write.
  *
  * - A read names the items that it wants, one or many (a batch), and the fields (a sparse fieldset, or projection).
- *   Encoding the body (`payload.ts`) occupies a core for `writeNs`, and requests queue while all `cores` are busy.
+ *   Encoding the body (`payload.ts`) occupies a CPU core for `encodeNs`, and requests queue while all `cores` are busy.
  * - A read may say which version the client has. If that is the current one, the reply is 304 without a body (RFC 9110,
  *   sections 13.1.2 and 15.4.5). If it is not, and the client accepts deltas, the reply is 226 with only the difference
  *   (RFC 3229).
@@ -29,6 +29,10 @@ import { contentKinds, type EncodedPayload, encodePayload, type PayloadPart } fr
 
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
 
+/**
+ * The options of `apiServer`. A read returns a list of data items, and `fields` describes one item. The content kind
+ * `sealed` means encrypted.
+ */
 export const apiOptions = defineOptions({
   fields: {
     ...textListOption({
@@ -51,8 +55,8 @@ export const apiOptions = defineOptions({
 
 type ApiConfig = ConfigOf<typeof apiOptions>
 
-/** A page's value, how often it has been written, and the write that it holds. */
-type Page = { value: Json; version: number; op: RequestId | null }
+/** What the server stores under a key. `version` counts the writes, and `op` is the id of the latest write. */
+type Resource = { value: Json; version: number; op: RequestId | null }
 /**
  * A request that is queued or being processed. `reply` is null until work on a read starts, and always for a write.
  * `bufferBytes` is the memory that the reply takes.
@@ -69,7 +73,7 @@ type Job = {
  */
 type OutgoingReply = { readonly to: NodeId; readonly reply: ApiReply; left: number; window: number }
 
-type ApiDisk = { pages: { [key: string]: Page } }
+type ApiDisk = { resources: { [key: string]: Resource } }
 type ApiMemory = {
   config: ApiConfig
   cpuNs: number
@@ -77,12 +81,12 @@ type ApiMemory = {
   waiting: Job[]
   working: { [core: string]: Job }
   sending: { [id: string]: OutgoingReply }
-  /** The cache of encoded replies, keyed by the page's key and version and by the request's parameters. */
-  encoded: { [shape: string]: EncodedPayload }
-  /** The peak memory use of the replies being processed, in bytes. */
+  /** The cache of encoded replies, by the resource's key and version and the request's parameters. */
+  encoded: { [cacheKey: string]: EncodedPayload }
+  /** The most memory that the replies being built have taken at any one time. */
   peakBytes: number
 }
-/** Fires when the core whose name follows the colon has finished its job. */
+/** Fires when a CPU core has finished its job. The core's key in `ApiMemory.working` follows the colon. */
 type ApiTimer = `work:${string}`
 type ApiState = ProtocolState<ApiDisk, ApiMemory>
 type Out = Outbox<ApiMessage, ApiTimer>
@@ -90,11 +94,11 @@ type Out = Outbox<ApiMessage, ApiTimer>
 /** The initial congestion window of RFC 6928: ten segments of 1460 bytes. */
 const INITIAL_WINDOW_BYTES = 14_600
 
-/** The assumed size of the difference between one version of a page and the next. */
+/** The assumed size of the difference between one version of a resource and the next. */
 const DELTA_BYTES_PER_VERSION = 300
 
-const pageOf = ({ pages }: ApiDisk, key: string): Page =>
-  (Object.hasOwn(pages, key) ? pages[key] : undefined) ?? { value: null, version: 0, op: null }
+const resourceOf = ({ resources }: ApiDisk, key: string): Resource =>
+  (Object.hasOwn(resources, key) ? resources[key] : undefined) ?? { value: null, version: 0, op: null }
 
 const bodyOf = (
   { config, encoded }: ApiMemory,
@@ -122,7 +126,7 @@ const bodyOf = (
   return { body, isCached: false }
 }
 
-/** Evicts the encoded replies of a page that has been written, because they are out of date. */
+/** Evicts the cached replies for `key`, which a write has made out of date. */
 const evictEncoded = (memory: ApiMemory, key: string): void => {
   for (const cacheKey of Object.keys(memory.encoded))
     if (JSON.parse(cacheKey)[0] === key) delete memory.encoded[cacheKey]
@@ -135,7 +139,7 @@ const prepareReadReply = (
 ): { reply: ApiReply; ns: number; bufferBytes: number } => {
   const { config } = memory
   const { id, op, key, count } = request
-  const { value, version } = pageOf(disk, key)
+  const { value, version } = resourceOf(disk, key)
   const createReply = (status: ApiReply['status'], bytes: number, readNs = 0): ApiReply => ({
     t: 'reply',
     id,
@@ -152,28 +156,29 @@ const prepareReadReply = (
   if (request.have === version) return { reply: createReply(304, 0), ns: callNs, bufferBytes: 0 }
   const findNs = callNs + config.itemUs * 1000 * count
   if (request.delta && request.have !== null) {
-    const { bytes, readNs, writeNs } = encodePayload(
+    const { wireBytes, decodeNs, encodeNs } = encodePayload(
       [{ content: 'json', bytes: DELTA_BYTES_PER_VERSION * (version - request.have) }],
       request.format,
       false,
     )
-    return { reply: createReply(226, bytes, readNs), ns: findNs + writeNs, bufferBytes: bytes }
+    return { reply: createReply(226, wireBytes, decodeNs), ns: findNs + encodeNs, bufferBytes: wireBytes }
   }
   const { body, isCached } = bodyOf(memory, request, version)
   // A compressed body takes memory both before and after compression.
-  const bufferBytes = body.raw === body.bytes ? body.raw : body.raw + body.bytes
+  const bufferBytes =
+    body.uncompressedBytes === body.wireBytes ? body.uncompressedBytes : body.uncompressedBytes + body.wireBytes
   return {
-    reply: createReply(200, body.bytes, body.readNs),
-    ns: isCached ? callNs : findNs + body.writeNs,
+    reply: createReply(200, body.wireBytes, body.decodeNs),
+    ns: isCached ? callNs : findNs + body.encodeNs,
     bufferBytes,
   }
 }
 
 const applyWrite = ({ disk, memory }: ApiState, request: ApiRequest, out: Out): ApiReply => {
   const { id, op, key, input } = request
-  const before = pageOf(disk, key)
+  const before = resourceOf(disk, key)
   const version = before.version + 1
-  disk.pages[key] = { value: input, version, op }
+  disk.resources[key] = { value: input, version, op }
   evictEncoded(memory, key)
   out.sync()
   out.note('applied', { key, op, over: before.op, index: version })
@@ -290,7 +295,7 @@ const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, Partial<ApiC
 const view = ({ disk, memory }: ApiState): NodeView => {
   const { config, waiting, working, cpuNs, calls, peakBytes } = memory
   const values: { [key: string]: KeyCopy } = {}
-  for (const [key, { value, version, op }] of Object.entries(disk.pages))
+  for (const [key, { value, version, op }] of Object.entries(disk.resources))
     values[key] = { value, op, version: `v${version}` }
   const busy = Object.keys(working).length
   return {
@@ -312,7 +317,7 @@ export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, Parti
   name: 'api',
   revision: 2,
   boot: (_self, _peers, disk, config) => ({
-    disk: disk ?? { pages: {} },
+    disk: disk ?? { resources: {} },
     memory: {
       config: apiOptions.withDefaults(config),
       cpuNs: 0,

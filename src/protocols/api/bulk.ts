@@ -23,7 +23,7 @@ import { messageInfo } from '../shared/call-message.ts'
 import { afterMs, afterUs, timerSuffix } from '../shared/timer.ts'
 import { bytesFact, formatBytes } from './messages.ts'
 
-export const bulkOptions = defineOptions({
+export const bulkTransferOptions = defineOptions({
   to: nodeOption({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
   totalBytes: numberOption({ min: 1, default: 10_000_000, doc: 'The size of a transfer, in bytes.' }),
   windowBytes: numberOption({
@@ -39,10 +39,11 @@ export const bulkOptions = defineOptions({
   ratio: numberOption({ min: 1, default: 1, doc: 'The compression ratio of the data that it sends.' }),
 })
 
-type BulkConfig = ConfigOf<typeof bulkOptions>
+type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
 /**
- * The size of one piece. It is also the capacity of the token bucket, so one piece may be sent at once after a pause.
+ * A transfer is sent in pieces of this size. It is also the capacity of the rate limiter's token bucket, so an idle
+ * sender can send one piece without waiting.
  */
 const PIECE_BYTES = 64_000
 const RETRANSMIT_MS = 2000
@@ -52,10 +53,16 @@ type Ack = { readonly t: 'ack'; readonly op: RequestId; readonly n: number }
 type BulkMessage = Piece | Ack
 
 /**
- * A transfer in progress. `total`, `sent` and `acked` are bytes, and `next` is the number of the last piece sent.
- * `inFlight` maps the number of each unacknowledged piece to its size in bytes.
+ * A transfer in progress. `total`, `sent` and `acked` are bytes. `inFlight` maps the number of each unacknowledged
+ * piece to its size in bytes.
  */
-type Transfer = { readonly total: number; sent: number; acked: number; next: number; inFlight: { [n: string]: number } }
+type Transfer = {
+  readonly total: number
+  sent: number
+  acked: number
+  lastPieceNumber: number
+  inFlight: { [n: string]: number }
+}
 
 type BulkMemory = {
   config: BulkConfig
@@ -66,7 +73,10 @@ type BulkMemory = {
   /** The bytes received so far, counting a piece again if it arrives twice. */
   received: number
 }
-/** `more:<op>` resumes a transfer that waits for tokens, and `again:<op>/<n>` retransmits piece n. */
+/**
+ * `more:<op>` fires when the rate limit allows a transfer to send more. `again:<op>/<n>` fires when piece n is due for
+ * retransmission.
+ */
 type BulkTimer = `more:${string}` | `again:${string}`
 type BulkState = ProtocolState<null, BulkMemory>
 type Out = Outbox<BulkMessage, BulkTimer>
@@ -93,7 +103,7 @@ const sendPiece = (memory: BulkMemory, op: string, n: number, bytes: number, out
   out.setTimer(`again:${op}/${n}`, afterMs(RETRANSMIT_MS))
 }
 
-/** Sends pieces for as long as the window and the token bucket allow. */
+/** Sends more of a transfer, for as long as the sliding window and the rate limit allow. */
 const sendPieces = (memory: BulkMemory, op: string, now: number, out: Out): void => {
   const transfer = memory.open[op]
   if (transfer === undefined) return
@@ -108,11 +118,11 @@ const sendPieces = (memory: BulkMemory, op: string, now: number, out: Out): void
       out.setTimer(`more:${op}`, afterUs(waitUs))
       return
     }
-    transfer.next += 1
+    transfer.lastPieceNumber += 1
     transfer.sent += bytes
-    transfer.inFlight[transfer.next] = bytes
+    transfer.inFlight[transfer.lastPieceNumber] = bytes
     unackedBytes += bytes
-    sendPiece(memory, op, transfer.next, bytes, out)
+    sendPiece(memory, op, transfer.lastPieceNumber, bytes, out)
   }
 }
 
@@ -126,7 +136,7 @@ const onRequest = (memory: BulkMemory, { id: op, kind }: ClientRequest, now: num
     memory.bucket = PIECE_BYTES
     memory.bucketAtUs = now
   }
-  memory.open[op] = { total: Math.ceil(totalBytes / ratio), sent: 0, acked: 0, next: 0, inFlight: {} }
+  memory.open[op] = { total: Math.ceil(totalBytes / ratio), sent: 0, acked: 0, lastPieceNumber: 0, inFlight: {} }
   sendPieces(memory, op, now, out)
 }
 
@@ -174,7 +184,7 @@ const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, Part
       onTimer(memory, event.timer, event.now, out)
       break
     case 'configured':
-      memory.config = bulkOptions.withDefaults(event.config)
+      memory.config = bulkTransferOptions.withDefaults(event.config)
       for (const op of Object.keys(memory.open)) sendPieces(memory, op, event.now, out)
       break
     case 'started':
@@ -209,7 +219,7 @@ export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, Pa
   revision: 1,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
-    memory: { config: bulkOptions.withDefaults(config), open: {}, bucket: 0, bucketAtUs: 0, received: 0 },
+    memory: { config: bulkTransferOptions.withDefaults(config), open: {}, bucket: 0, bucketAtUs: 0, received: 0 },
   }),
   on,
   view,

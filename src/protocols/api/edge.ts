@@ -1,10 +1,11 @@
 /**
  * A cache between clients and an API (`api.ts`), like a CDN edge or a reverse proxy. It reuses a reply for `ttlMs` (RFC
  * 9111's freshness lifetime), and replies 304 itself if the client already has the cached version. When a reply has
- * expired, it revalidates the page with the API (RFC 9111, section 4.3). Requests for something that is already being
- * fetched wait for that one reply (request collapsing, as in Go's singleflight). A write that passes through and
- * succeeds invalidates the page in this edge (RFC 9111, section 4.4). The edge does not hear of writes that take
- * another way to the API.
+ * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
+ *
+ * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
+ * singleflight). A write that passes through and succeeds invalidates the resource in this edge (RFC 9111, section
+ * 4.4). The edge does not hear of writes that take another way to the API.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -75,7 +76,8 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   const id = `edge/${memory.originRequests}`
   fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
   const old = cacheKey === '' ? undefined : cache[cacheKey]
-  // The edge's own connection to the origin counts as already open (not `cold`), and the edge does not accept deltas.
+  // The edge's connection to the origin counts as already open. The edge caches only complete replies, so it does not
+  // ask for delta encoding.
   const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
   out.send(
     config.origin,
@@ -99,7 +101,7 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: n
   fetchFromOrigin(memory, cacheKey, { from, request }, out)
 }
 
-/** Invalidates every range and format of the page `key`, whether it is cached or still being fetched. */
+/** Invalidates every range and format of the resource `key`, whether it is cached or still being fetched. */
 const invalidate = ({ cache, fetching }: EdgeMemory, key: string): void => {
   for (const entry of Object.values(cache)) if (entry.reply.key === key) entry.isInvalid = true
   for (const pending of Object.values(fetching)) if (pending.waiting[0]?.request.key === key) pending.isOvertaken = true

@@ -16,14 +16,17 @@ export interface HandshakeHello {
   readonly op: RequestId
   readonly n: number
 }
-/** The server's reply to a `HandshakeHello`, with the same `n`. */
+/** The server's half of a handshake round trip. `n` is the number of the round trip, as in the `HandshakeHello`. */
 export interface HandshakeWelcome {
   readonly t: 'welcome'
   readonly op: RequestId
   readonly n: number
 }
 
-/** A request to read a range of a page's items, or to write the page. */
+/**
+ * An HTTP request to read or write the resource `key`. A resource is a list of items, and a read asks for a range of
+ * them.
+ */
 export interface ApiRequest {
   readonly t: 'ask'
   /** The id of the call, which the reply repeats. */
@@ -32,19 +35,20 @@ export interface ApiRequest {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /** For a read, the index of the first item. `count` is the number of items. */
+  /** The index of the first item to read. */
   readonly from: number
+  /** How many items to read. */
   readonly count: number
   /** The fields wanted from each item; empty for all. */
   readonly fields: readonly string[]
   readonly format: PayloadFormat
   readonly gzip: boolean
   /**
-   * The version that the client has cached: the entity tag of `If-None-Match` (RFC 9110, section 13.1.2). Null for an
-   * unconditional request.
+   * The version that the client already has in its cache, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2).
+   * Null for an unconditional request.
    */
   readonly have: number | null
-  /** Whether the client accepts a delta against that version (RFC 3229). */
+  /** Whether the client accepts a delta: only what has changed since its cached version (RFC 3229). */
   readonly delta: boolean
   /** Whether the connection is new, so that the server must send its reply with slow start. */
   readonly cold: boolean
@@ -52,11 +56,11 @@ export interface ApiRequest {
   readonly bytes: number
 }
 
-/** 200 OK, 204 written, 226 delta, 304 not modified. */
+/** 200 OK, 204 No Content (after a write), 226 IM Used (the body is a delta, RFC 3229) or 304 Not Modified. */
 export type HttpStatus = 200 | 204 | 226 | 304
 
 /**
- * The answer to an `ApiRequest`. It carries the page's whole `value` even in a 304 or a delta, because only `bytes`
+ * The reply to an `ApiRequest`. It carries the resource's whole `value` even in a 304 or a delta, because only `bytes`
  * models what is transferred.
  */
 export interface ApiReply {
@@ -67,11 +71,11 @@ export interface ApiReply {
   readonly key: string
   readonly value: Json
   readonly version: number
-  /** How many of the page's items it covers; 0 for a write. */
+  /** How many of the resource's items the reply covers; 0 for a write. */
   readonly count: number
   /** Size of the whole message. */
   readonly bytes: number
-  /** The client's CPU time for parsing it, in nanoseconds. */
+  /** The CPU time that the client needs to read (decompress and parse) the body, in nanoseconds. */
   readonly readNs: number
 }
 
@@ -109,7 +113,10 @@ const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
   304: '304 not modified',
 }
 
-/** Describes a message for the network and the panels. The label is compact HTTP: the method, the status, the size. */
+/**
+ * The label, purpose and size of an API message. Requests and replies are labelled in compact HTTP, such as `GET x` and
+ * `200 1.5 kB`.
+ */
 export const describeApiMessage = (m: ApiMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':

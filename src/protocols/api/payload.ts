@@ -14,8 +14,11 @@
  */
 
 /**
- * The kinds of content in a payload: JSON records, prose, an image as base64 text, or `sealed`, which is random-looking
- * bytes (images, encrypted messages).
+ * The kinds of content in a payload, which differ in how well they compress:
+ * - `json`: JSON records.
+ * - `text`: prose.
+ * - `base64`: an image encoded as text.
+ * - `sealed`: incompressible bytes, such as an encrypted message or a compressed image.
  */
 export const contentKinds = ['json', 'text', 'base64', 'sealed'] as const
 type ContentKind = (typeof contentKinds)[number]
@@ -92,23 +95,24 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
   return Math.ceil(y0 + ((bytes - x0) * (y1 - y0)) / (x1 - x0))
 }
 
-/** The gzipped size of a part that takes `bytes` in the chosen format and `jsonSize` bytes as JSON. */
-const compressedSize = (content: ContentKind, bytes: number, jsonSize: number): number =>
-  // The binary format holds base64 content as raw bytes, which look random.
-  content === 'base64' && bytes < jsonSize
-    ? interpolateGzipSize('sealed', bytes)
-    : Math.min(interpolateGzipSize(content, jsonSize), interpolateGzipSize('sealed', bytes))
+/**
+ * The gzipped size of some content that takes `formattedBytes` in the chosen format (JSON or binary) and `jsonBytes` as
+ * JSON. Both formats compress to the same size, which is never more than that of incompressible (`sealed`) bytes.
+ */
+const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
+  // A binary format stores an image as raw bytes instead of base64 text, which leaves gzip nothing to remove.
+  content === 'base64' && formattedBytes < jsonBytes
+    ? interpolateGzipSize('sealed', formattedBytes)
+    : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
 
 /** The size and CPU cost of an encoded response body. */
 export interface EncodedPayload {
-  /** Size on the wire. */
-  readonly bytes: number
-  /** Size before compression, in bytes. */
-  readonly raw: number
-  /** The server's CPU time to encode the body, in nanoseconds. */
-  readonly writeNs: number
-  /** The client's CPU time to decode it, in nanoseconds. */
-  readonly readNs: number
+  readonly wireBytes: number
+  readonly uncompressedBytes: number
+  /** The server's CPU time, in nanoseconds. */
+  readonly encodeNs: number
+  /** The client's CPU time, in nanoseconds. */
+  readonly decodeNs: number
 }
 
 const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
@@ -131,19 +135,19 @@ export const encodePayload = (
       jsonSize: bytes,
       bytes: binary ? Math.ceil(bytes * BINARY_SIZE_RATIO[content]) : bytes,
     }))
-  const raw = sumBy(parts, ({ bytes }) => bytes)
+  const uncompressedBytes = sumBy(parts, ({ bytes }) => bytes)
   const timeRatio = binary ? BINARY_TIME_RATIO : 1
-  const writeNs = sumBy(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
-  const readNs = sumBy(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
-  if (!gzip || raw === 0) return { bytes: raw, raw, writeNs, readNs }
+  const encodeNs = sumBy(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
+  const decodeNs = sumBy(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
+  if (!gzip || uncompressedBytes === 0) return { wireBytes: uncompressedBytes, uncompressedBytes, encodeNs, decodeNs }
   // A gzip stream is framed only once, but each part's size includes the framing: about 20 bytes, the size of an empty
   // input in `GZIP_SIZES`.
   const extraFramingBytes = 20 * (parts.length - 1)
-  const bytes = sumBy(parts, part => compressedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
+  const wireBytes = sumBy(parts, part => gzippedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
   return {
-    bytes,
-    raw,
-    writeNs: writeNs + GZIP_CALL_NS + raw * GZIP_NS_PER_BYTE,
-    readNs: readNs + GUNZIP_CALL_NS + raw * GUNZIP_NS_PER_BYTE,
+    wireBytes,
+    uncompressedBytes,
+    encodeNs: encodeNs + GZIP_CALL_NS + uncompressedBytes * GZIP_NS_PER_BYTE,
+    decodeNs: decodeNs + GUNZIP_CALL_NS + uncompressedBytes * GUNZIP_NS_PER_BYTE,
   }
 }

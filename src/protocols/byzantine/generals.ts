@@ -21,7 +21,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -32,7 +32,7 @@ import { type ConfigOf, defineOptions, enumOption, numberOption } from '../optio
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 
-export const generalsOptions = defineOptions({
+export const byzantineGeneralsOptions = defineOptions({
   algorithm: enumOption(['oral', 'signed'], { doc: 'How orders travel: by word of mouth, OM(m), or signed, SM(m).' }),
   m: numberOption({
     integer: true,
@@ -52,30 +52,39 @@ export const generalsOptions = defineOptions({
   roundMs: numberOption({ min: 0.001, default: 100, doc: 'How long a round lasts. No message may take longer.' }),
 })
 
-type Config = ConfigOf<typeof generalsOptions>
+type Config = ConfigOf<typeof byzantineGeneralsOptions>
 type Order = Config['order']
 
-/** An order and the generals through whom it was relayed. `path` starts with the commander and ends with the sender. */
-type Report = { readonly path: readonly NodeId[]; readonly order: Order }
 /**
- * The payload of a signed message: the commander's order (once signed, the paper's v:0), or a signed letter that a
- * lieutenant countersigns (v:0:j1:...:jk).
+ * An order as reported in an oral message. `path` lists the generals who passed it on, from the commander to the
+ * sender.
  */
-type Letter = { readonly battle: number; readonly order: Order } | { readonly of: Signed<Letter> }
-/** `said` holds all that the sender reports to this receiver in one round. `battle` is the `Battle.number`. */
-type OralMessage = { readonly t: 'oral'; readonly battle: number; readonly said: readonly Report[] }
-type SignedMessage = { readonly t: 'written'; readonly battle: number; readonly letter: Signed<Letter> }
+type OralReport = { readonly path: readonly NodeId[]; readonly order: Order }
+/**
+ * What a general signs. The commander signs its order, and a lieutenant countersigns the signed order that it received.
+ * Lamport et al. write the results as v:0 and v:0:j1:...:jk.
+ */
+type OrderToSign = { readonly battle: number; readonly order: Order } | { readonly of: Signed<OrderToSign> }
+/**
+ * `said` holds all that the sender reports to this receiver in one round. In both kinds of message, `battle` is the
+ * number of the instance of the algorithm.
+ */
+type OralMessage = { readonly t: 'oral'; readonly battle: number; readonly said: readonly OralReport[] }
+type SignedMessage = { readonly t: 'written'; readonly battle: number; readonly letter: Signed<OrderToSign> }
 type GeneralsMessage = OralMessage | SignedMessage
 
-/** A general's state in one instance of the algorithm, which agrees on one order. */
-type Battle = {
-  /** Numbered from 1; 0 before the first battle. */
+/**
+ * A general's state in one instance of the algorithm. Each instance agrees on one order, and the screen calls it a
+ * battle.
+ */
+type InstanceState = {
+  /** Instances are numbered from 1. This is 0 before the first. */
   readonly number: number
   /** The current round. The commander sends its order in round 0. */
   round: number
-  /** OM: the orders received, keyed by path, such as `n1 n3`. */
+  /** With oral messages: the orders received, keyed by the generals who passed them on, such as `n1 n3`. */
   received: { [path: string]: Order }
-  /** SM: the paper's set V of properly signed orders, in order of arrival. */
+  /** With signed messages: the distinct, properly signed orders received so far (the set V in Lamport et al.). */
   signedOrders: Order[]
   decision: Order | null
 }
@@ -84,15 +93,15 @@ type Memory = {
   /** All generals, sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  battle: Battle
-  /** Messages for the next battle that arrived before it started on this general's clock. */
+  instance: InstanceState
+  /** Messages for the next instance of the algorithm, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** `dawn` starts the next battle, and `round` ends the current round. */
+/** `dawn` starts the next instance of the algorithm, and `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
-/** The capacity of `earlyMessages`. Further early messages are dropped. */
+/** How many messages a general buffers for an instance that it has not started yet. Any more are dropped. */
 const MAX_EARLY_MESSAGES = 64
 
 const commanderOf = ({ generals }: Memory): NodeId => generals[0] as NodeId
@@ -102,27 +111,29 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
 
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
 
-/** Sets the timer for the next battle, if there is one. Battles whose start has already passed are skipped. */
-const scheduleNextBattle = ({ config, battle }: Memory, now: number, out: Out): void => {
+/**
+ * Sets the timer for the next instance of the algorithm, if there is one. Instances whose start has passed are skipped.
+ */
+const scheduleNextInstance = ({ config, instance }: Memory, now: number, out: Out): void => {
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
-  const number = everyUs === 0 ? 1 : Math.max(battle.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
+  const number = everyUs === 0 ? 1 : Math.max(instance.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
   const startUs = firstUs + (number - 1) * everyUs
-  if (number > battle.number && startUs >= now) out.setTimer('dawn', afterUs(startUs - now))
+  if (number > instance.number && startUs >= now) out.setTimer('dawn', afterUs(startUs - now))
   else out.cancelTimer('dawn')
 }
 
-const decide = ({ battle }: Memory, order: Order, out: Out): void => {
-  battle.decision = order
-  out.note('decided', { about: `battle ${battle.number}`, value: order })
+const decide = ({ instance }: Memory, order: Order, out: Out): void => {
+  instance.decision = order
+  out.note('decided', { about: `battle ${instance.number}`, value: order })
 }
 
-/** Starts the next battle. The commander sends its order, obeys it, and has nothing more to do. */
-const startBattle = (memory: Memory, now: number, out: Out): void => {
+/** Starts the next instance of the algorithm. The commander sends its order, obeys it, and has nothing more to do. */
+const startInstance = (memory: Memory, now: number, out: Out): void => {
   const { config, self } = memory
   const everyUs = msToUs(config.everyMs)
   const number = everyUs === 0 ? 1 : Math.round((now - msToUs(config.atMs)) / everyUs) + 1
-  memory.battle = { number, round: 0, received: {}, signedOrders: [], decision: null }
-  scheduleNextBattle(memory, now, out)
+  memory.instance = { number, round: 0, received: {}, signedOrders: [], decision: null }
+  scheduleNextInstance(memory, now, out)
   if (self === commanderOf(memory)) {
     sendOrder(memory, out)
     decide(memory, config.order, out)
@@ -134,35 +145,33 @@ const startBattle = (memory: Memory, now: number, out: Out): void => {
   for (const { from, message } of earlyMessages) receive(memory, from, message, out)
 }
 
-/** OM, step (1), and SM, step (1): the commander sends its order to every lieutenant. */
+/** Step (1) of both the oral and the signed algorithm: the commander sends its order to every lieutenant. */
 const sendOrder = (memory: Memory, out: Out): void => {
-  const { self, battle, config } = memory
+  const { self, instance, config } = memory
   const { algorithm, order } = config
-  const letter = algorithm === 'signed' ? out.sign<Letter>({ battle: battle.number, order }) : undefined
+  const signedOrder = algorithm === 'signed' ? out.sign<OrderToSign>({ battle: instance.number, order }) : undefined
   for (const to of generalsExcept(memory, [self])) {
-    if (letter === undefined) out.send(to, { t: 'oral', battle: battle.number, said: [{ path: [self], order }] })
-    else out.send(to, { t: 'written', battle: battle.number, letter })
+    if (signedOrder === undefined) out.send(to, { t: 'oral', battle: instance.number, said: [{ path: [self], order }] })
+    else out.send(to, { t: 'written', battle: instance.number, letter: signedOrder })
   }
 }
 
 const endRound = (memory: Memory, out: Out): void => {
-  const { battle, config } = memory
-  const isLast = battle.round >= config.m
+  const { instance, config } = memory
+  const isLast = instance.round >= config.m
   if (!isLast && config.algorithm === 'oral') relayOrders(memory, out)
-  battle.round += 1
+  instance.round += 1
   if (!isLast) out.setTimer('round', afterMs(config.roundMs))
   else if (config.algorithm === 'oral') decide(memory, majorityOrder(memory, [commanderOf(memory)]), out)
-  // SM's choice(V): the order in V if there is exactly one, otherwise RETREAT. With at most m traitors and no late
-  // messages, every loyal lieutenant has the same V.
-  else decide(memory, battle.signedOrders.length === 1 ? (battle.signedOrders[0] as Order) : 'retreat', out)
+  // With signed messages, obey the order if only one was received, and otherwise retreat. With at most m traitors and
+  // no late messages, all loyal lieutenants have received the same orders.
+  else decide(memory, instance.signedOrders.length === 1 ? (instance.signedOrders[0] as Order) : 'retreat', out)
 }
 
-// OM(m): oral messages.
-
 /** The order received along `path`. A missing message counts as RETREAT. */
-const orderReceivedVia = ({ battle }: Memory, path: readonly NodeId[]): Order => {
+const orderReceivedVia = ({ instance }: Memory, path: readonly NodeId[]): Order => {
   const key = path.join(' ')
-  return Object.hasOwn(battle.received, key) ? (battle.received[key] as Order) : 'retreat'
+  return Object.hasOwn(instance.received, key) ? (instance.received[key] as Order) : 'retreat'
 }
 
 /** All paths of the given length along which an order can reach this general. */
@@ -173,21 +182,25 @@ const pathsOfLength = (memory: Memory, length: number): readonly (readonly NodeI
         generalsExcept(memory, [...path, memory.self]).map(general => [...path, general]),
       )
 
-/** Step (2): relays each order of this round to every general who is not on its path. */
+/**
+ * Step (2) of the oral algorithm, OM(m): relays each of this round's orders to the generals whom it has not yet passed
+ * through.
+ */
 const relayOrders = (memory: Memory, out: Out): void => {
-  const { self, battle } = memory
-  const paths = pathsOfLength(memory, battle.round + 1)
+  const { self, instance } = memory
+  const paths = pathsOfLength(memory, instance.round + 1)
   for (const to of generalsExcept(memory, [self])) {
     const said = paths
       .filter(path => !path.includes(to))
       .map(path => ({ path: [...path, self], order: orderReceivedVia(memory, path) }))
-    if (said.length > 0) out.send(to, { t: 'oral', battle: battle.number, said })
+    if (said.length > 0) out.send(to, { t: 'oral', battle: instance.number, said })
   }
 }
 
 /**
- * Step (3): the majority of the order received along `path` and the orders that OM(m-1) yields for each of the other
- * lieutenants. The recursion ends at a path with m relays, and the `tie` option settles a draw.
+ * Step (3) of the oral algorithm, OM(m): the majority of the order received along `path` and the orders that OM(m-1)
+ * yields for each of the other lieutenants. The recursion ends at a path with m relays, and the `tie` option settles a
+ * draw.
  */
 const majorityOrder = (memory: Memory, path: readonly NodeId[]): Order => {
   const { self, config } = memory
@@ -207,32 +220,30 @@ const isValidPath = (memory: Memory, path: readonly NodeId[]): boolean =>
   path.every(general => general !== memory.self && memory.generals.includes(general))
 
 /**
- * A report counts only if its sender is the last general on its path, it arrives in time for its round, and it is the
- * first for that path.
+ * Records the orders that an oral message reports. An order counts only if the sender is the last general on its path,
+ * it arrives in time for its round, and it is the first for that path.
  */
 const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: Out): void => {
-  const { battle, config } = memory
+  const { instance, config } = memory
   for (const { path, order } of said) {
     if (!isValidPath(memory, path) || path.at(-1) !== from || path.length > config.m + 1 || !isOrder(order)) continue
     const key = path.join(' ')
-    // A path of k generals belongs to round k - 1, so that round is over.
-    if (path.length <= battle.round) out.note('too late', { path: key })
-    else if (!Object.hasOwn(battle.received, key)) battle.received[key] = order
+    // An order that has passed through k generals must arrive by the end of round k - 1.
+    if (path.length <= instance.round) out.note('too late', { path: key })
+    else if (!Object.hasOwn(instance.received, key)) instance.received[key] = order
   }
 }
 
-// SM(m): signed messages.
-
 /**
- * Returns the order, its battle, and its signers as `path`, starting with the commander; undefined if a signature is
- * forged or the letter contains no order.
+ * Checks every signature on an order. Returns the order, the number of its instance (`battle`) and its signers
+ * (`path`), starting with the commander. Returns undefined if a signature is forged or what was signed is not an order.
  */
-const verifyLetter = (
-  letter: Signed<Letter>,
+const verifySignedOrder = (
+  signedOrder: Signed<OrderToSign>,
   out: Out,
 ): { order: Order; battle: number; path: NodeId[] } | undefined => {
   const path: NodeId[] = []
-  for (let layer = letter; ; ) {
+  for (let layer = signedOrder; ; ) {
     const { signer, payload } = layer
     if (!out.verify(layer) || typeof payload !== 'object' || payload === null) return undefined
     path.unshift(signer)
@@ -242,35 +253,36 @@ const verifyLetter = (
 }
 
 /**
- * Step (2): adds a new order to V and, unless it has already been relayed m times, signs it and relays it to every
- * general who has not signed it. Invalid and late letters are only noted.
+ * Step (2) of the signed algorithm, SM(m). A lieutenant records each valid order that is new to it. Unless the order
+ * has already been relayed m times, the lieutenant countersigns it and relays it to the generals who have not signed
+ * it.
  */
 const receiveSigned = (memory: Memory, { letter }: SignedMessage, out: Out): void => {
-  const { battle, config, self } = memory
-  const verified = verifyLetter(letter, out)
-  if (verified === undefined || verified.battle !== battle.number || !isValidPath(memory, verified.path)) {
+  const { instance, config, self } = memory
+  const verified = verifySignedOrder(letter, out)
+  if (verified === undefined || verified.battle !== instance.number || !isValidPath(memory, verified.path)) {
     out.note('no proper letter', null)
     return
   }
   const { order, path } = verified
-  if (path.length <= battle.round) {
+  if (path.length <= instance.round) {
     out.note('too late', { path: path.join(' ') })
     return
   }
-  if (battle.signedOrders.includes(order)) return
-  battle.signedOrders.push(order)
+  if (instance.signedOrders.includes(order)) return
+  instance.signedOrders.push(order)
   if (path.length > config.m) return
-  const countersigned = out.sign<Letter>({ of: letter })
+  const countersigned = out.sign<OrderToSign>({ of: letter })
   for (const to of generalsExcept(memory, [...path, self]))
-    out.send(to, { t: 'written', battle: battle.number, letter: countersigned })
+    out.send(to, { t: 'written', battle: instance.number, letter: countersigned })
 }
 
 const receive = (memory: Memory, from: NodeId, message: GeneralsMessage, out: Out): void => {
-  const { battle, config, earlyMessages, self } = memory
-  if (message.battle === battle.number + 1 && earlyMessages.length < MAX_EARLY_MESSAGES)
+  const { instance, config, earlyMessages, self } = memory
+  if (message.battle === instance.number + 1 && earlyMessages.length < MAX_EARLY_MESSAGES)
     earlyMessages.push({ from, message })
-  else if (message.battle !== battle.number || self === commanderOf(memory)) return
-  else if (battle.decision !== null) out.note('too late', null)
+  else if (message.battle !== instance.number || self === commanderOf(memory)) return
+  else if (instance.decision !== null) out.note('too late', null)
   else if (message.t === 'oral' && config.algorithm === 'oral') receiveOral(memory, from, message, out)
   else if (message.t === 'written' && config.algorithm === 'signed') receiveSigned(memory, message, out)
 }
@@ -282,21 +294,21 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      scheduleNextBattle(memory, event.now, out)
+      scheduleNextInstance(memory, event.now, out)
       break
     case 'message':
       receive(memory, event.from, event.message, out)
       break
     case 'timer':
-      if (event.timer === 'dawn') startBattle(memory, event.now, out)
+      if (event.timer === 'dawn') startInstance(memory, event.now, out)
       else endRound(memory, out)
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'a general takes no requests' })
       break
     case 'configured':
-      memory.config = generalsOptions.withDefaults(event.config)
-      scheduleNextBattle(memory, event.now, out)
+      memory.config = byzantineGeneralsOptions.withDefaults(event.config)
+      scheduleNextInstance(memory, event.now, out)
       break
     case 'synced':
       break
@@ -306,25 +318,27 @@ const on = (
 }
 
 /**
- * The facts that show on what a lieutenant bases its decision: which signed orders it holds, or who reported which
- * order. With m > 1, oral reports are only counted.
+ * A lieutenant's evidence for its decision, for display on its card: which signed orders it holds, or who reported
+ * which order. With more than one round of relaying, oral reports are only counted.
  */
-const evidenceFacts = ({ battle, config }: Memory): readonly Fact[] => {
+const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
   if (config.algorithm === 'signed')
-    return [dataFact('holds', battle.signedOrders.length > 1 ? 'both' : (battle.signedOrders[0] ?? 'nothing'))]
-  const entries = Object.entries(battle.received)
+    return [textFact('holds', instance.signedOrders.length > 1 ? 'both' : (instance.signedOrders[0] ?? 'nothing'))]
+  const entries = Object.entries(instance.received)
   if (config.m > 1) return [numberFact('reports', entries.length)]
   return entries
-    .map(([path, value]) => dataFact(path.split(' ').at(-1) ?? '', value))
+    .map(([path, value]) => textFact(path.split(' ').at(-1) ?? '', value))
     .toSorted((a, b) => (a.label < b.label ? -1 : 1))
 }
 
 /**
- * One fact for each other general's report, in a fixed order. For example, `report 1` is `n1 attack`. Only for OM(1),
- * where each general reports just one order.
+ * The order that each other general has reported, for display on the lieutenant's card: `report 1` is `n1 attack`, for
+ * example. Only for oral messages with m = 1, where each general reports just one order.
  */
-const reportFacts = ({ battle, generals, self }: Memory): readonly Fact[] => {
-  const orderBySender = new Map(Object.entries(battle.received).map(([path, order]) => [path.split(' ').at(-1), order]))
+const reportFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
+  const orderBySender = new Map(
+    Object.entries(instance.received).map(([path, order]) => [path.split(' ').at(-1), order]),
+  )
   return generals
     .filter(general => general !== self)
     .map((general, index) => ({
@@ -334,31 +348,31 @@ const reportFacts = ({ battle, generals, self }: Memory): readonly Fact[] => {
 }
 
 const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
-  const { battle, config, self } = memory
-  const { decision, signedOrders, number } = battle
+  const { instance, config, self } = memory
+  const { decision, signedOrders, number } = instance
   const values = decision === null ? {} : { order: { value: decision, version: `battle ${number}`, op: null } }
   const commander = commanderOf(memory)
-  if (self === commander) return { role: 'commander', values, facts: [dataFact('order', config.order)] }
+  if (self === commander) return { role: 'commander', values, facts: [textFact('order', config.order)] }
   const facts = [
     ...evidenceFacts(memory),
     ...(signedOrders.length > 1 ? [{ label: 'proof', value: `${commander} signed two orders` }] : []),
-    ...(decision === null ? [] : [dataFact('decides', decision)]),
+    ...(decision === null ? [] : [textFact('decides', decision)]),
     ...(config.algorithm === 'oral' && config.m === 1 ? reportFacts(memory) : []),
   ]
   return { role: 'lieutenant', values, facts }
 }
 
 /**
- * Formats a letter in the paper's notation. `attack:n1:n2` means that the commander n1 ordered an attack and n2 relayed
- * it.
+ * Formats a signed order as in Lamport et al.: `attack:n1:n2` means that the commander n1 ordered an attack and n2
+ * relayed the order.
  */
-const formatLetter = ({ signer, payload }: Signed<Letter>): string =>
-  `${'of' in payload ? formatLetter(payload.of) : payload.order}:${signer}`
+const formatSignedOrder = ({ signer, payload }: Signed<OrderToSign>): string =>
+  `${'of' in payload ? formatSignedOrder(payload.of) : payload.order}:${signer}`
 
 const describe = (m: GeneralsMessage): MessageInfo => {
   const bytes = jsonBytes(m as Json)
   if (m.t === 'written')
-    return messageInfo(formatLetter(m.letter), 'of' in m.letter.payload ? 'replicate' : 'request', bytes)
+    return messageInfo(formatSignedOrder(m.letter), 'of' in m.letter.payload ? 'replicate' : 'request', bytes)
   const [first, ...more] = m.said
   const { path = [], order = 'retreat' } = first ?? {}
   if (path.length === 1) return messageInfo(order, 'request', bytes, null, order)
@@ -375,8 +389,8 @@ export const generals: Protocol<null, Memory, GeneralsMessage, Timer, Partial<Co
     memory: {
       self,
       generals: [self, ...peers].sort(),
-      config: generalsOptions.withDefaults(config),
-      battle: { number: 0, round: 0, received: {}, signedOrders: [], decision: null },
+      config: byzantineGeneralsOptions.withDefaults(config),
+      instance: { number: 0, round: 0, received: {}, signedOrders: [], decision: null },
       earlyMessages: [],
     },
   }),

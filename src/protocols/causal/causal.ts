@@ -10,18 +10,18 @@
  * can be read before the post that it replies to.
  *
  * In the paper, replicas may differ for ever after concurrent writes to one key. To make them converge, this store
- * keeps the write with the larger Lamport timestamp, and breaks ties by the larger writer name. A write has a larger
- * timestamp than all of its causes. Lloyd, Freedman, Kaminsky and Andersen call this causal+ consistency ("Don't Settle
- * for Eventual", SOSP 2011, section 3).
+ * keeps the write with the larger Lamport timestamp, and breaks ties by the writer's id. A write has a larger timestamp
+ * than all of its causes. Lloyd, Freedman, Kaminsky and Andersen call this causal+ consistency ("Don't Settle for
+ * Eventual", SOSP 2011, section 3).
  *
  * The paper assumes a reliable network. Here a node resends its own writes until they are acknowledged; it does not
  * forward those of other nodes. A client must stick to one node, because a node does not know what the client has seen
  * elsewhere. Replies do not wait for the disk, so a node that restarts may have lost some of its own writes. It asks
- * the others for all their writes, and takes a new writer name so that no sequence number is reused.
+ * the others for all their writes, and takes a new incarnation id so that no sequence number is reused.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact } from '../../kernel/facts.ts'
+import { textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, type Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
@@ -47,16 +47,16 @@ export const causalOptions = defineOptions({
 
 type CausalConfig = ConfigOf<typeof causalOptions>
 
-/** For each writer, how many of its writes are known, counting up to the first gap. */
+/** For each incarnation of a node, how many of its writes are known, counting up to the first gap. */
 type VectorClock = { readonly [writer: string]: number }
 
-/**
- * The `n`-th write of the writer `by`, counting from 1. A writer is a node between two restarts (see `writerNames`).
- * `after` is the writer's vector clock just before the write, and so lists its causes.
- */
+/** A write, as it is replicated to the other nodes. */
 type Write = {
+  /** The writer's incarnation id: its node's name, with a new suffix after each restart. */
   readonly by: string
+  /** The write's sequence number within that incarnation, from 1. */
   readonly n: number
+  /** The write's causal dependencies: the writer's vector clock just before the write. */
   readonly after: VectorClock
   /** Lamport timestamp. */
   readonly time: number
@@ -70,23 +70,26 @@ export type CausalMessage =
   | CallReply
   | { readonly t: 'write'; readonly write: Write }
   /**
-   * Acknowledges the first `n` writes of the writer `by`, whether applied or held back. `op` is the write that prompted
-   * this.
+   * Acknowledges that the first `n` writes of the incarnation `by` have arrived, though some may still be waiting for
+   * their causes. `op` is the operation whose write has just arrived.
    */
   | { readonly t: 'have'; readonly by: string; readonly n: number; readonly op: RequestId }
-  /** Sent after a restart, to ask for all writes. The reply is `all`. */
+  /** A node that has restarted asks to be sent all writes anew. */
   | { readonly t: 'anew' }
+  /** The reply to `anew`: every write that the sender has applied. */
   | { readonly t: 'all'; readonly writes: readonly Write[] }
 
 export type CausalDisk = {
-  /** The writer names that this node has used, one for each start. New writes are numbered under the last. */
-  writerNames: string[]
+  /**
+   * This node's incarnation ids, oldest first. It takes a new id at each restart, so that no sequence number is reused.
+   */
+  incarnationIds: string[]
   /** All applied writes, in the order in which they were applied. */
   applied: Write[]
-  /** Writes that are held back until their causes have been applied. */
-  waiting: Write[]
-  /** How many of this node's own writes each peer has acknowledged, keyed by peer and writer name, such as `n2 n1`. */
-  acknowledged: { [nodeAndName: string]: number }
+  /** Writes that have arrived but are waiting for their causes to be applied. */
+  heldBack: Write[]
+  /** How many of this node's own writes each peer has acknowledged, keyed by `<peer> <this node's incarnation id>`. */
+  acknowledged: { [peerAndIncarnation: string]: number }
   /** The peers that have not yet sent their writes since the last restart. */
   recoveringFrom: NodeId[]
 }
@@ -95,10 +98,10 @@ export type CausalTimer = 'resend'
 type CausalState = ProtocolState<CausalDisk, CausalMemory>
 type Out = Outbox<CausalMessage, CausalTimer>
 
-const isKnown = ({ applied, waiting }: CausalDisk, { by, n }: Write): boolean =>
-  [...applied, ...waiting].some(known => known.by === by && known.n === n)
+const isKnown = ({ applied, heldBack }: CausalDisk, { by, n }: Write): boolean =>
+  [...applied, ...heldBack].some(known => known.by === by && known.n === n)
 
-/** The largest n for which `writes` contains all of the writer's writes 1 to n. */
+/** The largest n for which `writes` contains all of the writes 1 to n of the incarnation `by`. */
 const prefixLength = (writes: readonly Write[], by: string): number => {
   const numbers = new Set(writes.filter(write => write.by === by).map(write => write.n))
   let n = 0
@@ -110,7 +113,8 @@ const vectorClockOf = (writes: readonly Write[]): VectorClock =>
   Object.fromEntries([...new Set(writes.map(({ by }) => by))].sort().map(by => [by, prefixLength(writes, by)]))
 
 /**
- * The write that determines a key's value: the one with the largest Lamport timestamp, with ties broken by writer name.
+ * The write that determines a key's value: the one with the largest Lamport timestamp, with ties broken by incarnation
+ * id.
  */
 const winningWrite = (writes: readonly Write[], key: string): Write | undefined =>
   writes
@@ -121,7 +125,10 @@ const winningWrite = (writes: readonly Write[], key: string): Write | undefined 
       undefined,
     )
 
-/** Adds a write to `applied`. The `applied` note is emitted only if the write wins, and so changes its key's value. */
+/**
+ * Applies a write to this replica. The trace gets a note only if the write now determines its key's value, and not if
+ * it loses to a write with a later timestamp.
+ */
 const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const { key, op } = write
   const before = winningWrite(disk.applied, key)
@@ -139,20 +146,20 @@ const isDeliverable = ({ disk, memory }: CausalState, { by, n, after }: Write): 
   (prefixLength(disk.applied, by) === n - 1 &&
     Object.entries(after).every(([writer, count]) => writer === by || prefixLength(disk.applied, writer) >= count))
 
-/** Applies waiting writes until none is deliverable, because each one may unblock another. */
+/** Applies held-back writes until none is deliverable, because each one may unblock another. */
 const applyDeliverable = (state: CausalState, out: Out): void => {
   const { disk } = state
   for (;;) {
-    const index = disk.waiting.findIndex(write => isDeliverable(state, write))
-    const [write] = index < 0 ? [] : disk.waiting.splice(index, 1)
+    const index = disk.heldBack.findIndex(write => isDeliverable(state, write))
+    const [write] = index < 0 ? [] : disk.heldBack.splice(index, 1)
     if (write === undefined) return
     applyWrite(state, write, out)
   }
 }
 
-/** Whether this node made the write, under any of its writer names, and the peer `node` has not acknowledged it. */
-const isUnacknowledged = ({ disk }: CausalState, node: NodeId, write: Write): boolean =>
-  disk.writerNames.includes(write.by) && write.n > (disk.acknowledged[`${node} ${write.by}`] ?? 0)
+/** Whether this node made the write, in any of its incarnations, and `peer` has not acknowledged it. */
+const isUnacknowledged = ({ disk }: CausalState, peer: NodeId, write: Write): boolean =>
+  disk.incarnationIds.includes(write.by) && write.n > (disk.acknowledged[`${peer} ${write.by}`] ?? 0)
 
 const armResend = (state: CausalState, out: Out): void => {
   const { disk, memory } = state
@@ -190,7 +197,7 @@ const writeLocally = (state: CausalState, { op, key, input }: Call, out: Out): v
   const { disk, memory } = state
   const after = vectorClockOf(disk.applied)
   const time = 1 + Math.max(0, ...disk.applied.map(existing => existing.time))
-  const by = disk.writerNames.at(-1) ?? memory.self
+  const by = disk.incarnationIds.at(-1) ?? memory.self
   const newWrite: Write = { by, n: prefixLength(disk.applied, by) + 1, after, time, key, value: copyJson(input), op }
   applyWrite(state, newWrite, out)
   for (const peer of memory.peers) out.send(peer, { t: 'write', write: newWrite })
@@ -202,9 +209,9 @@ const receiveWrites = (state: CausalState, writes: readonly Write[], out: Out): 
   const { disk } = state
   const newWrites = writes.filter(write => !isKnown(disk, write))
   if (newWrites.length === 0) return
-  disk.waiting.push(...copyJson(newWrites))
+  disk.heldBack.push(...copyJson(newWrites))
   applyDeliverable(state, out)
-  if (disk.waiting.length > 0) out.note('held back', { ops: disk.waiting.map(({ op }) => op) })
+  if (disk.heldBack.length > 0) out.note('held back', { ops: disk.heldBack.map(({ op }) => op) })
   out.sync()
 }
 
@@ -217,7 +224,7 @@ const receive = (state: CausalState, from: NodeId, m: CausalMessage, out: Out): 
     case 'write': {
       receiveWrites(state, [m.write], out)
       const { by, op } = m.write
-      out.send(from, { t: 'have', by, n: prefixLength([...disk.applied, ...disk.waiting], by), op })
+      out.send(from, { t: 'have', by, n: prefixLength([...disk.applied, ...disk.heldBack], by), op })
       break
     }
     case 'have':
@@ -240,7 +247,7 @@ const receive = (state: CausalState, from: NodeId, m: CausalMessage, out: Out): 
 const onStart = (state: CausalState, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted) {
-    disk.writerNames.push(`${memory.self}~${now}`)
+    disk.incarnationIds.push(`${memory.self}~${now}`)
     disk.recoveringFrom = [...memory.peers]
   }
   out.sync()
@@ -291,17 +298,16 @@ const view = ({ disk }: CausalState): NodeView => {
     if (write !== undefined) values[key] = { value: write.value, version: `${write.by}:${write.n}`, op: write.op }
   }
   const clock = vectorClockOf(disk.applied)
-  const facts: Fact[] = disk.waiting.map(write => {
+  const facts: Fact[] = disk.heldBack.map(write => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
-    return dataFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
+    return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Facts labelled with the key itself, such as `reply` = `held: congrats`, which the node's card shows in place of a
-  // key that has no value yet.
-  const heldFacts = disk.waiting.map(({ key, value }) => dataFact(key, `held: ${String(value)}`))
+  // Lets the node's card show `held: 5` for a key that has no value yet, while a write of 5 is waiting for its causes.
+  const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',
     values,
-    facts: [...facts, { label: 'has', value: formatClock(clock) || 'nothing' }, ...heldFacts],
+    facts: [...facts, { label: 'has', value: formatClock(clock) || 'nothing' }, ...heldBackValueFacts],
   }
 }
 
@@ -334,7 +340,7 @@ export const causal: Protocol<CausalDisk, CausalMemory, CausalMessage, CausalTim
   name: 'causal',
   revision: 1,
   boot: (self, peers, disk, config) => ({
-    disk: disk ?? { writerNames: [self], applied: [], waiting: [], acknowledged: {}, recoveringFrom: [] },
+    disk: disk ?? { incarnationIds: [self], applied: [], heldBack: [], acknowledged: {}, recoveringFrom: [] },
     memory: { self, peers: [...peers], config: causalOptions.withDefaults(config) },
   }),
   on,

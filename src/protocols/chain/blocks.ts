@@ -3,17 +3,16 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { digestOf } from '../shared/digest.ts'
 
-/**
- * A payment of the coin `key` to the recipient `value`. The fields have these names because a client pays by writing
- * the recipient to the coin's key.
- */
+/** A payment of one coin. A client pays by writing the recipient as the coin's value, as in a key-value store. */
 export type Payment = {
   readonly op: RequestId
+  /** The name of the coin. */
   readonly key: string
+  /** The recipient. */
   readonly value: Json
   /**
-   * The client that is waiting for the merchant's reply, and the attempt to reply to; null for an attacker's payment to
-   * itself.
+   * Where the merchant sends its reply: the client that paid, and the attempt number of that client's call. Null for an
+   * attacker's payment to itself.
    */
   readonly payer: { readonly client: NodeId; readonly attempt: number } | null
 }
@@ -29,7 +28,6 @@ export type ChainBlock = {
   readonly payments: readonly Payment[]
 }
 
-/** The id of the genesis block, which is the parent of the first mined block. */
 export const genesisId = 'genesis'
 
 /** Completes a block with its id, which is the digest of `content`. */
@@ -77,38 +75,35 @@ export const blocksUpTo = ({ blocks }: Blockchain, id: string, count: number): r
   return path
 }
 
-/**
- * `undone` has the blocks that leave the chain when the tip changes, newest first, and `done` those that join it,
- * oldest first.
- */
-type TipChange = { readonly undone: readonly ChainBlock[]; readonly done: readonly ChainBlock[] }
+/** The blocks that leave the chain when its tip changes (newest first), and the blocks that join it (oldest first). */
+type TipChange = { readonly disconnected: readonly ChainBlock[]; readonly connected: readonly ChainBlock[] }
 
 /**
  * Moves the tip to a block whose ancestors are all known: undoes the old branch down to the fork, then applies the new
  * one. It mutates `chain`, including its spent coins, and may prune old blocks.
  */
 export const moveTip = (chain: Blockchain, tip: string): TipChange => {
-  const undone: ChainBlock[] = []
-  const done: ChainBlock[] = []
+  const disconnected: ChainBlock[] = []
+  const connected: ChainBlock[] = []
   for (let [old, next] = [chain.tip, tip]; old !== next; ) {
     const isNextHigher = heightOf(chain, next) > heightOf(chain, old)
     const block = chain.blocks[isNextHigher ? next : old]
     if (block === undefined) break
     if (isNextHigher) {
-      done.unshift(block)
+      connected.unshift(block)
       next = block.parent
     } else {
-      undone.push(block)
+      disconnected.push(block)
       old = block.parent
     }
   }
-  for (const { payments } of undone) for (const { key } of payments) delete chain.spent[key]
-  for (const { payments, height } of done)
+  for (const { payments } of disconnected) for (const { key } of payments) delete chain.spent[key]
+  for (const { payments, height } of connected)
     for (const payment of payments) chain.spent[payment.key] = { payment, height }
   chain.tip = tip
   chain.height = heightOf(chain, tip)
   if (chain.height % PRUNE_EVERY_BLOCKS === 0) pruneOldBlocks(chain)
-  return { undone, done }
+  return { disconnected, connected }
 }
 
 /** The number of confirmations of a coin's payment: 1 if it is in the newest block, 0 if the coin is unspent. */

@@ -1,6 +1,6 @@
 /**
  * The client that all stores share. It performs an operation in one or more attempts: it sends a call, waits
- * `timeoutMs`, pauses, and retries at the same node or the next (`retry-policy.ts` has the sources).
+ * `timeoutMs`, pauses, and retries at the same node or the next (`retry-policy.ts` cites the literature).
  *
  * A client can conclude very little (Saltzer, Reed and Clark, "End-to-End Arguments in System Design", 1984). An `ok`
  * reply to any attempt completes the operation. A timeout proves nothing, because the call or the reply may be lost or
@@ -24,7 +24,6 @@ import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import {
-  breakerAdmitsCall,
   createRetryState,
   type InFlightAttempt,
   type RetryState,
@@ -39,6 +38,7 @@ import {
   scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
+  tryPassBreaker,
 } from '../shared/retry-policy.ts'
 import { timerSuffix } from '../shared/timer.ts'
 
@@ -100,8 +100,8 @@ type ClientMemory = {
   open: { [op: string]: OpenOperation }
   retry: RetryState
   /**
-   * For each key, the causal context from the last reply that had one: the store's record of which versions this client
-   * has seen. The client sends it back unread with its calls on that key.
+   * For each key, the latest causal context that the store has sent: its record of which versions this client has seen.
+   * A context is opaque to the client, which sends it back with each call on that key.
    */
   contexts: { [key: string]: Json }
 }
@@ -132,8 +132,8 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
   operation.attempts += 1
   operation.pending = [...operation.pending, operation.attempts]
   const context = Object.hasOwn(memory.contexts, key) ? memory.contexts[key] : undefined
-  // The quorum size that this call asks for. 0 leaves it to the store.
-  const copies = isRead(operation.request) ? memory.config.r : memory.config.w
+  // 0 leaves the quorum size to the store.
+  const quorumSize = isRead(operation.request) ? memory.config.r : memory.config.w
   out.send(to, {
     t: 'call',
     op,
@@ -143,7 +143,7 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
     input,
     session: operation.seq === null ? null : { client: self, seq: operation.seq },
     ...(context === undefined ? {} : { context }),
-    ...(copies === 0 ? {} : { copies }),
+    ...(quorumSize === 0 ? {} : { copies: quorumSize }),
   })
   operation.currentAttempt = startAttemptTimer(memory, op, { number: operation.attempts, to }, now, out)
 }
@@ -156,8 +156,7 @@ const startAttempt = (memory: ClientMemory, operation: OpenOperation, now: numbe
   const { server } = memory
   const outcome = operation.attempts === 0 ? 'fail' : 'unknown'
   if (server === null) completeOperation(memory, operation, { outcome, reason: 'the client knows no server' }, out)
-  else if (!breakerAdmitsCall(memory, now))
-    completeOperation(memory, operation, { outcome, reason: 'circuit open' }, out)
+  else if (!tryPassBreaker(memory, now)) completeOperation(memory, operation, { outcome, reason: 'circuit open' }, out)
   else sendAttempt(memory, operation, server, now, out)
 }
 
@@ -222,8 +221,8 @@ const receiveRedirect = (
     return
   }
   out.cancelTimer(`timeout:${operation.request.id}`)
-  // This is not a definite failure, because a network duplicate of the call may still be accepted by a node that has
-  // since become the leader.
+  // The client cannot follow the redirect. The operation has not definitely failed, though: a network duplicate of the
+  // call may still be accepted by a node that has since become the leader.
   retryOrGiveUp(memory, operation, from, 'no server would take it', now, out)
 }
 
@@ -309,7 +308,7 @@ const view = ({ memory }: ClientState): NodeView => {
   return {
     role: 'client',
     values: {},
-    asks: memory.server,
+    currentServer: memory.server,
     facts: [
       { label: 'asks', value: memory.server ?? 'nobody' },
       ...operations.slice(0, 3).map(({ request, attempts, currentAttempt }) => ({

@@ -15,8 +15,8 @@ import { defineOptions } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
 
 /**
- * `askedUs` is the send time on the requester's clock. `again` marks every request but the first. Such requests and
- * their replies have the purpose `heartbeat`, so that diagrams can omit them.
+ * `askedUs` is the send time on the requester's clock. `again` marks every request but the first, so that diagrams can
+ * omit the repeated requests and their replies as background traffic.
  */
 type TimeRequest = { readonly askedUs: number; readonly again: boolean }
 /** Echoes the request, and adds what the server's clock read when it arrived. */

@@ -10,11 +10,11 @@
  * - A hybrid logical clock is the highest wall time that the node has seen, plus a counter for events at that time.
  *   Kulkarni et al., "Logical physical clocks", OPODIS 2014, figure 5.
  *
- * `write(alice dinner pizza)` changes the value at Alice only, and `write(alice to bob)` sends her versions to Bob. A
- * node drops a version when it has one with a higher timestamp. The clocks are kept in memory, so their guarantees end
- * when a node restarts.
+ * `write(alice dinner pizza)` changes the value at Alice only. A write to the special key `to` is a send: `write(alice
+ * to bob)` sends her versions to Bob. A node drops a version when it has a later one, according to the clock that the
+ * `clock` option selects. The clocks are kept in memory, so their guarantees end when a node restarts.
  */
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
@@ -31,7 +31,7 @@ export const logicalClocksOptions = defineOptions({
 type Config = ConfigOf<typeof logicalClocksOptions>
 type ClockKind = Config['clock']
 
-/** One event's timestamp on each of the four clocks. `wall` and `hybrid.time` are in whole seconds. */
+/** One event's timestamp on each kind of clock. `wall` and `hybrid.time` are in whole seconds. */
 type Stamps = {
   readonly wall: number
   readonly lamport: number
@@ -45,7 +45,7 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  // The clock that decides which versions are kept. All four keep running.
+  // The kind of clock that decides which versions are kept. The other kinds keep running too.
   clock: ClockKind
   stamps: Stamps
   // The versions that no other supersedes. Only vector clocks leave more than one.
@@ -103,9 +103,9 @@ const mergeVersion = (memory: Memory, version: Version): void => {
 
 const valuesOf = (versions: readonly Version[]): string[] => [...new Set(versions.map(({ value }) => value))].sort()
 
-/** One fact for each of the four clocks, with the timestamp of the node's latest write. */
+/** The wall, Lamport, vector and hybrid timestamps of the node's latest write, for display on its card. */
 const lastWriteFacts = ({ lastWrite }: Memory): readonly Fact[] =>
-  lastWrite === null ? [] : CLOCK_KINDS.map(clock => dataFact(`wrote-${clock}`, formatStamp(clock, lastWrite)))
+  lastWrite === null ? [] : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWrite)))
 
 /** A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. */
 export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
@@ -145,22 +145,22 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
     role: 'replica',
     values: {},
     facts: [
-      dataFact('keeps', valuesOf(memory.versions).join(' ') || 'nothing'),
+      textFact('keeps', valuesOf(memory.versions).join(' ') || 'nothing'),
       {
         label: 'stamp',
         value: formatStamp(memory.clock, memory.stamps),
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
-      // The vector clock of the latest write: how many events of each node happened before it, counting the write
-      // itself.
+      // The latest write's vector clock, entry by entry: `knew-bob` is how many of Bob's events this node knew of when
+      // it wrote.
       ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWrite?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
-        ? [dataFact('versions', formatKeptVersions(memory).join(' '))]
+        ? [textFact('versions', formatKeptVersions(memory).join(' '))]
         : []),
       ...lastWriteFacts(memory),
     ],
   }),
-  details: ({ memory }) => ({ kept: formatKeptVersions(memory) }),
+  details: ({ memory }) => ({ siblings: formatKeptVersions(memory) }),
   describe: ({ op, stamps, versions }) => ({
     label: `share ${valuesOf(versions).join(' ')}`,
     word: valuesOf(versions).length === 2 ? 'both' : valuesOf(versions).join('+'),

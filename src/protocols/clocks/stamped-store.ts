@@ -11,7 +11,7 @@
  * The rest of Spanner is left out. A write is sent to the other replicas only once, reads are local and may be stale,
  * and a call that arrives twice is stamped twice.
  */
-import { dataFact, decimalFact, numberFact } from '../../kernel/facts.ts'
+import { decimalFact, numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -60,15 +60,15 @@ type Memory = {
   config: Config
   // What the latest reply of the time server showed; null before the first.
   sample: ClockSample | null
-  /** How far the corrected clock may be off, as of the latest event; always 0 without `commitWait`. */
-  uncertaintyUs: number
-  /** The lower bound of the time interval at the latest event. */
-  earliestUs: number
   /**
-   * The last two timestamps that this node assigned to different values, so that a panel can compare them. `word` is
-   * the value as text.
+   * How far the clock may be off after the time server's correction, as of the latest event (TrueTime's epsilon).
+   * Always 0 without `commitWait`.
    */
-  recentStamps: readonly { readonly word: string; readonly stampUs: number }[]
+  uncertaintyUs: number
+  /** The earliest that the true time could have been at the latest event: the corrected clock minus `uncertaintyUs`. */
+  earliestUs: number
+  /** The last two distinct values written through this node and their timestamps, so that a panel can compare them. */
+  recentStamps: readonly { readonly valueText: string; readonly stampUs: number }[]
   timeRequests: number
   /** The last value that was dropped in favour of one with a higher timestamp. */
   dropped: string
@@ -100,10 +100,10 @@ const requestTime = (memory: Memory, now: number, out: Out): void => {
 }
 
 /**
- * Stores the correction that `readClock` adds from now on. The node's own clock is not changed. Only the reply to the
- * first request is noted.
+ * Works out from the time server's reply what `readClock` must add to the local clock from now on. Only the first
+ * synchronisation leaves notes in the trace.
  */
-const setClock = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
+const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
   // The clock was set back since the request, so the round trip is unknown.
   if (now < reply.askedUs) return
   memory.sample = clockSampleOf(reply, now)
@@ -158,10 +158,10 @@ const serve = ({ disk, memory }: Store, from: NodeId, call: Call, now: number, o
   else {
     const { earliest, latest } = readClock(memory, now)
     memory.pending.push({ from, call, stampUs: latest })
-    const word = formatScalar(call.input)
+    const valueText = formatScalar(call.input)
     memory.recentStamps = [
-      ...memory.recentStamps.filter(recent => recent.word !== word).slice(-1),
-      { word, stampUs: latest },
+      ...memory.recentStamps.filter(recent => recent.valueText !== valueText).slice(-1),
+      { valueText, stampUs: latest },
     ]
     const stamp = formatUsAsSeconds(latest)
     if (commitWait) out.note('is unsure', { earliest: formatUsAsSeconds(earliest), latest: stamp })
@@ -181,9 +181,9 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
       ...writes.slice(-1).map(({ stampUs }) => decimalFact('stamp', stampUs / 1e6, 2)),
       ...(memory.uncertaintyUs > 0 ? [numberFact('uncertainty', toRoundedMs(memory.uncertaintyUs))] : []),
       numberFact('correction', toRoundedMs(correctionUs)),
-      dataFact('dropped', memory.dropped),
+      textFact('dropped', memory.dropped),
       numberFact('asked', memory.timeRequests),
-      ...memory.recentStamps.map(({ word, stampUs }) => decimalFact(`stamp-${word}`, stampUs / 1e6, 2)),
+      ...memory.recentStamps.map(({ valueText, stampUs }) => decimalFact(`stamp-${valueText}`, stampUs / 1e6, 2)),
       ...(memory.sample === null ? [] : [numberFact('trip', toRoundedMs(memory.sample.roundTripUs))]),
       ...(memory.uncertaintyUs > 0 ? [decimalFact('earliest', memory.earliestUs / 1e6, 2)] : []),
     ],
@@ -222,7 +222,7 @@ export const stampedStore: Protocol<Disk, Memory, Message, Timer, Partial<Config
       const { from, message } = event
       if (message.t === 'call') serve(state, from, message, now, out)
       if (message.t === 'copy') applyIfNewer(state, message.write, out)
-      if (message.t === 'time') setClock(memory, message, now, out)
+      if (message.t === 'time') updateClockCorrection(memory, message, now, out)
     }
     commitDue(state, now, out)
   },

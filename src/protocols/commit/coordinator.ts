@@ -43,17 +43,14 @@ type CoordinatorConfig = ConfigOf<typeof commitCoordinatorOptions>
 
 /** The decision on a transaction, and the participants that have not acknowledged it. */
 type Decision = { readonly commits: boolean; unacknowledged: NodeId[] }
-/**
- * A transaction in the voting phase (not a Paxos ballot). `from` is its client, and `votes` lists the participants that
- * have voted yes.
- */
-type Ballot = { readonly from: NodeId; readonly call: Call; votes: NodeId[] }
+/** A transaction whose votes are still being collected. `from` is its client. */
+type UndecidedTransaction = { readonly from: NodeId; readonly call: Call; yesVoters: NodeId[] }
 
 export type CoordinatorDisk = { decisions: { [op: string]: Decision } }
 export type CoordinatorMemory = {
   readonly self: NodeId
   config: CoordinatorConfig
-  ballots: { [op: string]: Ballot }
+  undecided: { [op: string]: UndecidedTransaction }
 }
 /** `votes:<op>` aborts a transaction whose votes are overdue, and `repeat:<op>` resends its decision. */
 type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
@@ -66,12 +63,12 @@ const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out
   const { op, kind, key, input } = call
   const decision = disk.decisions[op]
   if (decision !== undefined) replyToClient(state, from, call, decision.commits, out)
-  if (decision !== undefined || memory.ballots[op] !== undefined) return
+  if (decision !== undefined || memory.undecided[op] !== undefined) return
   if (isRead(call)) {
     replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'a coordinator holds no data' })
     return
   }
-  memory.ballots[op] = { from, call, votes: [] }
+  memory.undecided[op] = { from, call, yesVoters: [] }
   out.setTimer(`votes:${op}`, afterMs(memory.config.voteMs))
   for (const participant of memory.config.participants)
     out.send(participant, { t: 'prepare', work: { op, kind, key, input } })
@@ -87,20 +84,20 @@ const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, com
   )
 
 /**
- * Phase two: records the decision and requests a sync, then announces it to the participants and the client. It does
- * not wait for the `synced` event.
+ * Phase two: records the decision, then announces it to the participants and the client. The announcement does not wait
+ * for the disk to sync, so this coordinator is safe only with an instantaneous disk.
  */
 const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
-  const ballot = memory.ballots[op]
-  if (ballot === undefined) return
-  delete memory.ballots[op]
+  const transaction = memory.undecided[op]
+  if (transaction === undefined) return
+  delete memory.undecided[op]
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
   out.sync()
   out.note('decided', { about: op, value: commits ? 'commit' : 'abort' })
   sendDecision(state, op, out)
-  replyToClient(state, ballot.from, ballot.call, commits, out)
+  replyToClient(state, transaction.from, transaction.call, commits, out)
 }
 
 /** Sends the decision to every participant that has not acknowledged it, and schedules a resend. */
@@ -113,10 +110,10 @@ const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Ou
 }
 
 const receiveVote = (state: CoordinatorState, from: NodeId, op: RequestId, yes: boolean, out: Out): void => {
-  const ballot = state.memory.ballots[op]
-  if (ballot === undefined) return
-  if (yes && !ballot.votes.includes(from)) ballot.votes = [...ballot.votes, from].sort()
-  const isUnanimous = ballot.votes.length === state.memory.config.participants.length
+  const transaction = state.memory.undecided[op]
+  if (transaction === undefined) return
+  if (yes && !transaction.yesVoters.includes(from)) transaction.yesVoters = [...transaction.yesVoters, from].sort()
+  const isUnanimous = transaction.yesVoters.length === state.memory.config.participants.length
   if (!yes || isUnanimous) decide(state, op, yes, out)
 }
 
@@ -130,10 +127,10 @@ const receiveAck = ({ disk }: CoordinatorState, from: NodeId, op: RequestId, out
 
 /**
  * Presumed abort: a transaction that is neither being voted on nor recorded as decided has aborted. The abort is
- * recorded, because a retry of the client's call has the same id and must not commit while this answer is in flight.
+ * recorded, because a retry of the client's call has the same id and must not commit while this reply is in flight.
  */
-const answerInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
-  if (memory.ballots[op] !== undefined) return
+const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
+  if (memory.undecided[op] !== undefined) return
   if (disk.decisions[op] === undefined) {
     disk.decisions[op] = { commits: false, unacknowledged: [] }
     out.sync()
@@ -145,7 +142,7 @@ const receive = (state: CoordinatorState, from: NodeId, m: CommitMessage, out: O
   if (m.t === 'call') startTransaction(state, from, m, out)
   else if (m.t === 'vote') receiveVote(state, from, m.op, m.yes, out)
   else if (m.t === 'done') receiveAck(state, from, m.op, out)
-  else if (m.t === 'ask') answerInquiry(state, from, m.op, out)
+  else if (m.t === 'ask') replyToInquiry(state, from, m.op, out)
 }
 
 const on = (
@@ -180,11 +177,13 @@ const on = (
 }
 
 const view = ({ disk, memory }: CoordinatorState): NodeView => {
-  const [ballot] = Object.values(memory.ballots)
+  const [transaction] = Object.values(memory.undecided)
   const last = Object.values(disk.decisions).at(-1)
   const decided = last === undefined ? 'undecided' : last.commits ? 'commit' : 'abort'
   const votes =
-    ballot === undefined ? [] : [numberFact('votes', ballot.votes.length, `/${memory.config.participants.length}`)]
+    transaction === undefined
+      ? []
+      : [numberFact('votes', transaction.yesVoters.length, `/${memory.config.participants.length}`)]
   return { role: 'service', values: {}, facts: [...votes, { label: 'decided', value: decided }] }
 }
 
@@ -200,7 +199,7 @@ export const commitCoordinator: Protocol<
   revision: 2,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { decisions: {} },
-    memory: { self, config: commitCoordinatorOptions.withDefaults(config), ballots: {} },
+    memory: { self, config: commitCoordinatorOptions.withDefaults(config), undecided: {} },
   }),
   on,
   view,

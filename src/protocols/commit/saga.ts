@@ -4,9 +4,10 @@
  * compensations in reverse order, Cj ... C1 (Hector Garcia-Molina and Kenneth Salem, "Sagas", SIGMOD 1987, section 1).
  * No locks are held between steps, so others can see a half-finished saga, and are not notified when it is compensated.
  *
- * This is the coordinator. The steps run on ordinary servers (`services/server.ts`, with `deduplicate`) that know
- * nothing about sagas. A write books its key at one server after another, with a compare-and-set that fails if the key
- * is taken. The compensation frees the key again.
+ * This is the coordinator. Each write by a client starts a saga that makes a reservation at one server after another,
+ * like booking a flight and then a hotel. A step reserves the write's key with a compare-and-set, which fails if the
+ * key is taken. Its compensation frees the key again. The servers are ordinary ones (`services/server.ts`, with
+ * `deduplicate`) that know nothing about sagas.
  *
  * The coordinator records each saga's progress on disk and resumes from there after a crash (the paper's forward
  * recovery). A server that does not reply may still have executed its step, so the coordinator retries with the same

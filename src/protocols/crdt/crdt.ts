@@ -25,7 +25,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, freezeJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -88,13 +88,15 @@ export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | Exc
 export type CrdtDisk = {
   /** The name under which this replica numbers its changes. It changes at each restart, so that no number is reused. */
   actor: string
-  /** The state of each key. Each of an item's `versions` holds one `CrdtChange`, and none is ever overwritten. */
+  /**
+   * Each key's log of changes. A `VersionedItem` serves as the log: every `CrdtChange` is stored as a version of its
+   * own, which is never overwritten.
+   */
   items: { [key: string]: VersionedItem }
   /**
-   * For each key, the operation of the latest `applied` note. The next note names it as `over`, the write that it
-   * follows.
+   * For each key, the operation that this replica applied last. The trace names it as the predecessor of the next one.
    */
-  lastOps: { [key: string]: RequestId }
+  lastAppliedOps: { [key: string]: RequestId }
 }
 export type CrdtMemory = {
   readonly self: NodeId
@@ -119,25 +121,25 @@ export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null)
   mergeItems('siblings', a, b)
 
 /**
- * Merges an item into this replica's state, and emits an `applied` note for each new change. A register shows only its
- * latest change, so no other gets a note.
+ * Merges `incoming` into this replica's state of `key`, and reports each new change as applied in the trace. For a
+ * register only the latest change is reported, because it hides all others.
  */
-const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, item: VersionedItem, out: Out): void => {
+const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: VersionedItem, out: Out): void => {
   const before = itemOf(disk, key)
-  const after = mergeCrdtItems(before, item)
+  const after = mergeCrdtItems(before, incoming)
   if (after === null || itemDigest(after) === itemDigest(before)) return
-  // The `keeps` flag of the `applied` note: the change adds to the old value instead of replacing it.
-  const keeps = memory.config.type !== 'register'
+  // Tells the checkers that a change adds to the old value instead of overwriting it.
+  const keepsOldValue = memory.config.type !== 'register'
   const known = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
   disk.items[key] = freezeJson(after)
   out.sync()
-  for (const { op, dot, value } of keeps ? after.versions : after.versions.slice(-1)) {
+  for (const { op, dot, value } of keepsOldValue ? after.versions : after.versions.slice(-1)) {
     const { name } = value as CrdtChange
     if (op === null || known.has(name)) continue
     known.add(name)
-    const over = Object.hasOwn(disk.lastOps, key) ? (disk.lastOps[key] ?? null) : null
-    out.note('applied', { key, op, over, index: formatDot(dot), keeps })
-    disk.lastOps[key] = op
+    const over = Object.hasOwn(disk.lastAppliedOps, key) ? (disk.lastAppliedOps[key] ?? null) : null
+    out.note('applied', { key, op, over, index: formatDot(dot), keeps: keepsOldValue })
+    disk.lastAppliedOps[key] = op
   }
 }
 
@@ -153,7 +155,7 @@ const containsAllSeen = (item: VersionedItem | null, seen: CausalContext): boole
   return formatCausalContext(mergeContexts(local, seen)) === formatCausalContext(local)
 }
 
-/** Whether this replica may be missing changes that a peer has had for longer than `boundMs`. */
+/** Whether more than `boundMs` has passed since this replica was last known to be up to date with some peer. */
 const isTooStale = ({ config, peers, caughtUpUs }: CrdtMemory, now: number): boolean =>
   config.boundMs > 0 && peers.some(peer => now - (caughtUpUs[peer] ?? -Infinity) > config.boundMs * 1000)
 
@@ -165,7 +167,6 @@ const read = ({ disk, memory }: CrdtState, key: string, now: number): CallReply[
   return { outcome: 'ok', output, context: local?.context ?? emptyCausalContext }
 }
 
-/** Applies a client's update and returns the result. */
 const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallReply['result'] => {
   const { disk, memory } = state
   const { op, kind, key, input, session } = call
@@ -175,11 +176,12 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const name = session === null ? null : `${session.client}#${session.seq}`
   const duplicate = name === null ? undefined : local?.versions.find(({ value }) => (value as CrdtChange).name === name)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // The write is worked out from what the client has read, and this replica lacks some of that. It replies with a
-  // redirect and not a failure, because a network duplicate of the call may arrive after it has caught up.
+  // A write of a whole counter, set or text is stored as its difference from what the client has read, so this replica
+  // needs every change that the client has seen. If it lacks some, the client must retry. `fail` would promise that the
+  // write never takes effect, but a network duplicate of the call could still succeed once the replica has caught up.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
     return { outcome: 'redirect', to: null }
-  const effect = crdtDataTypes[type].changeFor(
+  const effect = crdtDataTypes[type].effectOf(
     call,
     crdtChangesOf(seenPart(local, seen), type),
     crdtChangesOf(local, type),
@@ -276,12 +278,12 @@ const view = ({ disk, memory }: CrdtState): NodeView => {
     values[key] = {
       value: crdtDataTypes[type].valueOf(crdtChangesOf(item, type)),
       version: formatCausalContext(item.context),
-      op: lookup(disk.lastOps, key) ?? null,
+      op: lookup(disk.lastAppliedOps, key) ?? null,
     }
   const changes = Object.values(disk.items).reduce((sum, { versions }) => sum + versions.length, 0)
   const changeFacts = Object.entries(disk.items).flatMap(([key, item]) => {
     const descriptions = crdtDataTypes[type].describe?.(crdtChangesOf(item, type))
-    return descriptions === undefined ? [] : [dataFact(`${key} changes`, descriptions.join(' '))]
+    return descriptions === undefined ? [] : [textFact(`${key} changes`, descriptions.join(' '))]
   })
   return { role: 'replica', values, facts: [numberFact('changes', changes), ...changeFacts] }
 }
@@ -311,7 +313,7 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', Partial
   name: 'crdt',
   revision: 1,
   boot: (self, peers, disk, config) => ({
-    disk: disk ?? { actor: self, items: {}, lastOps: {} },
+    disk: disk ?? { actor: self, items: {}, lastAppliedOps: {} },
     memory: {
       self,
       peers: [...peers],

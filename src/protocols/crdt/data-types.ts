@@ -9,15 +9,18 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
 /**
- * One update to a CRDT. `does` is its type-specific effect. `name` identifies it: the request's idempotency key if it
- * has one, so that a request accepted by two replicas counts as one change, and otherwise its dot (the replica and its
- * sequence number there).
+ * One update operation on a CRDT.
+ *
+ * `does` is its effect, such as the amount to add to a counter.
+ *
+ * `name` is its id. That is the request's idempotency key, so that a request accepted by two replicas counts as one
+ * change. Without such a key, it is the change's dot (the replica and its sequence number there).
  */
 export type CrdtChange = { readonly name: string; readonly type: CrdtTypeName; readonly does: Json }
 
 /**
- * An item's changes of the given type, in timestamp order. Of several with the same `name`, only the first is kept. An
- * item holds other types only if the store's `type` option has changed.
+ * The changes in a key's state, in timestamp order. A retried request that two replicas accepted is included only once.
+ * Changes of other types are left out: they exist only if the store's `type` option has changed.
  */
 export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
   const byName = new Map<string, CrdtChange>()
@@ -33,37 +36,44 @@ type UpdateRequest = Pick<Call, 'kind' | 'input'>
 interface DataType {
   valueOf(changes: readonly CrdtChange[]): Json
   /**
-   * Translates a request into the effect of a change (its `does`); undefined if the type does not support the request.
-   * `read` holds the changes that the client has seen, and `local` all of the replica's. A write gives the full new
-   * value, but a counter, set or text changes only what differs from `read`, so it removes nothing that the client has
-   * not seen.
+   * Translates a client's request into the effect to replicate, such as the amount to add to a counter. Returns
+   * undefined if the type does not support the request.
+   *
+   * A write of a whole counter, set or text becomes its difference from the value that the client has seen. So it never
+   * removes anything that the client has not seen.
    */
-  changeFor(request: UpdateRequest, read: readonly CrdtChange[], local: readonly CrdtChange[]): Json | undefined
-  /** A short label for each change, such as `+TV` or `-TV`. */
+  effectOf(
+    request: UpdateRequest,
+    seenByClient: readonly CrdtChange[],
+    knownToReplica: readonly CrdtChange[],
+  ): Json | undefined
+  /** A short label for each change, such as `+milk` for an addition to a set or `-milk` for a removal. */
   describe?(changes: readonly CrdtChange[]): readonly string[]
 }
 
 /** Whether the request gives the full new value, unlike `add` and `append`. */
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
-/** A last-writer-wins register: the value with the largest timestamp wins (section 3.2.1). */
+/**
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). Changes are sorted by timestamp, so the last one wins.
+ */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
-  changeFor: request => (isWholeValueWrite(request) ? request.input : undefined),
+  effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
 }
 
 /**
- * A sum of increments and decrements, like the PN-counter (section 3.1.3), except that the PN-counter stores only two
- * sums for each replica.
+ * A sum of increments and decrements, like the PN-counter (Shapiro et al., section 3.1.3), except that the PN-counter
+ * stores only two sums for each replica.
  */
 const counter: DataType = {
   valueOf: changes => changes.reduce((sum, { does }) => sum + (does as number), 0),
   describe: changes => changes.map(({ does }) => `${(does as number) < 0 ? '' : '+'}${does}`),
-  changeFor: ({ kind, input }, read) => {
+  effectOf: ({ kind, input }, seenByClient) => {
     const number = kind === 'add' ? (input ?? 1) : input
     if (typeof number !== 'number') return undefined
     if (kind === 'add') return number
-    return isWholeValueWrite({ kind, input }) ? number - (counter.valueOf(read) as number) : undefined
+    return isWholeValueWrite({ kind, input }) ? number - (counter.valueOf(seenByClient) as number) : undefined
   },
 }
 
@@ -76,47 +86,47 @@ const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}
 type SetChange = { readonly add: readonly Json[]; readonly remove: readonly string[] }
 
 interface Element {
-  readonly name: string
+  readonly tag: string
   readonly value: Json
 }
 
 const elementsAddedBy = (change: CrdtChange): readonly Element[] =>
-  (change.does as SetChange).add.map((value, index) => ({ name: uniqueTag(change, index), value }))
+  (change.does as SetChange).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
 
 /**
  * The elements that have been added and not removed. A value that was added twice appears twice, with different tags.
  */
 const elementsOf = (changes: readonly CrdtChange[]): readonly Element[] => {
   const removed = new Set(changes.flatMap(({ does }) => (does as SetChange).remove))
-  return changes.flatMap(elementsAddedBy).filter(({ name }) => !removed.has(name))
+  return changes.flatMap(elementsAddedBy).filter(({ tag }) => !removed.has(tag))
 }
 
 /**
- * An observed-remove set (section 3.3.5). Removing an element cancels only those additions of it that the client had
- * seen, so an add wins over a concurrent remove.
+ * An observed-remove set (Shapiro et al., section 3.3.5). Removing an element cancels only those additions of it that
+ * the client had seen, so an add wins over a concurrent remove.
  */
 const set: DataType = {
   valueOf: changes => [
     ...new Map(elementsOf(changes).map(({ value }) => [canonicalJson(value), value] as const)).values(),
   ],
   describe: changes => {
-    const added = new Map(changes.flatMap(elementsAddedBy).map(({ name, value }) => [name, value]))
+    const added = new Map(changes.flatMap(elementsAddedBy).map(({ tag, value }) => [tag, value]))
     const formatValue = (value: Json = '?'): string => (typeof value === 'string' ? value : canonicalJson(value))
     return changes.flatMap(({ does }) => {
       const { add, remove } = does as SetChange
       return [...remove.map(name => `-${formatValue(added.get(name))}`), ...add.map(value => `+${formatValue(value)}`)]
     })
   },
-  changeFor: (request, read) => {
+  effectOf: (request, seenByClient) => {
     const { kind, input } = request
     if (kind === 'add') return { add: [input], remove: [] }
     if (!isWholeValueWrite(request) || !Array.isArray(input)) return undefined
-    const before = elementsOf(read)
+    const before = elementsOf(seenByClient)
     const existing = new Set(before.map(({ value }) => canonicalJson(value)))
     const wanted = new Set(input.map(canonicalJson))
     return {
       add: input.filter(value => !existing.has(canonicalJson(value))),
-      remove: before.filter(({ value }) => !wanted.has(canonicalJson(value))).map(({ name }) => name),
+      remove: before.filter(({ value }) => !wanted.has(canonicalJson(value))).map(({ tag }) => tag),
     }
   },
 }
@@ -128,14 +138,14 @@ const set: DataType = {
 type TextChange = { readonly after: string; readonly insert: string; readonly remove: readonly string[] }
 
 interface Character {
-  readonly name: string
+  readonly tag: string
   readonly char: string
   readonly removed: boolean
 }
 
 /**
- * All characters in document order, including tombstones. Of several insertions after the same character the latest
- * comes first, followed by whatever was inserted after its own characters.
+ * All characters in document order, including tombstones. As in a replicated growable array (RGA), each character is a
+ * child of the one after which it was typed. Document order walks that tree depth first, newest child first.
  */
 const charactersOf = (changes: readonly CrdtChange[]): readonly Character[] => {
   const removed = new Set(changes.flatMap(({ does }) => (does as TextChange).remove))
@@ -148,9 +158,9 @@ const charactersOf = (changes: readonly CrdtChange[]): readonly Character[] => {
   const appendInsertions = (after: string): void => {
     for (const change of insertedAfter.get(after) ?? [])
       for (const [index, char] of [...(change.does as TextChange).insert].entries()) {
-        const name = uniqueTag(change, index)
-        characters.push({ name, char, removed: removed.has(name) })
-        appendInsertions(name)
+        const tag = uniqueTag(change, index)
+        characters.push({ tag, char, removed: removed.has(tag) })
+        appendInsertions(tag)
       }
   }
   appendInsertions('')
@@ -175,12 +185,13 @@ const text: DataType = {
     visibleCharactersOf(changes)
       .map(({ char }) => char)
       .join(''),
-  changeFor: (request, read, local) => {
+  effectOf: (request, seenByClient, knownToReplica) => {
     const { kind, input } = request
     if (typeof input !== 'string') return undefined
-    if (kind === 'append') return { after: visibleCharactersOf(local).at(-1)?.name ?? '', insert: input, remove: [] }
+    if (kind === 'append')
+      return { after: visibleCharactersOf(knownToReplica).at(-1)?.tag ?? '', insert: input, remove: [] }
     if (!isWholeValueWrite(request)) return undefined
-    const before = visibleCharactersOf(read)
+    const before = visibleCharactersOf(seenByClient)
     const oldChars = before.map(({ char }) => char)
     const newChars = [...input]
     const prefixLength = commonPrefixLength(oldChars, newChars)
@@ -189,12 +200,15 @@ const text: DataType = {
       newChars.slice(prefixLength).reverse(),
     )
     return {
-      after: before[prefixLength - 1]?.name ?? '',
+      after: before[prefixLength - 1]?.tag ?? '',
       insert: newChars.slice(prefixLength, newChars.length - suffixLength).join(''),
-      remove: before.slice(prefixLength, before.length - suffixLength).map(({ name }) => name),
+      remove: before.slice(prefixLength, before.length - suffixLength).map(({ tag }) => tag),
     }
   },
 }
 
-/** For each type of CRDT, how its changes yield a value and how a request becomes a change. */
+/**
+ * The implementation of each type of CRDT: how to turn a request into an update, and how to compute the value from all
+ * updates.
+ */
 export const crdtDataTypes: { readonly [type in CrdtTypeName]: DataType } = { register, counter, set, text }

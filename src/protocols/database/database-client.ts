@@ -9,7 +9,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact } from '../../kernel/facts.ts'
+import { textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -59,8 +59,8 @@ type OpenTransaction = {
   readonly to: NodeId
   readonly locks: boolean
   attempt: number
-  // The commit number of the snapshot that this attempt reads; null before its first read.
-  at: number | null
+  // The number of the commit whose snapshot this attempt reads; null before its first read.
+  snapshotCommit: number | null
   /** The values read in this attempt. */
   seen: { [key: string]: number }
   // `working` is the pause of `workMs` between reading and committing.
@@ -73,7 +73,10 @@ type Memory = {
   open: { [op: string]: OpenTransaction }
   /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
-  /** Whether the database has reverted one of this client's transactions since its latest withdrawal. */
+  /**
+   * Whether the database has undone one of this client's committed transactions to correct an overdraft. The client's
+   * card then says so instead of listing the withdrawals, until the next withdrawal succeeds.
+   */
   wasReverted: boolean
 }
 type Timer = `timeout:${string}` | `work:${string}`
@@ -101,16 +104,16 @@ const readSetOf = (steps: readonly Step[]): readonly string[] => [
 ]
 
 /**
- * Computes the transaction's writes and output from the values read; null if a withdrawal would overdraw its account by
- * more than the cover (see below).
+ * Computes the transaction's writes and output from the values read. Returns null if there are not enough funds for a
+ * withdrawal.
  */
 const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>) => {
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // The cover is the sum of the accounts that the `r` steps read. An overdraft is allowed as long as they make up for
-  // it.
-  const cover = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
+  // A withdrawal may overdraw its account by up to the total of the balances in the transaction's read steps. For
+  // example, savings of 100 cover an overdraft of 100 on a current account.
+  const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step
     const from = lookup(values, key) ?? 0
@@ -119,7 +122,7 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
       continue
     }
     const value = f === 'w' ? step.value : from + step.value
-    if (f === 'add' && step.value < 0 && cover + value < 0) return null
+    if (f === 'add' && step.value < 0 && overdraftLimit + value < 0) return null
     values[key] = value
     writes[key] = value
     output.push(f === 'w' ? { f, key, value } : { f, key, from, value })
@@ -164,25 +167,25 @@ const sendCommit = (
   writes: { readonly [key: string]: number },
   out: Out,
 ): void => {
-  const { request, attempt, at, steps } = transaction
+  const { request, attempt, snapshotCommit, steps } = transaction
   transaction.phase = 'committing'
   out.note('writes', { op: request.id, written: formatKeyValuePairs(writes), left: Object.values(writes) })
   sendRequest(
     transaction,
     memory.config,
-    { t: 'commit', op: request.id, attempt, at, reads: readSetOf(steps), writes },
+    { t: 'commit', op: request.id, attempt, at: snapshotCommit, reads: readSetOf(steps), writes },
     out,
   )
 }
 
 /** Reads the next key or, once all keys have been read, computes and commits the writes. */
 const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void => {
-  const { request, steps, seen, attempt, at } = transaction
+  const { request, steps, seen, attempt, snapshotCommit } = transaction
   const { workMs } = memory.config
   const reads = readSetOf(steps)
   const key = reads.find(candidate => !Object.hasOwn(seen, candidate))
   if (key !== undefined) {
-    sendRequest(transaction, memory.config, { t: 'read', op: request.id, attempt, key, at }, out)
+    sendRequest(transaction, memory.config, { t: 'read', op: request.id, attempt, key, at: snapshotCommit }, out)
     return
   }
   if (reads.length > 0 && !isRead(request))
@@ -193,7 +196,7 @@ const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void =
   }
   const computed = evaluateSteps(transaction)
   if (computed === null) {
-    // No server rejects the transaction: the client itself sees that there is not enough.
+    // The client itself finds the balance or stock too low for a withdrawal. No server has rejected the transaction.
     completeTransaction(memory, transaction, { outcome: 'fail', reason: 'not enough', servedBy: memory.self }, out)
   } else if (workMs === 0 || reads.length === 0) sendCommit(memory, transaction, computed.writes, out)
   else {
@@ -205,7 +208,7 @@ const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void =
 
 const startAttempt = (memory: Memory, transaction: OpenTransaction, out: Out): void => {
   transaction.attempt += 1
-  transaction.at = null
+  transaction.snapshotCommit = null
   transaction.seen = {}
   transaction.phase = 'reading'
   advance(memory, transaction, out)
@@ -229,7 +232,7 @@ const startTransaction = (memory: Memory, { id, kind, key, input }: ClientReques
     to,
     locks,
     attempt: 0,
-    at: null,
+    snapshotCommit: null,
     seen: {},
     phase: 'locking',
   }
@@ -250,7 +253,7 @@ const receive = (memory: Memory, m: DatabaseMessage, out: Out): void => {
   const transaction = memory.open[m.op]
   if (transaction === undefined || transaction.attempt !== m.attempt) return
   if (m.t === 'value' && transaction.phase === 'reading' && !Object.hasOwn(transaction.seen, m.key)) {
-    transaction.at = m.at
+    transaction.snapshotCommit = m.at
     transaction.seen[m.key] = m.value
     advance(memory, transaction, out)
   } else if (m.t === 'committed') completeWithResult(memory, transaction, out)
@@ -298,7 +301,7 @@ const view = ({ memory }: Node): NodeView => ({
   role: 'client',
   values: {},
   facts: [
-    ...(Object.keys(memory.withdrawn).length === 0 ? [] : [dataFact('took', formatWithdrawals(memory))]),
+    ...(Object.keys(memory.withdrawn).length === 0 ? [] : [textFact('took', formatWithdrawals(memory))]),
     ...Object.values(memory.open)
       .slice(0, 3)
       .map(({ request: { id }, attempt, phase }) => ({ label: id, value: `attempt ${attempt}, ${phase}` })),

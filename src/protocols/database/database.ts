@@ -17,10 +17,11 @@
  *   have to retry.
  *
  * These guarantees hold for a single server. A commit means that this server has the change on its disk. It replicates
- * to the other databases asynchronously, so they are lagging read replicas. If clients commit at several databases,
- * there is no isolation between transactions at different ones. No update is lost, because servers exchange deltas and
- * add them up, but nobody has checked the sum. With `apologise`, the database reverts the latest withdrawal if a value
- * has become negative, and notifies the client: Helland and Campbell, "Building on Quicksand", CIDR 2009.
+ * to the other databases asynchronously, so they are lagging read replicas.
+ *
+ * Transactions that commit at different databases are not isolated from each other. The databases exchange deltas and
+ * add them up, so two withdrawals both count and may together make a balance negative. With `apologise`, the latest
+ * withdrawal is then reverted and its client notified: Helland and Campbell, "Building on Quicksand", CIDR 2009.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -66,19 +67,19 @@ type Version = { readonly value: number; readonly op: RequestId | null; readonly
 
 type Disk = {
   /**
-   * The name under which its transactions appear in `entries`. It changes when the disk is lost, because transaction
-   * numbers must not be reused.
+   * Identifies this database as the origin of the transactions that it commits. The id changes when the disk is lost,
+   * because transaction numbers must not be reused.
    */
-  name: string
-  // False on a new disk until the node has started. A restart that finds it false has lost its disk.
+  originId: string
+  // Set when the node starts. If it is still false after a restart, the node has lost its disk.
   isInitialised: boolean
-  // The number of the latest commit at this server, counting replicated transactions. After a disk loss it restarts
-  // from the clock's reading.
-  commits: number
+  // Counts this server's own and replicated transactions. After a disk loss it jumps ahead, so that no number is
+  // reused.
+  lastCommitNumber: number
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
-  /** All known transactions, grouped by the database that committed them. */
-  entries: { [database: string]: readonly TransactionEntry[] }
+  /** All known transactions, grouped by the database that committed them, in commit order. */
+  transactionsByOrigin: { [database: string]: readonly TransactionEntry[] }
   /**
    * The operations that have unlocked their keys. A `lock` that arrives after its `unlock` must be ignored, even after
    * a restart, because nobody would unlock it again. No reply depends on this, so it can wait for the next sync.
@@ -103,13 +104,13 @@ type Out = Outbox<DatabaseMessage, 'ship'>
 type MessageOf<T extends DatabaseMessage['t']> = Extract<DatabaseMessage, { t: T }>
 
 /**
- * The node as the disk queue's functions expect it. `awaitSync` is always on, so that nobody hears of a change that a
- * crash could still undo.
+ * Adapts the node's state to the argument that `sendWhenDurable` and its relatives take. `awaitSync` is always on, so
+ * that nobody hears of a change that a crash could still undo.
  */
-const durableQueueOf = ({ memory }: Node) => ({ config: { awaitSync: true }, queue: memory.queue })
+const diskQueueContextOf = ({ memory }: Node) => ({ config: { awaitSync: true }, queue: memory.queue })
 
 const sendDurably = (state: Node, to: NodeId, message: DatabaseMessage, out: Out): void =>
-  sendWhenDurable(durableQueueOf(state), out, to, message)
+  sendWhenDurable(diskQueueContextOf(state), out, to, message)
 
 /** Older versions are discarded, and a transaction that needs one has to retry. */
 const MAX_VERSIONS_PER_KEY = 32
@@ -125,29 +126,43 @@ const versionsOf = ({ disk, memory }: Node, key: string): readonly Version[] => 
 const latestVersion = (state: Node, key: string): Version => versionsOf(state, key).at(-1) as Version
 
 /**
- * Makes the changes of a committed transaction visible, atomically. Changes are deltas, which are added to the current
- * values. `isLocal` says that it was committed at this database. If not, its `applied` note has `keeps`, which tells
- * the checkers that it overwrote nothing.
+ * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
+ *
+ * The trace tells the checkers what became of the old values. A local commit overwrites them with values that its
+ * client computed. A replicated transaction only adds to them (`keeps`). A transaction that reverts another
+ * (`takesBack`) is reported as a rollback.
  */
-const install = (state: Node, { op, changes, takesBack }: TransactionEntry, isLocal: boolean, out: Out): void => {
+const applyTransaction = (
+  state: Node,
+  { op, changes, takesBack }: TransactionEntry,
+  wasCommittedHere: boolean,
+  out: Out,
+): void => {
   const { disk } = state
-  disk.commits += 1
+  disk.lastCommitNumber += 1
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
-    const version = freezeJson({ value: before.value + delta, op, at: disk.commits })
+    const version = freezeJson({ value: before.value + delta, op, at: disk.lastCommitNumber })
     disk.versions[key] = [...versionsOf(state, key), version].slice(-MAX_VERSIONS_PER_KEY)
     if (takesBack !== undefined) out.note('rolled back', { key, op })
-    else out.note('applied', { key, op, over: before.op, index: disk.commits, ...(isLocal ? {} : { keeps: true }) })
+    else
+      out.note('applied', {
+        key,
+        op,
+        over: before.op,
+        index: disk.lastCommitNumber,
+        ...(wasCommittedHere ? {} : { keeps: true }),
+      })
   }
 }
 
-const versionVectorOf = ({ entries }: Disk): VersionVector =>
-  Object.fromEntries(Object.entries(entries).map(([database, list]) => [database, list.length]))
+const versionVectorOf = ({ transactionsByOrigin }: Disk): VersionVector =>
+  Object.fromEntries(Object.entries(transactionsByOrigin).map(([database, list]) => [database, list.length]))
 
 const appendEntry = (state: Node, entry: TransactionEntry, out: Out): void => {
   const { disk, memory } = state
-  disk.entries[entry.database] = [...(disk.entries[entry.database] ?? []), freezeJson(entry)]
-  install(state, entry, entry.database === disk.name, out)
+  disk.transactionsByOrigin[entry.database] = [...(disk.transactionsByOrigin[entry.database] ?? []), freezeJson(entry)]
+  applyTransaction(state, entry, entry.database === disk.originId, out)
   memory.queue.dirty = true
   if (!memory.shipping && memory.peers.length > 0) {
     memory.shipping = true
@@ -161,14 +176,16 @@ const commitLocally = (
   entry: Pick<TransactionEntry, 'op' | 'client' | 'changes' | 'takesBack'>,
   out: Out,
 ): void => {
-  const { name, entries } = state.disk
-  appendEntry(state, { database: name, n: (entries[name]?.length ?? 0) + 1, atUs: now, ...entry }, out)
+  const { originId, transactionsByOrigin } = state.disk
+  appendEntry(
+    state,
+    { database: originId, n: (transactionsByOrigin[originId]?.length ?? 0) + 1, atUs: now, ...entry },
+    out,
+  )
 }
 
-// Transactions.
-
 const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'read'>, out: Out): void => {
-  const snapshotAt = at ?? state.disk.commits
+  const snapshotAt = at ?? state.disk.lastCommitNumber
   const isLatest = state.memory.config.isolation === 'read-committed'
   const version = isLatest
     ? latestVersion(state, key)
@@ -194,8 +211,9 @@ const hasConflict = (state: Node, { at, reads, writes }: MessageOf<'commit'>): b
 
 const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, out: Out): void => {
   const { op, attempt } = m
-  // The network may have duplicated the message.
-  const isDuplicate = (state.disk.entries[state.disk.name] ?? [])
+  // The network may have duplicated the message. A duplicate is only acknowledged again: validating it would find a
+  // conflict with its own writes.
+  const isDuplicate = (state.disk.transactionsByOrigin[state.disk.originId] ?? [])
     .slice(-DEDUP_WINDOW_COMMITS)
     .some(entry => entry.op === op)
   if (!isDuplicate && hasConflict(state, m)) {
@@ -229,17 +247,17 @@ const unlock = (state: Node, op: RequestId, out: Out): void => {
   changeLocks(state, remaining, out)
 }
 
-// Replication between databases.
-
 /**
  * Sends each peer the transactions that it is not known to have, and sets the timer to repeat this if there were any.
  */
-const ship = (state: Node, out: Out): void => {
+const replicateToPeers = (state: Node, out: Out): void => {
   const { disk, memory } = state
   memory.shipping = false
   for (const peer of memory.peers) {
     const known = memory.known[peer] ?? {}
-    const entries = Object.entries(disk.entries).flatMap(([database, list]) => list.slice(known[database] ?? 0))
+    const entries = Object.entries(disk.transactionsByOrigin).flatMap(([database, list]) =>
+      list.slice(known[database] ?? 0),
+    )
     if (entries.length === 0) continue
     sendDurably(state, peer, { t: 'entries', entries }, out)
     memory.shipping = true
@@ -250,12 +268,12 @@ const ship = (state: Node, out: Out): void => {
 const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}`
 
 /**
- * Reverts the whole transaction of the latest remaining withdrawal from `key` if it was committed at this database, and
- * repeats that while the value is negative. All databases that know the same transactions agree on which withdrawal
- * that is.
+ * Compensates for an overdraft of `key`: reverts the transaction with the latest withdrawal, notifies its client, and
+ * repeats while the value is negative. A withdrawal that was committed at another database is left for that database to
+ * revert. All databases that know the same transactions agree on which withdrawal is the latest.
  */
-const apologise = (state: Node, key: string, now: number, out: Out): void => {
-  const entries = Object.values(state.disk.entries).flat()
+const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
+  const entries = Object.values(state.disk.transactionsByOrigin).flat()
   const revertedIds = entries.flatMap(({ takesBack }) => takesBack ?? [])
   const [last] = entries
     .filter(
@@ -263,13 +281,13 @@ const apologise = (state: Node, key: string, now: number, out: Out): void => {
         (lookup(entry.changes, key) ?? 0) < 0 && entry.takesBack === undefined && !revertedIds.includes(entryId(entry)),
     )
     .sort((a, b) => b.atUs - a.atUs || (entryId(a) < entryId(b) ? 1 : -1))
-  if (last?.database !== state.disk.name) return
+  if (last?.database !== state.disk.originId) return
   const changes = Object.fromEntries(Object.entries(last.changes).map(([name, delta]) => [name, -delta]))
   const { op, client } = last
   out.note('apologises', { op })
   commitLocally(state, now, { op, client, changes, takesBack: entryId(last) }, out)
   sendDurably(state, client, { t: 'sorry', op }, out)
-  if (latestVersion(state, key).value < 0) apologise(state, key, now, out)
+  if (latestVersion(state, key).value < 0) revertLatestWithdrawals(state, key, now, out)
 }
 
 const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entries'>, now: number, out: Out): void => {
@@ -277,7 +295,7 @@ const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entri
   const newEntries = entries.filter(entry => {
     const { database: origin, n } = entry
     memory.known[from] = { ...memory.known[from], [origin]: Math.max(n, memory.known[from]?.[origin] ?? 0) }
-    const isNext = n === (disk.entries[origin]?.length ?? 0) + 1
+    const isNext = n === (disk.transactionsByOrigin[origin]?.length ?? 0) + 1
     if (isNext) {
       out.note('merges', { op: entry.op, change: Object.values(entry.changes) })
       appendEntry(state, entry, out)
@@ -287,23 +305,26 @@ const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entri
   sendDurably(state, from, { t: 'known', known: versionVectorOf(disk) }, out)
   if (!memory.config.apologise) return
   for (const key of new Set(newEntries.flatMap(({ changes }) => Object.keys(changes))))
-    if (latestVersion(state, key).value < 0) apologise(state, key, now, out)
+    if (latestVersion(state, key).value < 0) revertLatestWithdrawals(state, key, now, out)
 }
 
 const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, out: Out): void => {
   const { disk, memory } = state
   memory.known[from] = known
-  const isPeerBehind = Object.entries(disk.entries).some(([database, list]) => list.length > (known[database] ?? 0))
-  if (isPeerBehind && !memory.shipping) ship(state, out)
+  const isPeerBehind = Object.entries(disk.transactionsByOrigin).some(
+    ([database, list]) => list.length > (known[database] ?? 0),
+  )
+  if (isPeerBehind && !memory.shipping) replicateToPeers(state, out)
 }
 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // Commit numbers restart from the clock's reading in microseconds. That exceeds any earlier commit number, so a
-    // transaction from before the disk was lost cannot mistake the new state for its snapshot.
-    disk.name = `${memory.self}~${now}`
-    disk.commits = now
+    // The disk was lost. Commit numbers continue from the time in microseconds, which exceeds every earlier number as
+    // long as there is less than one commit per microsecond. So an older transaction cannot mistake the new state for
+    // its snapshot.
+    disk.originId = `${memory.self}~${now}`
+    disk.lastCommitNumber = now
   }
   disk.isInitialised = true
   memory.queue.dirty = true
@@ -330,7 +351,7 @@ const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Confi
       receive(state, event.from, event.message, event.now, out)
       break
     case 'timer':
-      ship(state, out)
+      replicateToPeers(state, out)
       break
     case 'configured':
       state.memory.config = databaseOptions.withDefaults(event.config)
@@ -339,12 +360,12 @@ const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Confi
       out.complete(event.request.id, { outcome: 'fail', reason: 'the database is asked by its clients' })
       break
     case 'synced':
-      releaseSyncedMessages(durableQueueOf(state), out)
+      releaseSyncedMessages(diskQueueContextOf(state), out)
       break
     default:
       assertNever(event)
   }
-  syncIfDirty(durableQueueOf(state), out, null)
+  syncIfDirty(diskQueueContextOf(state), out, null)
 }
 
 const view = (state: Node): NodeView => {
@@ -358,7 +379,7 @@ const view = (state: Node): NodeView => {
   })
   const facts = [
     { label: 'isolation', value: memory.config.isolation },
-    numberFact('commits', disk.entries[disk.name]?.length ?? 0),
+    numberFact('commits', disk.transactionsByOrigin[disk.originId]?.length ?? 0),
   ]
   return { role: 'server', values: Object.fromEntries(values), facts }
 }
@@ -371,7 +392,14 @@ export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<C
   revision: 3,
   alwaysAwaitsSync: true,
   boot: (self, peers, disk, config) => ({
-    disk: disk ?? { name: self, isInitialised: false, commits: 0, versions: {}, entries: {}, unlocked: {} },
+    disk: disk ?? {
+      originId: self,
+      isInitialised: false,
+      lastCommitNumber: 0,
+      versions: {},
+      transactionsByOrigin: {},
+      unlocked: {},
+    },
     memory: {
       self,
       peers,

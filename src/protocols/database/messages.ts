@@ -21,7 +21,9 @@ export type TransactionEntry = {
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /** The transaction that this one reverts, as `<database>/<n>`, such as `n1/3`. */
+  /**
+   * Set on a compensating transaction: the id of the transaction that it reverts, as `<database>/<n>`, such as `n1/3`.
+   */
   readonly takesBack?: string
 }
 
@@ -30,8 +32,8 @@ type TransactionRef = { readonly op: RequestId; readonly attempt: number }
 
 export type DatabaseMessage =
   /**
-   * A transaction reads from a snapshot: the state after the server's commit number `at`. Its first read sends null,
-   * and the reply says which number to send from then on. A commit has null if nothing was read.
+   * `at` identifies the transaction's snapshot by the number of the last commit in it. The first `read` has `at: null`,
+   * and the reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
    */
   | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: number | null })
   | (TransactionRef & { readonly t: 'value'; readonly key: string; readonly value: number; readonly at: number })
@@ -46,14 +48,19 @@ export type DatabaseMessage =
   | (TransactionRef & { readonly t: 'conflict' })
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }
-  /** Tells the client that its committed transaction was reverted. */
+  /**
+   * An apology to a client: its committed transaction has been reverted, because together with withdrawals at other
+   * databases it made a value negative.
+   */
   | { readonly t: 'sorry'; readonly op: RequestId }
   /** Replicates the transactions that the receiving database is not known to have. */
   | { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
-  /** The transactions that the sender has. It acknowledges `entries`, and is also sent after a restart. */
+  /**
+   * Tells a peer which transactions the sender has. It is the reply to an `entries` message, and is also sent after a
+   * restart.
+   */
   | { readonly t: 'known'; readonly known: VersionVector }
 
-/** Formats each entry as `key=value`. */
 export const formatKeyValuePairs = (values: { readonly [key: string]: number }): readonly string[] =>
   Object.entries(values).map(([key, value]) => `${key}=${value}`)
 

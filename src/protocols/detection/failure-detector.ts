@@ -5,13 +5,17 @@
  * detectors differ only in how long a silence they allow:
  *
  * - fixed: always `timeoutMs`.
- * - adaptive: the smoothed gap between heartbeats plus four times its deviation. This is Jacobson's estimator
+ * - adaptive: the smoothed time between heartbeats plus four times its deviation. This is Jacobson's estimator
  *   (`rtt-estimator.ts`), which Bertier, Marin and Sens use for the safety margin in "Implementation and Performance
  *   Evaluation of an Adaptable Failure Detector", DSN 2002.
  * - phi: until phi reaches `threshold` (`phi.ts`).
  *
- * A heartbeat carries the number of times that its sender has started, which tells the monitor afterwards whether a
- * suspicion was false.
+ * A heartbeat carries its sender's incarnation number, which tells the monitor afterwards whether a suspicion was
+ * false.
+ *
+ * `watches` names the node to monitor. The monitor's card can show whether that node `seems` alive or dead, how many
+ * heartbeats were `heard`, the current timeout (`limit`), the `silence` so far, the false suspicions (`mistakes`) and
+ * `phi`.
  */
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -21,7 +25,7 @@ import { type ConfigOf, defineOptions, enumOption, nodeListOption, nodeOption, n
 import { messageInfo } from '../shared/call-message.ts'
 import { createRttEstimator, type RttEstimator, recordRoundTrip } from '../shared/rtt-estimator.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
-import { fitGapDistribution, phi, silenceUsAtPhi } from './phi.ts'
+import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from './phi.ts'
 
 export const failureDetectorOptions = defineOptions({
   to: nodeListOption({ doc: 'The monitors to which it sends a heartbeat every second.' }),
@@ -41,7 +45,10 @@ export const failureDetectorOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof failureDetectorOptions>
-/** `starts` is how often the sender has started, and `number` counts its heartbeats since the last start, from 1. */
+/**
+ * `starts` is the sender's incarnation number: how often it has started. `number` counts the heartbeats of that
+ * incarnation, from 1.
+ */
 type Heartbeat = { readonly starts: number; readonly number: number }
 type Disk = { starts: number }
 type Memory = {
@@ -50,39 +57,43 @@ type Memory = {
   heartbeatsReceived: number
   latest: Heartbeat | null
   lastHeartbeatUs: number
-  /** The time since the last heartbeat, as of the last check. Checks stop while the node is suspected. */
+  /** The time since the last heartbeat, as of the last check. Checks stop while the watched node is suspected. */
   silenceUs: number
-  // The latest `WINDOW_GAPS` times between consecutive heartbeats.
-  gapsUs: readonly number[]
-  // Jacobson's estimator, fed with the gaps between heartbeats instead of round-trip times.
+  // The most recent times between consecutive heartbeats.
+  interArrivalTimesUs: readonly number[]
+  // Jacobson's estimator, fed with the times between heartbeats instead of round-trip times.
   smoothed: RttEstimator
   suspects: boolean
   // How many suspicions proved false, because the node was heard again without having restarted.
   mistakes: number
 }
-/** `beat` sends the next heartbeat, and `look` makes a monitor check the silence. */
+/** `beat` sends the next heartbeat, and `look` makes a monitor check whether a heartbeat is overdue. */
 type Timer = 'beat' | 'look'
 type Out = Outbox<Heartbeat, Timer>
 
 const HEARTBEAT_INTERVAL_MS = 1000
-/** How often a monitor checks the silence and updates its facts. */
+/** How often a monitor checks the time since the last heartbeat, which also refreshes the numbers on its card. */
 const CHECK_INTERVAL_US = 200_000
-/** The phi paper uses a window of 1,000 gaps. This one is small so that the learner can watch the detector adapt. */
-const WINDOW_GAPS = 10
-/** The minimum that an adaptive timeout adds to the smoothed gap, like G in RFC 6298. */
+/**
+ * How many heartbeat inter-arrival times a monitor keeps. Hayashibara et al. keep 1,000 for the phi detector. This
+ * window is small so that the learner can watch the detector adapt.
+ */
+const INTER_ARRIVAL_WINDOW_SIZE = 10
+/** The minimum that an adaptive timeout adds to the smoothed time between heartbeats, like G in RFC 6298. */
 const MIN_MARGIN_US = 100_000
 
 /**
- * Whether the adaptive and phi detectors may use their estimates instead of `timeoutMs`. Three gaps is a heuristic
+ * Whether the adaptive and phi detectors may use their estimates instead of `timeoutMs`. Three samples is a heuristic
  * minimum.
  */
-const hasEnoughGaps = ({ gapsUs }: Memory): boolean => gapsUs.length >= 3
+const hasEnoughSamples = ({ interArrivalTimesUs }: Memory): boolean => interArrivalTimesUs.length >= 3
 
 const timeoutUs = (memory: Memory): number => {
-  const { config, gapsUs } = memory
+  const { config, interArrivalTimesUs } = memory
   const { measured } = memory.smoothed
-  if (config.detector === 'fixed' || measured === null || !hasEnoughGaps(memory)) return msToUs(config.timeoutMs)
-  if (config.detector === 'phi') return silenceUsAtPhi(fitGapDistribution(gapsUs), config.threshold)
+  if (config.detector === 'fixed' || measured === null || !hasEnoughSamples(memory)) return msToUs(config.timeoutMs)
+  if (config.detector === 'phi')
+    return silenceUsAtPhi(fitInterArrivalDistribution(interArrivalTimesUs), config.threshold)
   return measured.srttUs + Math.max(MIN_MARGIN_US, 4 * measured.rttvarUs)
 }
 
@@ -98,15 +109,17 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Ignore duplicate and reordered heartbeats, unless the node is suspected: then any heartbeat ends the suspicion.
+  // Ignore duplicate and reordered heartbeats from the same incarnation (`starts`), unless the sender is suspected:
+  // then any heartbeat ends the suspicion.
   if (latest?.starts === beat.starts && beat.number <= latest.number && !memory.suspects) return
   if (latest?.starts === beat.starts) {
-    const gapUs = Math.max(0, now - memory.lastHeartbeatUs)
-    memory.gapsUs = [...memory.gapsUs, gapUs].slice(-WINDOW_GAPS)
-    recordRoundTrip(memory.smoothed, gapUs)
+    const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
+    memory.interArrivalTimesUs = [...memory.interArrivalTimesUs, interArrivalUs].slice(-INTER_ARRIVAL_WINDOW_SIZE)
+    recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
-    // The suspicion was false if the node has not restarted since its last heartbeat or, if this is the first, at all.
+    // The suspicion was false if the sender has not restarted. A sender never heard before is expected to be on its
+    // first start.
     if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
     out.note('trust', { node: memory.config.watches })
   }
@@ -154,8 +167,8 @@ const monitorFacts = (memory: Memory): readonly Fact[] => [
   decimalFact('limit', timeoutUs(memory) / 1e6, 1, ' s'),
   decimalFact('silence', memory.silenceUs / 1e6, 1, ' s'),
   numberFact('mistakes', memory.mistakes),
-  ...(memory.config.detector === 'phi' && hasEnoughGaps(memory)
-    ? [decimalFact('phi', phi(fitGapDistribution(memory.gapsUs), memory.silenceUs), 1)]
+  ...(memory.config.detector === 'phi' && hasEnoughSamples(memory)
+    ? [decimalFact('phi', phi(fitInterArrivalDistribution(memory.interArrivalTimesUs), memory.silenceUs), 1)]
     : []),
 ]
 
@@ -172,7 +185,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<C
       latest: null,
       lastHeartbeatUs: 0,
       silenceUs: 0,
-      gapsUs: [],
+      interArrivalTimesUs: [],
       smoothed: createRttEstimator(HEARTBEAT_INTERVAL_MS),
       suspects: false,
       mistakes: 0,

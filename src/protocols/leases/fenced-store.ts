@@ -1,12 +1,12 @@
 /**
- * A store that is protected by a lock from a separate lock service, and knows nothing about leases itself. With
- * `fence`, it records the highest fencing token seen for each key and rejects requests with a lower one. So a holder
- * whose lease has expired can do no harm, however late it or its message is, and whatever its clock says (Burrows, "The
- * Chubby Lock Service", OSDI 2006, section 2.4, sequencers).
+ * A store that is protected by a lock from a separate lock service, and knows nothing about leases itself. It can
+ * record the highest fencing token seen for each key and reject requests with a lower one. So a holder whose lease has
+ * expired can do no harm, however late it or its message is, and whatever its clock says (Burrows, "The Chubby Lock
+ * Service", OSDI 2006, section 2.4, sequencers).
  *
- * Checking only writes is not enough for a read-modify-write: between the new holder's read and its write, a late write
- * from the old holder still carries the highest token written so far. So with `all`, reads under a lease raise the
- * fence too.
+ * `fence: writes` checks the tokens of writes only. That is not enough for a read-modify-write: between the new
+ * holder's read and its write, a late write from the old holder still carries the highest token written so far. So
+ * `fence: all` also checks and records the token of every read that carries one.
  *
  * Writes are deduplicated by operation id: the store acknowledges a duplicate without executing it again.
  */
@@ -91,10 +91,10 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // The note's `over` is the write that this one was computed from or, for a blind write, the one that it replaces.
-    // If the two differ, the replaced write is a lost update.
-    const over = m.base === undefined ? (before?.op ?? null) : m.base
-    out.note('applied', { key, op, over, index: version, by: from })
+    // A read-modify-write is reported as following the write that it read, even if it replaces a later one. That lets
+    // the checkers detect the lost update. A blind write follows the write that it replaces.
+    const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
+    out.note('applied', { key, op, over: predecessor, index: version, by: from })
   }
   out.send(from, { t: 'stored', op, n })
 }

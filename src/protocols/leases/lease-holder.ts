@@ -5,10 +5,10 @@
  * check at the holder can close that gap, only one at the store (`fenced-store.ts`). See Gray and Cheriton, "Leases",
  * SOSP 1989, section 5, on clocks, and Kleppmann, "How to do distributed locking", 2016, on pauses.
  *
- * The holder counts the lease's term from when it sent the request, not from when the grant arrived. If both clocks run
- * at the same rate, the lease then expires at the holder before it does at the lock service (section 3.1). With
- * `expiry: deadline`, the holder uses the absolute time that the lock service gives, and so relies on synchronised
- * clocks.
+ * The holder counts the lease's duration from when it sent the request, not from when the grant arrived. If both clocks
+ * run at the same rate, the lease then expires at the holder before it does at the lock service (Gray and Cheriton,
+ * section 3.1). With `expiry: deadline`, the holder uses the absolute time that the lock service gives, and so relies
+ * on synchronised clocks.
  *
  * `add` is a read-modify-write, `write` is a blind write, and `read` needs no lock. The holder performs one operation
  * at a time.
@@ -58,41 +58,41 @@ type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
 /** A client's call, and the node to reply to. */
 type Job = { readonly from: NodeId; readonly call: Call }
-/** The progress of the one job that the holder is performing under a lock. */
-type Work = {
+/** The one job that the holder is performing under a lock, and how far it has got. */
+type ActiveJob = {
   readonly job: Job
   phase: 'acquiring' | 'reading' | 'working' | 'writing'
-  /** The number of the request whose reply the holder is waiting for. */
-  n: number
-  /** When the lease was requested. */
-  requestedUs: number
+  /** The sequence number of the request whose reply the holder is waiting for. */
+  requestNumber: number
+  leaseRequestedUs: number
   // The lease's fencing token; null until the lease is granted.
   token: number | null
-  /** When the lease expires, by the holder's clock; null for never. */
-  untilUs: number | null
+  /** By the holder's clock. Null until the lock is granted, and for a lock without a time limit. */
+  leaseExpiresUs: number | null
   /** The value that was read, later replaced by the value to write. */
   value: Json
-  /** The write whose value was read; null before the read, or if the key had never been written. */
-  base: RequestId | null
+  /** The write that produced the value that was read. Null before the read, or if the key had never been written. */
+  readFromOp: RequestId | null
   /** The renewal request in flight. */
   renewal: { readonly n: number; readonly requestedUs: number } | null
 }
 
 /**
- * `n` is the number of the last request to the lock service or the store. `attempts` records the clients' calls that
+ * `lastRequestNumber` counts the requests to the lock service and the store. `attempts` records the clients' calls that
  * were accepted, so that network duplicates are ignored.
  */
-export type LeaseHolderDisk = { n: number; attempts: AttemptHistory }
+export type LeaseHolderDisk = { lastRequestNumber: number; attempts: AttemptHistory }
 export type LeaseHolderMemory = {
   readonly self: NodeId
   config: LeaseHolderConfig
-  // The jobs that wait for the current one, `work`, to finish.
-  waiting: Job[]
-  work: Work | null
-  /** Lock-free reads in flight, by request number. */
-  reads: { [n: string]: Job }
-  /** The keys of the locks whose release has not been acknowledged yet, by token. */
-  releasing: { [token: string]: string }
+  queuedJobs: Job[]
+  activeJob: ActiveJob | null
+  /** Clients' reads that are waiting for the store's reply, by request number. */
+  readsWithoutLease: { [requestNumber: string]: Job }
+  /**
+   * The releases that the lock service has not acknowledged yet: maps a lease's fencing token to the name of its lock.
+   */
+  pendingReleases: { [token: string]: string }
 }
 /**
  * `again` resends an unanswered request, `work` ends the work between read and write, `renew` renews the lease, and
@@ -104,9 +104,9 @@ type Out = Outbox<LeaseMessage, LeaseHolderTimer>
 type Grant = Extract<LeaseMessage, { t: 'grant' }>
 
 const nextRequestNumber = ({ disk }: LeaseHolderState, out: Out): number => {
-  disk.n += 1
+  disk.lastRequestNumber += 1
   out.sync()
-  return disk.n
+  return disk.lastRequestNumber
 }
 
 const reply = ({ memory }: LeaseHolderState, { from, call }: Job, result: CallReply['result'], out: Out): void =>
@@ -123,17 +123,17 @@ const receiveCall = (state: LeaseHolderState, job: Job, now: number, out: Out): 
   out.sync()
   if (isRead(call)) {
     const n = nextRequestNumber(state, out)
-    memory.reads[n] = job
+    memory.readsWithoutLease[n] = job
     out.send(memory.config.store, { t: 'get', key: call.key, op: call.op, n, token: null })
   } else if (call.kind === 'add' || call.kind === 'write' || call.kind === 'put') {
-    memory.waiting.push(job)
+    memory.queuedJobs.push(job)
     startNext(state, now, out)
   } else reply(state, job, { outcome: 'fail', reason: `a holder does no ${call.kind}` }, out)
 }
 
 const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
   const { memory } = state
-  const job = memory.work === null ? memory.waiting.shift() : undefined
+  const job = memory.activeJob === null ? memory.queuedJobs.shift() : undefined
   if (job !== undefined) acquire(state, job, now, out)
 }
 
@@ -141,20 +141,20 @@ const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
 const acquire = (state: LeaseHolderState, job: Job, now: number, out: Out): void => {
   const { memory } = state
   const { key } = job.call
-  const n = nextRequestNumber(state, out)
-  memory.work = {
+  const requestNumber = nextRequestNumber(state, out)
+  memory.activeJob = {
     job,
     phase: 'acquiring',
-    n,
-    requestedUs: now,
+    requestNumber,
+    leaseRequestedUs: now,
     token: null,
-    untilUs: null,
+    leaseExpiresUs: null,
     value: null,
-    base: null,
+    readFromOp: null,
     renewal: null,
   }
   out.cancelTimer('renew')
-  out.send(memory.config.locks, { t: 'acquire', key, n, token: null })
+  out.send(memory.config.locks, { t: 'acquire', key, n: requestNumber, token: null })
   out.setTimer('again', afterMs(memory.config.retryMs))
 }
 
@@ -168,53 +168,68 @@ const leaseExpiryUs = (
   return termUs === null ? null : requestedUs + termUs
 }
 
-const isExpired = ({ untilUs }: Work, now: number): boolean => untilUs !== null && now >= untilUs
+const isExpired = ({ leaseExpiresUs }: ActiveJob, now: number): boolean =>
+  leaseExpiresUs !== null && now >= leaseExpiresUs
 
 const receiveGrant = (state: LeaseHolderState, m: Grant, now: number, out: Out): void => {
   const { memory } = state
-  const { work, config } = memory
-  if (work === null) return
-  if (work.renewal?.n === m.n) {
-    work.untilUs = leaseExpiryUs(memory, work.renewal.requestedUs, m)
-    work.renewal = null
+  const { activeJob, config } = memory
+  if (activeJob === null) return
+  if (activeJob.renewal?.n === m.n) {
+    activeJob.leaseExpiresUs = leaseExpiryUs(memory, activeJob.renewal.requestedUs, m)
+    activeJob.renewal = null
     return
   }
-  if (work.phase !== 'acquiring' || work.n !== m.n) return
-  const untilUs = leaseExpiryUs(memory, work.requestedUs, m)
-  if (untilUs !== null && now >= untilUs) {
-    // By the holder's clock, the lease expired before it arrived. The retry timer will request it again.
+  if (activeJob.phase !== 'acquiring' || activeJob.requestNumber !== m.n) return
+  const leaseExpiresUs = leaseExpiryUs(memory, activeJob.leaseRequestedUs, m)
+  if (leaseExpiresUs !== null && now >= leaseExpiresUs) {
+    // By the holder's clock, the lease expired before the grant arrived. The retry timer will request a new lease.
     out.note('lease over on arrival', { token: m.token })
     return
   }
-  work.token = m.token
-  work.untilUs = untilUs
+  activeJob.token = m.token
+  activeJob.leaseExpiresUs = leaseExpiresUs
   if (config.renewMs > 0) out.setTimer('renew', afterMs(config.renewMs))
-  if (work.job.call.kind === 'add') startStoreRequest(state, work, 'reading', out)
-  else startWork(state, work, out)
+  if (activeJob.job.call.kind === 'add') startStoreRequest(state, activeJob, 'reading', out)
+  else startWork(state, activeJob, out)
 }
 
-const startWork = ({ memory }: LeaseHolderState, work: Work, out: Out): void => {
-  work.phase = 'working'
+const startWork = ({ memory }: LeaseHolderState, activeJob: ActiveJob, out: Out): void => {
+  activeJob.phase = 'working'
   out.cancelTimer('again')
   out.setTimer('work', afterMs(memory.config.workMs))
 }
 
-/** Enters the phase, and sends its request to the store under a new request number. */
-const startStoreRequest = (state: LeaseHolderState, work: Work, phase: 'reading' | 'writing', out: Out): void => {
-  work.phase = phase
-  work.n = nextRequestNumber(state, out)
-  sendStoreRequest(state, work, out)
+/** Moves the job on to reading or writing, and sends that request to the store under a new request number. */
+const startStoreRequest = (
+  state: LeaseHolderState,
+  activeJob: ActiveJob,
+  phase: 'reading' | 'writing',
+  out: Out,
+): void => {
+  activeJob.phase = phase
+  activeJob.requestNumber = nextRequestNumber(state, out)
+  sendStoreRequest(state, activeJob, out)
 }
 
 const sendStoreRequest = (
   { memory }: LeaseHolderState,
-  { job, phase, n, token, value, base }: Work,
+  { job, phase, requestNumber, token, value, readFromOp }: ActiveJob,
   out: Out,
 ): void => {
   const { store, retryMs } = memory.config
   const { key, op, kind } = job.call
-  if (phase === 'reading') out.send(store, { t: 'get', key, op, n, token })
-  else out.send(store, { t: 'put', key, op, n, token: token ?? 0, value, ...(kind === 'add' ? { base } : {}) })
+  if (phase === 'reading') out.send(store, { t: 'get', key, op, n: requestNumber, token })
+  else
+    out.send(store, {
+      t: 'put',
+      key,
+      op,
+      n: requestNumber,
+      token: token ?? 0,
+      value,
+      ...(kind === 'add' ? { base: readFromOp } : {}),
+    })
   out.setTimer('again', afterMs(retryMs))
 }
 
@@ -224,64 +239,70 @@ const valueToWrite = (call: Call, read: Json): Json => {
   return (typeof read === 'number' ? read : 0) + (typeof call.input === 'number' ? call.input : 1)
 }
 
-const onWorkDone = (state: LeaseHolderState, work: Work, now: number, out: Out): void => {
-  if (state.memory.config.check === 'before-write' && isExpired(work, now)) {
-    out.note('lease over', { op: work.job.call.op, token: work.token })
-    retryOrFail(state, work, 'its lease was over', now, out)
+const onWorkDone = (state: LeaseHolderState, activeJob: ActiveJob, now: number, out: Out): void => {
+  if (state.memory.config.check === 'before-write' && isExpired(activeJob, now)) {
+    out.note('lease over', { op: activeJob.job.call.op, token: activeJob.token })
+    retryOrFail(state, activeJob, 'its lease was over', now, out)
     return
   }
-  work.value = valueToWrite(work.job.call, work.value)
-  startStoreRequest(state, work, 'writing', out)
+  activeJob.value = valueToWrite(activeJob.job.call, activeJob.value)
+  startStoreRequest(state, activeJob, 'writing', out)
 }
 
 /**
- * Starts the job again under a new lease if the `repeat` option is on, and otherwise fails the call. Both are safe,
- * because the write was either never sent or refused by the store.
+ * Handles a job whose lease has expired or whose token the store has refused. With the `repeat` option the job starts
+ * again under a new lease, and otherwise the client's call fails. Both are safe, because the job has written nothing.
  */
-const retryOrFail = (state: LeaseHolderState, work: Work, reason: string, now: number, out: Out): void => {
-  if (state.memory.config.repeat) acquire(state, work.job, now, out)
-  else finish(state, work, { outcome: 'fail', reason }, now, out)
+const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: string, now: number, out: Out): void => {
+  if (state.memory.config.repeat) acquire(state, activeJob.job, now, out)
+  else finish(state, activeJob, { outcome: 'fail', reason }, now, out)
 }
 
 const release = ({ memory }: LeaseHolderState, key: string, token: number, out: Out): void => {
-  memory.releasing[token] = key
+  memory.pendingReleases[token] = key
   out.send(memory.config.locks, { t: 'release', key, token })
   out.setTimer(`release:${token}`, afterMs(memory.config.retryMs))
 }
 
-const finish = (state: LeaseHolderState, work: Work, result: CallReply['result'], now: number, out: Out): void => {
-  reply(state, work.job, result, out)
+const finish = (
+  state: LeaseHolderState,
+  activeJob: ActiveJob,
+  result: CallReply['result'],
+  now: number,
+  out: Out,
+): void => {
+  reply(state, activeJob.job, result, out)
   out.cancelTimer('again')
   out.cancelTimer('renew')
-  if (work.token !== null) release(state, work.job.call.key, work.token, out)
-  state.memory.work = null
+  if (activeJob.token !== null) release(state, activeJob.job.call.key, activeJob.token, out)
+  state.memory.activeJob = null
   startNext(state, now, out)
 }
 
 type StoreReply = Extract<LeaseMessage, { t: 'value' | 'stored' | 'refused' }>
 
 const receiveStoreReply = (state: LeaseHolderState, m: StoreReply, now: number, out: Out): void => {
-  const { work, reads } = state.memory
-  const read = reads[m.n]
+  const { activeJob, readsWithoutLease } = state.memory
+  const read = readsWithoutLease[m.n]
   if (read !== undefined && m.t === 'value') {
-    delete reads[m.n]
+    delete readsWithoutLease[m.n]
     reply(state, read, { outcome: 'ok', output: m.value }, out)
   }
-  if (work === null || work.n !== m.n) return
-  if (m.t === 'refused' && (work.phase === 'reading' || work.phase === 'writing'))
-    retryOrFail(state, work, `token ${work.token} is old`, now, out)
-  else if (m.t === 'value' && work.phase === 'reading') {
-    work.value = m.value
-    work.base = m.from
+  if (activeJob === null || activeJob.requestNumber !== m.n) return
+  if (m.t === 'refused' && (activeJob.phase === 'reading' || activeJob.phase === 'writing'))
+    retryOrFail(state, activeJob, `token ${activeJob.token} is old`, now, out)
+  else if (m.t === 'value' && activeJob.phase === 'reading') {
+    activeJob.value = m.value
+    activeJob.readFromOp = m.from
     out.note('reads', { value: m.value ?? 0 })
-    startWork(state, work, out)
-  } else if (m.t === 'stored' && work.phase === 'writing')
-    finish(state, work, { outcome: 'ok', output: null }, now, out)
+    startWork(state, activeJob, out)
+  } else if (m.t === 'stored' && activeJob.phase === 'writing')
+    finish(state, activeJob, { outcome: 'ok', output: null }, now, out)
 }
 
 const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: number, out: Out): void => {
   const { memory } = state
-  const { work } = memory
+  const { activeJob } = memory
   switch (m.t) {
     case 'call':
       receiveCall(state, { from, call: m }, now, out)
@@ -290,13 +311,13 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveGrant(state, m, now, out)
       break
     case 'free':
-      if (work?.phase === 'acquiring' && work.job.call.key === m.key) acquire(state, work.job, now, out)
+      if (activeJob?.phase === 'acquiring' && activeJob.job.call.key === m.key) acquire(state, activeJob.job, now, out)
       break
     case 'lost':
-      if (work?.renewal?.n === m.n) work.untilUs = now
+      if (activeJob?.renewal?.n === m.n) activeJob.leaseExpiresUs = now
       break
     case 'released':
-      delete memory.releasing[m.token]
+      delete memory.pendingReleases[m.token]
       out.cancelTimer(`release:${m.token}`)
       break
     case 'value':
@@ -305,26 +326,31 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveStoreReply(state, m, now, out)
       break
     default:
-      // After `held`, the holder just waits to be told that the lock is free. The other messages are not meant for
-      // holders.
+      // `held` means that another node has the lock, so this node waits for `free`. The remaining messages are meant
+      // for the lock service, the store or a client.
       break
   }
 }
 
 const onTimer = (state: LeaseHolderState, timer: LeaseHolderTimer, now: number, out: Out): void => {
-  const { work, releasing, config } = state.memory
+  const { activeJob, pendingReleases, config } = state.memory
   if (timer.startsWith('release:')) {
     const token = timerSuffix(timer)
-    const key = releasing[token]
+    const key = pendingReleases[token]
     if (key !== undefined) release(state, key, Number(token), out)
-  } else if (work === null) return
-  else if (timer === 'work') onWorkDone(state, work, now, out)
+  } else if (activeJob === null) return
+  else if (timer === 'work') onWorkDone(state, activeJob, now, out)
   else if (timer === 'renew') {
-    work.renewal = { n: nextRequestNumber(state, out), requestedUs: now }
-    out.send(config.locks, { t: 'acquire', key: work.job.call.key, n: work.renewal.n, token: work.token })
+    activeJob.renewal = { n: nextRequestNumber(state, out), requestedUs: now }
+    out.send(config.locks, {
+      t: 'acquire',
+      key: activeJob.job.call.key,
+      n: activeJob.renewal.n,
+      token: activeJob.token,
+    })
     out.setTimer('renew', afterMs(config.renewMs))
-  } else if (work.phase === 'acquiring') acquire(state, work.job, now, out)
-  else if (work.phase !== 'working') sendStoreRequest(state, work, out)
+  } else if (activeJob.phase === 'acquiring') acquire(state, activeJob.job, now, out)
+  else if (activeJob.phase !== 'working') sendStoreRequest(state, activeJob, out)
 }
 
 const on = (
@@ -354,15 +380,16 @@ const on = (
 }
 
 const view = ({ memory }: LeaseHolderState): NodeView => {
-  const { work, waiting } = memory
+  const { activeJob, queuedJobs } = memory
   const facts: Fact[] = [
-    { label: 'at', value: work === null ? 'rest' : `${work.phase} ${work.job.call.op}` },
-    ...(work?.token == null ? [] : [numberFact('token', work.token)]),
-    ...(waiting.length === 0 ? [] : [numberFact('waiting', waiting.length)]),
+    { label: 'at', value: activeJob === null ? 'rest' : `${activeJob.phase} ${activeJob.job.call.op}` },
+    ...(activeJob?.token == null ? [] : [numberFact('token', activeJob.token)]),
+    ...(queuedJobs.length === 0 ? [] : [numberFact('waiting', queuedJobs.length)]),
   ]
-  // The holder acts as the lock's owner from the grant until it finishes, even if the lease has expired. `term` here is
-  // the fencing token, which orders owners as a Raft term does, and not the lease's duration.
-  const authority = work?.token == null ? {} : { authority: { over: work.job.call.key, term: work.token } }
+  // Lets the checkers see that this node believes it owns the lock, which it does from the grant until the job ends,
+  // even if the lease has expired. The fencing token orders a lock's owners as Raft's `term` orders leaders.
+  const authority =
+    activeJob?.token == null ? {} : { authority: { over: activeJob.job.call.key, term: activeJob.token } }
   return { role: 'holder', values: {}, facts, ...authority }
 }
 
@@ -377,14 +404,14 @@ export const leaseHolder: Protocol<
   name: 'lease-holder',
   revision: 2,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { n: 0, attempts: emptyAttemptHistory },
+    disk: disk ?? { lastRequestNumber: 0, attempts: emptyAttemptHistory },
     memory: {
       self,
       config: leaseHolderOptions.withDefaults(config),
-      waiting: [],
-      work: null,
-      reads: {},
-      releasing: {},
+      queuedJobs: [],
+      activeJob: null,
+      readsWithoutLease: {},
+      pendingReleases: {},
     },
   }),
   on,

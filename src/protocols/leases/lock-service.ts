@@ -1,18 +1,19 @@
 /**
- * A lock service that grants leases, which are locks with a time limit, called the term. When a lease expires, the
- * service may grant the lock to somebody else, whether or not it hears from the holder (Gray and Cheriton, "Leases: An
- * Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", SOSP 1989). Every new lease carries a
- * token that is higher than all earlier ones for its lock, and a renewal keeps the token. The protected store can check
- * it (Burrows, "The Chubby Lock Service for Loosely-Coupled Distributed Systems", OSDI 2006, section 2.4: a sequencer;
- * Kleppmann, "How to do distributed locking", 2016: a fencing token).
+ * A lock service that grants leases, which are locks with a time limit. When a lease expires, the service may grant the
+ * lock to somebody else, whether or not it hears from the holder (Gray and Cheriton, "Leases: An Efficient
+ * Fault-Tolerant Mechanism for Distributed File Cache Consistency", SOSP 1989). Every new lease carries a token that is
+ * higher than all earlier ones for its lock, and a renewal keeps the token. The protected store can check it (Burrows,
+ * "The Chubby Lock Service for Loosely-Coupled Distributed Systems", OSDI 2006, section 2.4: a sequencer; Kleppmann,
+ * "How to do distributed locking", 2016: a fencing token).
  *
- * With `termMs` 0, a lock never expires and is held until it is released. Nothing then depends on time, but a slow
- * holder blocks the others and a dead one blocks them for ever, which is the problem that leases solve.
+ * `termMs` is a lease's duration, which Gray and Cheriton call its term. If it is 0, a lock is held until it is
+ * released. Nothing then depends on time, but a slow holder blocks the others and a dead one blocks them for ever,
+ * which is the problem that leases solve.
  *
- * Locks and tokens are on disk. After a crash the service gives each lease its full term again, because the lease may
- * only just have been granted (section 2). This node stands for a replicated service. Its disk must be instantaneous,
- * because a grant does not wait for the sync. When a lock becomes free, the service notifies the waiters and they
- * request it again, so that a lease never starts before it was requested.
+ * Locks and tokens are on disk. After a crash the service gives each lease its full duration again, because the lease
+ * may only just have been granted (Gray and Cheriton, section 2). This node stands for a replicated service. Its disk
+ * must be instantaneous, because a grant does not wait for the sync. When a lock becomes free, the service notifies the
+ * waiters and they request it again, so that a lease never starts before it was requested.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -50,7 +51,7 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/** `term:<key>` fires when the lease on that key expires. */
+/** `term:<key>` fires when the lease on that key expires. A lease's term is its duration, unlike an election term. */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>
@@ -62,7 +63,7 @@ const lockOf = ({ locks }: LockServiceDisk, key: string): Lock => {
   return locks[key]
 }
 
-const armTerm = ({ config }: LockServiceMemory, key: string, out: Out): void => {
+const setExpiryTimer = ({ config }: LockServiceMemory, key: string, out: Out): void => {
   if (config.termMs === 0) out.cancelTimer(`term:${key}`)
   else out.setTimer(`term:${key}`, afterMs(config.termMs))
 }
@@ -72,7 +73,7 @@ const grant = (state: LockServiceState, to: NodeId, { key, n }: Acquire, now: nu
   const us = msToUs(state.memory.config.termMs)
   const [termUs, untilUs] = us === 0 ? [null, null] : [us, now + us]
   out.send(to, { t: 'grant', key, n, token, termUs, untilUs })
-  armTerm(state.memory, key, out)
+  setExpiryTimer(state.memory, key, out)
 }
 
 const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number, out: Out): void => {
@@ -87,8 +88,8 @@ const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number,
     if (isHolder && lock.token === token) grant(state, from, m, now, out)
     else out.send(from, { t: 'lost', key, n, token })
   } else if (isHolder || lock.holder === null) {
-    // Every new lease gets a new token. That includes a holder that asks without its token: it has forgotten its lease,
-    // and what it did under the old one must not be mistaken for the new one.
+    // Every new lease gets a new token. A current holder that asks without its token has forgotten its lease, so it
+    // gets a new token too. The store can then tell its new requests from those that it sent under the old lease.
     lock.token += 1
     lock.holder = from
     memory.waiting[key] = (lookup(memory.waiting, key) ?? []).filter(waiter => waiter !== from)
@@ -114,7 +115,7 @@ const release = (state: LockServiceState, from: NodeId, key: string, token: numb
   out.send(from, { t: 'released', key, token })
 }
 
-/** Ends a lease whose term is over. The service cannot tell whether the holder is dead, slow or partitioned. */
+/** Ends a lease that has run out. The service cannot tell whether the holder is dead, slow or partitioned. */
 const expireLease = (state: LockServiceState, key: string, out: Out): void => {
   const { holder, token } = lockOf(state.disk, key)
   if (holder === null) return
@@ -124,11 +125,11 @@ const expireLease = (state: LockServiceState, key: string, out: Out): void => {
 }
 
 /**
- * Gives every lease a full term from now on: after a crash, or after any change of config, which may have changed the
- * term.
+ * Gives every lease its full duration from now on. This is needed after a crash, and after a change of config, which
+ * may have changed the duration.
  */
-const restartTerms = ({ disk, memory }: LockServiceState, out: Out): void => {
-  for (const [key, { holder }] of Object.entries(disk.locks)) if (holder !== null) armTerm(memory, key, out)
+const restartExpiryTimers = ({ disk, memory }: LockServiceState, out: Out): void => {
+  for (const [key, { holder }] of Object.entries(disk.locks)) if (holder !== null) setExpiryTimer(memory, key, out)
 }
 
 const on = (
@@ -138,11 +139,11 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      restartTerms(state, out)
+      restartExpiryTimers(state, out)
       break
     case 'configured':
       state.memory.config = lockServiceOptions.withDefaults(event.config)
-      restartTerms(state, out)
+      restartExpiryTimers(state, out)
       break
     case 'message': {
       const { from, message } = event

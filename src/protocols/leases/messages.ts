@@ -13,8 +13,9 @@ export type LockMessage =
   /** Requests the lock or, with the token of a current lease, a renewal of that lease. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: number; readonly token: number | null }
   /**
-   * Grants a lease with the fencing token `token`. It lasts for `termUs`, which the holder counts from its request, or
-   * until `untilUs` on the lock service's clock. Both are null if it lasts until it is released.
+   * Grants a lease with the fencing token `token`. Its end is given in two ways, for the holder to choose from:
+   * `termUs` is its duration, and `untilUs` its deadline on the lock service's clock. Both are null if it lasts until
+   * it is released.
    */
   | {
       readonly t: 'grant'
@@ -69,7 +70,6 @@ export type FencedStoreMessage =
   /** The store has already seen a higher token, `fence`. */
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: number; readonly fence: number }
 
-/** Every message that a lease holder, the lock service or the fenced store sends or receives. */
 export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage
 
 const lockLabel = (m: LockMessage): string => {

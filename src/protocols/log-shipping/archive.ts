@@ -1,6 +1,6 @@
 /** The archive of `log-shipping.ts`: it stores records, and detects those that are damaged, missing or duplicated. */
 
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import type { Call } from '../shared/call.ts'
@@ -14,6 +14,7 @@ import {
 } from './log-shipping-state.ts'
 import {
   applyAndDetectGap,
+  checksumOfRecord,
   formatSeqs,
   hasReceived,
   type LogRecord,
@@ -21,7 +22,6 @@ import {
   markReceived,
   missingSeqs,
   type ReceivedSeqs,
-  recordChecksum,
 } from './records.ts'
 
 /** How long the archive waits before it requests a missing record. */
@@ -29,7 +29,7 @@ const RESEND_REQUEST_DELAY_MS = 100
 export const HEARTBEAT_INTERVAL_MS = 100
 
 const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeqs => {
-  senders[sender] ??= { next: 1, beyond: [], highest: 0 }
+  senders[sender] ??= { nextExpected: 1, outOfOrder: [], highestKnown: 0 }
   return senders[sender]
 }
 
@@ -65,7 +65,7 @@ export const receiveRecord = (
   const { disk, memory } = state
   const { checksums, deduplicate, acknowledge } = memory.config
   const { seq, op, key, body } = record
-  if (checksums && recordChecksum(record) !== record.sum) {
+  if (checksums && checksumOfRecord(record) !== record.sum) {
     // The record is corrupt, and the damage may be in its sequence number, so that number is not marked as received.
     disk.damaged += 1
     out.sync()
@@ -94,11 +94,11 @@ export const receiveRecord = (
  */
 export const receiveCount = (state: LogShippingState, from: NodeId, count: number, out: LogShippingOutbox): void => {
   const { disk, memory } = state
-  memory.counts.sent = Math.max(memory.counts.sent, count)
+  memory.reportedCounts.sent = Math.max(memory.reportedCounts.sent, count)
   if (roleOf(memory.config) !== 'archive') return
   const received = receivedFrom(disk, from)
   const isGap = applyAndDetectGap(received, () => {
-    received.highest = Math.max(received.highest, count)
+    received.highestKnown = Math.max(received.highestKnown, count)
   })
   if (isGap && memory.config.sequence !== 'ignore') out.note('misses')
   out.sync()
@@ -134,7 +134,7 @@ const anomalyFacts = (
   const missing = Object.values(disk.senders).flatMap(missingSeqs)
   return [
     ...(sequence === 'ignore' ? [] : [numberFact('missing', missing.length)]),
-    ...(sequence === 'ignore' || missing.length === 0 ? [] : [dataFact('gap', formatSeqs(missing))]),
+    ...(sequence === 'ignore' || missing.length === 0 ? [] : [textFact('gap', formatSeqs(missing))]),
     ...(checksums ? [numberFact('damaged', disk.damaged)] : []),
     ...(deduplicate ? [numberFact('repeated', disk.duplicates)] : []),
   ]
@@ -147,7 +147,7 @@ const anomalyFacts = (
 const firstRecordFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
   const [received] = Object.values(senders)
   if (received === undefined || sequence === 'ignore') return []
-  return Array.from({ length: Math.min(MAX_LISTED_SEQS, received.highest) }, (_, index) => ({
+  return Array.from({ length: Math.min(MAX_LISTED_SEQS, received.highestKnown) }, (_, index) => ({
     label: `record ${index + 1}`,
     value: hasReceived(received, index + 1) ? 'here' : 'missing',
   }))
@@ -165,7 +165,7 @@ export const viewArchive = (disk: LogShippingDisk, config: LogShippingConfig): N
   const facts = [
     numberFact('kept', countRecords(disk)),
     ...anomalies,
-    dataFact('ends', tail),
+    textFact('ends', tail),
     ...firstRecordFacts(disk, config),
   ]
   return { role: 'archive', values, facts }

@@ -30,32 +30,29 @@ export type LogShippingConfig = ConfigOf<typeof logShippingOptions>
  * The disk of a sender, an archive or a monitor. The three roles share one protocol, and each uses only its own fields.
  */
 export type LogShippingDisk = {
-  /**
-   * Sender: how many records it has sent, not counting retransmissions; those that await an acknowledgement; and the
-   * latest ones, in case the archive requests them.
-   */
-  sent: number
+  /** For a sender: how many records it has sent, not counting retransmissions. */
+  sentCount: number
+  // For a sender: the records that the archive has not acknowledged.
   unacknowledged: { [seq: string]: LogRecord }
-  latest: LogRecord[]
-  /**
-   * Archive: its logs, how many records it has dropped as damaged or as duplicates, and the sequence numbers received
-   * from each sender.
-   */
+  // For a sender: its latest records, in case the archive asks for them again.
+  recentRecords: LogRecord[]
+  /** For an archive: the records that it has stored, by the name of their log. */
   logs: { [key: string]: Pick<LogRecord, 'op' | 'body'>[] }
+  // For an archive: how many records it has dropped because of a wrong checksum.
   damaged: number
+  // For an archive: how many records it has dropped as duplicates.
   duplicates: number
+  // For an archive: the sequence numbers that it has received from each sender.
   senders: { [sender: string]: ReceivedSeqs }
 }
 export type LogShippingMemory = {
   config: LogShippingConfig
-  /** Archive: the senders for which a resend request is scheduled. */
+  /** Used only by an archive: the senders that it is about to ask for missing records. */
   resendScheduled: { [sender: string]: true }
-  /**
-   * Monitor: `liveness` says which archives have sent a heartbeat recently. `counts` says how many records the sender
-   * has sent and the archive has kept, as they last reported.
-   */
+  /** Used only by the monitor: whether each archive has sent a heartbeat recently. */
   liveness: { [node: string]: 'up' | 'silent' }
-  counts: { sent: number; kept: number }
+  // Used only by the monitor: how many records the sender has sent and the archive has stored, as each last reported.
+  reportedCounts: { sent: number; kept: number }
 }
 /**
  * `again:<seq>` retransmits a record, `ask:<sender>` requests missing records, `silent:<archive>` makes the monitor

@@ -48,13 +48,13 @@ import {
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
 import { COUNT_REPORT_INTERVAL_MS, receiveAck, reportCount, resendRecords, shipRecord, writeRecord } from './sender.ts'
 
-/** The monitor suspects an archive after this long without a heartbeat. */
+/** The monitor suspects an archive (the node that receives and stores the logs) after this long without a heartbeat. */
 const HEARTBEAT_TIMEOUT_MS = 500
 
 const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: number, out: LogShippingOutbox): void => {
   if (memory.liveness[from] === 'silent') out.note('trust', { node: from })
   memory.liveness[from] = 'up'
-  memory.counts.kept = kept
+  memory.reportedCounts.kept = kept
   out.setTimer(`silent:${from}`, afterMs(HEARTBEAT_TIMEOUT_MS))
 }
 
@@ -146,12 +146,12 @@ const on = (
 const view = ({ disk, memory }: LogShippingState): NodeView => {
   const role = roleOf(memory.config)
   if (role === 'archive') return viewArchive(disk, memory.config)
-  const { sent, kept } = memory.counts
+  const { sent, kept } = memory.reportedCounts
   const countFacts = (counts: { readonly [label: string]: number }): readonly Fact[] =>
     Object.entries(counts).map(([label, count]) => numberFact(label, count))
   const facts =
     role === 'sender'
-      ? countFacts({ sent: disk.sent, unconfirmed: Object.keys(disk.unacknowledged).length })
+      ? countFacts({ sent: disk.sentCount, unconfirmed: Object.keys(disk.unacknowledged).length })
       : [
           ...Object.entries(memory.liveness).map(([label, value]) => ({ label, value })),
           ...(sent === 0 ? [] : countFacts({ sent, kept, short: Math.max(0, sent - kept) })),
@@ -160,8 +160,10 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
 }
 
 /**
- * A sender of log records if it has the `to` option, otherwise an archive if it has `reportTo`, and otherwise the
- * monitor of both.
+ * A node in a log-shipping system. Its options decide its role:
+ * - With `to`, it is a sender of log records.
+ * - With `reportTo` but no `to`, it is an archive, which receives and stores the records.
+ * - With neither, it is the monitor that watches both.
  */
 export const logShipping: Protocol<
   LogShippingDisk,
@@ -173,12 +175,20 @@ export const logShipping: Protocol<
   name: 'log-shipping',
   revision: 3,
   boot: (_self, _peers, disk, config) => ({
-    disk: disk ?? { sent: 0, unacknowledged: {}, latest: [], logs: {}, damaged: 0, duplicates: 0, senders: {} },
+    disk: disk ?? {
+      sentCount: 0,
+      unacknowledged: {},
+      recentRecords: [],
+      logs: {},
+      damaged: 0,
+      duplicates: 0,
+      senders: {},
+    },
     memory: {
       config: logShippingOptions.withDefaults(config),
       resendScheduled: {},
       liveness: {},
-      counts: { sent: 0, kept: 0 },
+      reportedCounts: { sent: 0, kept: 0 },
     },
   }),
   on,

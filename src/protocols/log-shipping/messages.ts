@@ -12,9 +12,8 @@ export type LogShippingMessage =
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
   /** The archive requests the records that are missing. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
-  /** How many records the sender has sent. */
   | { readonly t: 'sent'; readonly count: number }
-  /** The archive's heartbeat, with the number of records that it has stored. */
+  /** A heartbeat to the monitor from the node that stores the logs. `kept` is how many records that node has stored. */
   | { readonly t: 'alive'; readonly kept: number }
 
 export const describeLogShippingMessage = (m: LogShippingMessage): MessageInfo => {

@@ -1,6 +1,7 @@
 import type { RequestId } from '../../kernel/ids.ts'
 
-// What an archive needs to detect corrupt, lost and duplicate records.
+// Log records, and the checksums and sequence numbers by which their receiver (the archive) detects corrupt, lost and
+// duplicate records.
 
 /**
  * One line, `body`, of the log named `key`, written by the client operation `op`. `seq` is its sequence number at the
@@ -15,8 +16,8 @@ export type LogRecord = {
 }
 
 /**
- * CRC-32 (IEEE 802.3, section 3.2.9) of a text's UTF-16 code units, low byte first, with zero high bytes left out. It
- * detects every single-bit error in those bytes.
+ * CRC-32 (IEEE 802.3, section 3.2.9) of a text's UTF-16 code units, low byte first. Zero high bytes are left out, so
+ * ASCII text gets its standard CRC-32. It detects every single-bit error in those bytes.
  */
 export const crc32 = (text: string): number => {
   const reflectedPolynomial = 0xedb88320
@@ -36,20 +37,22 @@ export const crc32 = (text: string): number => {
 /**
  * The CRC-32 of a record's body and sequence number. The number is included so that one record cannot pass for another.
  */
-export const recordChecksum = ({ seq, body }: Pick<LogRecord, 'seq' | 'body'>): number => crc32(`${seq} ${body}`)
+export const checksumOfRecord = ({ seq, body }: Pick<LogRecord, 'seq' | 'body'>): number => crc32(`${seq} ${body}`)
 
 /**
- * The sequence numbers received from one sender: all below `next`, plus those in `beyond`. `highest` is the highest
- * number that the archive has heard of, from a record or from the sender's count, so it cannot detect a gap above that.
+ * The sequence numbers received from one sender: all below `nextExpected`, plus those in `outOfOrder`. `highestKnown`
+ * is the highest number that the receiver knows to have been sent, from a record or from the sender's report of its
+ * total. A gap above that cannot be detected.
  */
-export type ReceivedSeqs = { next: number; beyond: number[]; highest: number }
+export type ReceivedSeqs = { nextExpected: number; outOfOrder: number[]; highestKnown: number }
 
-export const hasReceived = ({ next, beyond }: ReceivedSeqs, seq: number): boolean => seq < next || beyond.includes(seq)
+export const hasReceived = ({ nextExpected, outOfOrder }: ReceivedSeqs, seq: number): boolean =>
+  seq < nextExpected || outOfOrder.includes(seq)
 
-/** The sequence numbers up to `highest` that have not arrived, in ascending order. */
+/** The sequence numbers that are known to have been sent but have not arrived, in ascending order. */
 export const missingSeqs = (received: ReceivedSeqs): readonly number[] => {
-  const { next, highest } = received
-  return Array.from({ length: Math.max(0, highest - next + 1) }, (_, i) => next + i).filter(
+  const { nextExpected, highestKnown } = received
+  return Array.from({ length: Math.max(0, highestKnown - nextExpected + 1) }, (_, i) => nextExpected + i).filter(
     seq => !hasReceived(received, seq),
   )
 }
@@ -61,16 +64,17 @@ export const applyAndDetectGap = (received: ReceivedSeqs, change: () => void): b
   return missingSeqs(received).length > before
 }
 
-/** Adds `seq` to `received`, and moves `next` past all numbers that have arrived without a gap. */
+/** Adds `seq` to `received`, and moves `nextExpected` past all numbers that have arrived without a gap. */
 export const markReceived = (received: ReceivedSeqs, seq: number): void => {
-  received.highest = Math.max(received.highest, seq)
-  if (!hasReceived(received, seq)) received.beyond.push(seq)
-  while (received.beyond.includes(received.next)) received.next += 1
-  received.beyond = received.beyond.filter(pendingSeq => pendingSeq > received.next)
+  received.highestKnown = Math.max(received.highestKnown, seq)
+  if (!hasReceived(received, seq)) received.outOfOrder.push(seq)
+  while (received.outOfOrder.includes(received.nextExpected)) received.nextExpected += 1
+  received.outOfOrder = received.outOfOrder.filter(pendingSeq => pendingSeq > received.nextExpected)
 }
 
 /**
- * How many sequence numbers or records a fact or a message's label lists, and how many the archive requests at once.
+ * The most sequence numbers or records that are listed at once: on a node's card, in a message's label, or in a request
+ * to resend.
  */
 export const MAX_LISTED_SEQS = 8
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
-import { type LogRecord, recordChecksum } from './records.ts'
+import { checksumOfRecord, type LogRecord } from './records.ts'
 
 /** How many recent records a sender keeps so that it can resend them on request, even without acknowledgements. */
 const MAX_RECENT_RECORDS = 64
@@ -31,10 +31,10 @@ export const writeRecord = (
     out.complete(op, { outcome: 'fail', reason: 'it has no archive' })
     return
   }
-  const seq = ++disk.sent
+  const seq = ++disk.sentCount
   const body = `line ${seq}`
-  const record: LogRecord = { seq, op, key, body, sum: recordChecksum({ seq, body }) }
-  disk.latest = [...disk.latest, record].slice(-MAX_RECENT_RECORDS)
+  const record: LogRecord = { seq, op, key, body, sum: checksumOfRecord({ seq, body }) }
+  disk.recentRecords = [...disk.recentRecords, record].slice(-MAX_RECENT_RECORDS)
   if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record
   out.sync()
   shipRecord(memory, record, false, out)
@@ -57,7 +57,7 @@ export const resendRecords = (
   out: LogShippingOutbox,
 ): void => {
   for (const seq of seqs) {
-    const record = disk.unacknowledged[seq] ?? disk.latest.find(recent => recent.seq === seq)
+    const record = disk.unacknowledged[seq] ?? disk.recentRecords.find(recent => recent.seq === seq)
     if (record !== undefined) shipRecord(memory, record, true, out)
   }
 }
@@ -65,6 +65,6 @@ export const resendRecords = (
 export const reportCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to, reportTo } = memory.config
   if (to === '' || reportTo === '') return
-  for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sent })
+  for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sentCount })
   out.setTimer('count', afterMs(COUNT_REPORT_INTERVAL_MS))
 }

@@ -1,18 +1,18 @@
 /**
- * One instance of a service, such as a pod or a virtual machine. Its address belonged to something else before, and
- * will be reused again.
+ * The options of one instance of a service that clients find by name, such as a pod or a virtual machine. Its address
+ * belonged to something else before, and will be reused again.
  *
- * When a client opens a connection, the instance presents a proof of which service it is, and the client may or may not
- * verify it. The instance executes every call that arrives over a known connection, because it cannot tell that the
- * caller wanted a different service. It resets unknown connections, such as those from before it started (RFC 9293,
+ * When a client opens a connection, the instance presents a signed proof of which service it is, and the client may or
+ * may not verify it. The instance executes every call that arrives over a known connection, because it cannot tell that
+ * the caller wanted a different service. It resets unknown connections, such as those from before it started (RFC 9293,
  * section 3.5.2).
  *
- * With `registers`, it reports its name and address to a registry every few seconds. When it crashes, nobody tells the
- * registry.
+ * If `registers` names a registry, the instance reports its name and address there every few seconds. When the instance
+ * crashes, nobody tells the registry.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -22,7 +22,7 @@ import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-u
 import { afterMs } from '../shared/timer.ts'
 import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
-export const serviceInstanceOptions = defineOptions({
+export const namedServiceInstanceOptions = defineOptions({
   name: textOption({ default: '', doc: "The service that it is an instance of; empty for the node's own name." }),
   address: nodeOption({
     default: '',
@@ -31,7 +31,7 @@ export const serviceInstanceOptions = defineOptions({
   registers: nodeOption({ default: '', doc: 'The registry that it registers with; empty for none.' }),
 })
 
-type Config = ConfigOf<typeof serviceInstanceOptions>
+type Config = ConfigOf<typeof namedServiceInstanceOptions>
 /**
  * `connections` holds the ids of the accepted connections, and `opened` counts the requests to open one since the node
  * started.
@@ -60,8 +60,10 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/** Whether a call arrived over one of the `accepted` connections. If not, this also sends a reset to `from`. */
-export const checkConnectionOrReset = (
+/**
+ * Returns whether a call arrived over one of the `accepted` connections. If not, sends a connection reset to `from`.
+ */
+export const admitCallOrSendReset = (
   accepted: readonly string[],
   from: NodeId,
   { conn, call }: NamingMessageOf<'use'>,
@@ -88,7 +90,7 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: NamingMessage, out
       acceptConnection(memory.connections, serviceNameOf(memory), from, m, out)
       break
     case 'use': {
-      if (!checkConnectionOrReset(memory.connections, from, m, out)) break
+      if (!admitCallOrSendReset(memory.connections, from, m, out)) break
       const { id: op, kind, key, input } = m.call
       const output = executeUnreplicated(disk, { op, kind, key, input }, out)
       if (disk.applied === 1) out.note('first call', { op })
@@ -115,7 +117,7 @@ const on = (state: Instance, event: NodeEvent<NamingMessage, 'beat', Partial<Con
       receive(state, event.from, event.message, out)
       break
     case 'configured':
-      memory.config = serviceInstanceOptions.withDefaults(event.config)
+      memory.config = namedServiceInstanceOptions.withDefaults(event.config)
       register(memory, event.now, out)
       break
     case 'request':
@@ -131,16 +133,16 @@ const on = (state: Instance, event: NodeEvent<NamingMessage, 'beat', Partial<Con
 const view = ({ disk, memory }: Instance): NodeView => ({
   role: 'server',
   values: keyCopiesOf(disk.values, ({ index }) => `v${index}`),
-  facts: [dataFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
+  facts: [textFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
 })
 
 /** One instance of a named service, with its own data. It accepts connections, and may register with a registry. */
-export const serviceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage, 'beat', Partial<Config>> = {
+export const namedServiceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage, 'beat', Partial<Config>> = {
   name: 'instance',
   revision: 3,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { applied: 0, values: {} },
-    memory: { self, config: serviceInstanceOptions.withDefaults(config), connections: [], opened: 0 },
+    memory: { self, config: namedServiceInstanceOptions.withDefaults(config), connections: [], opened: 0 },
   }),
   on,
   view,

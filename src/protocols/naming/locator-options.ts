@@ -9,7 +9,10 @@ import {
   textOption,
 } from '../options.ts'
 
-/** How a client finds a service. `locator.ts` explains what each option is for. */
+/**
+ * The options of a client that finds a service by name (`locator.ts`). The `directory` option names the client's
+ * registry.
+ */
 export const locatorOptions = defineOptions({
   discovery: enumOption(['fixed', 'lookup', 'subscription'], {
     doc: 'How it finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',

@@ -10,16 +10,16 @@ import type { Address, NamingMessage } from './messages.ts'
 
 export type LocatorConfig = ConfigOf<typeof locatorOptions>
 /**
- * A call that has not finished, also called a task. `id` is the operation's id, followed by `@` and the inbound
- * connection if it is being forwarded.
+ * A call that has not finished. `id` is the operation's id. For a call that this node forwards as a load balancer, `@`
+ * and the id of the inbound connection are appended.
  */
-export type LocatorCall = {
+export type PendingLocatorCall = {
   readonly id: string
   readonly call: ClientRequest
   /** Who sent the call to this balancer, and over which connection; null for the node's own operation. */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
   attempts: number
-  resets: number
+  connectionResets: number
   phase: 'looking up' | 'opening' | 'calling'
   conn: string | null
   /** Whether the call has ever been sent, and so may have been executed. A reset does not clear this. */
@@ -46,7 +46,7 @@ export type LocatorMemory = {
   /** The id of the last query, and whether its reply is still outstanding. */
   lastQueryId: number
   isQueryPending: boolean
-  tasks: { [id: string]: LocatorCall }
+  pendingCalls: { [id: string]: PendingLocatorCall }
   connections: { [conn: string]: Connection }
   /** Connections that clients have opened to this balancer. */
   inbound: string[]

@@ -24,10 +24,9 @@ import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { currentAddresses, lookUp, receiveRecords, receiveUpdate, subscribe } from './discovery.ts'
-import { acceptConnection, checkConnectionOrReset } from './instance.ts'
+import { acceptConnection, admitCallOrSendReset } from './instance.ts'
 import { locatorOptions } from './locator-options.ts'
 import {
-  type LocatorCall,
   type LocatorConfig,
   type LocatorDisk,
   type LocatorMemory,
@@ -36,43 +35,55 @@ import {
   type LocatorTimer,
   locatorDetails,
   locatorView,
+  type PendingLocatorCall,
 } from './locator-state.ts'
 import { type Address, describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
-/** A call is abandoned after more resets than this. */
-const MAX_RESETS = 3
+/** A call is abandoned once servers have reset its connection more often than this. */
+const MAX_CONNECTION_RESETS = 3
 
 /** Resumes the calls that were waiting for the service's addresses. */
-const resumeTasks = (state: LocatorState, now: number, out: LocatorOutbox): void => {
-  for (const task of Object.values(state.memory.tasks)) if (task.phase === 'looking up') route(state, task, now, out)
+const resumeWaitingCalls = (state: LocatorState, now: number, out: LocatorOutbox): void => {
+  for (const pending of Object.values(state.memory.pendingCalls))
+    if (pending.phase === 'looking up') resolveAndConnect(state, pending, now, out)
 }
 
 const startCall = (
   state: LocatorState,
   call: ClientRequest,
-  origin: LocatorCall['origin'],
+  origin: PendingLocatorCall['origin'],
   now: number,
   out: LocatorOutbox,
 ): void => {
-  const { tasks, config } = state.memory
+  const { pendingCalls, config } = state.memory
   const id = origin === null ? call.id : `${call.id}@${origin.conn}`
-  tasks[id] = { id, call, origin, attempts: 1, resets: 0, phase: 'looking up', conn: null, sent: false }
+  pendingCalls[id] = {
+    id,
+    call,
+    origin,
+    attempts: 1,
+    connectionResets: 0,
+    phase: 'looking up',
+    conn: null,
+    sent: false,
+  }
   out.setTimer(`attempt:${id}`, afterMs(config.timeoutMs))
-  route(state, tasks[id], now, out)
+  resolveAndConnect(state, pendingCalls[id], now, out)
 }
 
 /**
- * Connects to a known address, or waits for the addresses if none are valid. It gives up if the service has no address.
+ * Opens a connection for the call to one of the service's addresses. If the addresses are unknown or have expired, the
+ * call waits for new ones. If the list of addresses is empty, the call is given up.
  */
-const route = (state: LocatorState, task: LocatorCall, now: number, out: LocatorOutbox): void => {
+const resolveAndConnect = (state: LocatorState, pending: PendingLocatorCall, now: number, out: LocatorOutbox): void => {
   const { memory } = state
   const addresses = currentAddresses(memory, now)
   if (addresses === undefined) {
-    task.phase = 'looking up'
+    pending.phase = 'looking up'
     if (memory.cache !== null) memory.cache = { ...memory.cache, expired: true }
     lookUp(memory, out)
-  } else if (addresses.length === 0) giveUp(memory, task, `${memory.config.name} has no address`, out)
-  else openConnection(state, task, nextAddress(memory, addresses, now), out)
+  } else if (addresses.length === 0) giveUp(memory, pending, `${memory.config.name} has no address`, out)
+  else openConnection(state, pending, nextAddress(memory, addresses, now), out)
 }
 
 /** The next address in round-robin order, skipping those that are being avoided unless all are. */
@@ -85,7 +96,7 @@ const nextAddress = (memory: LocatorMemory, addresses: readonly Address[], now: 
 
 const openConnection = (
   { disk, memory }: LocatorState,
-  task: LocatorCall,
+  pending: PendingLocatorCall,
   address: Address,
   out: LocatorOutbox,
 ): void => {
@@ -93,15 +104,15 @@ const openConnection = (
   out.sync()
   const conn = `${memory.self}/${nonce}`
   memory.connections[conn] = { address, nonce, open: false }
-  task.phase = 'opening'
-  task.conn = conn
+  pending.phase = 'opening'
+  pending.conn = conn
   memory.lastCalled = address
-  out.send(address, { t: 'open', conn, op: task.call.id, name: memory.config.name, nonce })
+  out.send(address, { t: 'open', conn, op: pending.call.id, name: memory.config.name, nonce })
 }
 
 /**
- * A server has accepted the connection. Checks its proof before sending the call. Without `verify`, any service's valid
- * proof is accepted.
+ * Handles a server's acceptance of a connection: checks the server's signed proof of identity, then sends the call.
+ * Only with the `verify` option must the proof be for the service that the client wants.
  */
 const receiveOpened = (
   state: LocatorState,
@@ -109,32 +120,32 @@ const receiveOpened = (
   now: number,
   out: LocatorOutbox,
 ): void => {
-  const { connections, tasks, config } = state.memory
+  const { connections, pendingCalls, config } = state.memory
   const connection = connections[conn]
-  const task = Object.values(tasks).find(candidate => candidate.conn === conn)
-  if (connection === undefined || connection.open || task === undefined) return
+  const pending = Object.values(pendingCalls).find(candidate => candidate.conn === conn)
+  if (connection === undefined || connection.open || pending === undefined) return
   const { address, nonce } = connection
   const { name, trust, verify } = config
   const trusted = valuesForName(trust, name)
   const keys = trusted.length > 0 ? trusted : [name]
-  const proofError = identityError(proof, { name, nonce, keys: verify ? keys : null }, out)
+  const proofError = identityError(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
   if (proofError === null) {
     connection.open = true
-    sendCall(state.memory, task, conn, out)
+    sendCall(state.memory, pending, conn, out)
   } else {
     out.note('turned away from', { address, reason: proofError })
-    retryOrGiveUp(state, task, proofError, now, out)
+    retryOrGiveUp(state, pending, proofError, now, out)
   }
 }
 
-const sendCall = (memory: LocatorMemory, task: LocatorCall, conn: string, out: LocatorOutbox): void => {
+const sendCall = (memory: LocatorMemory, pending: PendingLocatorCall, conn: string, out: LocatorOutbox): void => {
   const connection = memory.connections[conn]
   if (connection === undefined) return
-  task.phase = 'calling'
-  task.conn = conn
-  task.sent = true
+  pending.phase = 'calling'
+  pending.conn = conn
+  pending.sent = true
   memory.lastCalled = connection.address
-  out.send(connection.address, { t: 'use', conn, call: task.call })
+  out.send(connection.address, { t: 'use', conn, call: pending.call })
 }
 
 const receiveResult = (
@@ -142,12 +153,14 @@ const receiveResult = (
   { conn, op, result }: NamingMessageOf<'used'>,
   out: LocatorOutbox,
 ): void => {
-  const task = Object.values(memory.tasks).find(candidate => candidate.call.id === op && candidate.conn === conn)
-  if (task === undefined) {
+  const pending = Object.values(memory.pendingCalls).find(
+    candidate => candidate.call.id === op && candidate.conn === conn,
+  )
+  if (pending === undefined) {
     out.note('late answer', { op })
     return
   }
-  finish(memory, task, result, out)
+  finish(memory, pending, result, out)
   delete memory.connections[conn]
 }
 
@@ -160,52 +173,52 @@ const receiveReset = (
 ): void => {
   const { memory } = state
   delete memory.connections[conn]
-  for (const task of Object.values(memory.tasks)) {
-    if (task.conn !== conn) continue
-    task.conn = null
-    task.resets += 1
-    if (task.resets > MAX_RESETS) giveUp(memory, task, 'reset again and again', out)
-    else route(state, task, now, out)
+  for (const pending of Object.values(memory.pendingCalls)) {
+    if (pending.conn !== conn) continue
+    pending.conn = null
+    pending.connectionResets += 1
+    if (pending.connectionResets > MAX_CONNECTION_RESETS) giveUp(memory, pending, 'reset again and again', out)
+    else resolveAndConnect(state, pending, now, out)
   }
 }
 
 /** Handles a failed attempt: avoids its address for `avoidMs`, and retries or gives up. */
 const retryOrGiveUp = (
   state: LocatorState,
-  task: LocatorCall,
+  pending: PendingLocatorCall,
   reason: string,
   now: number,
   out: LocatorOutbox,
 ): void => {
   const { connections, avoidUntilUs, config } = state.memory
-  const failed = task.conn === null ? undefined : connections[task.conn]
+  const failed = pending.conn === null ? undefined : connections[pending.conn]
   if (failed !== undefined) {
     avoidUntilUs[failed.address] = now + msToUs(config.avoidMs)
-    delete connections[task.conn as string]
+    delete connections[pending.conn as string]
   }
-  task.conn = null
-  if (task.attempts > config.retries) {
-    giveUp(state.memory, task, reason, out)
+  pending.conn = null
+  if (pending.attempts > config.retries) {
+    giveUp(state.memory, pending, reason, out)
     return
   }
-  task.attempts += 1
-  out.note('tries another', { op: task.call.id })
-  out.setTimer(`attempt:${task.id}`, afterMs(config.timeoutMs))
-  route(state, task, now, out)
+  pending.attempts += 1
+  out.note('tries another', { op: pending.call.id })
+  out.setTimer(`attempt:${pending.id}`, afterMs(config.timeoutMs))
+  resolveAndConnect(state, pending, now, out)
 }
 
 /** If the call was never sent it has certainly failed; otherwise its outcome is unknown. */
-const giveUp = (memory: LocatorMemory, task: LocatorCall, reason: string, out: LocatorOutbox): void =>
-  finish(memory, task, { outcome: task.sent ? 'unknown' : 'fail', reason }, out)
+const giveUp = (memory: LocatorMemory, pending: PendingLocatorCall, reason: string, out: LocatorOutbox): void =>
+  finish(memory, pending, { outcome: pending.sent ? 'unknown' : 'fail', reason }, out)
 
 const finish = (
-  { tasks, connections, lastCalled }: LocatorMemory,
-  task: LocatorCall,
+  { pendingCalls, connections, lastCalled }: LocatorMemory,
+  pending: PendingLocatorCall,
   result: NamingMessageOf<'used'>['result'],
   out: LocatorOutbox,
 ): void => {
-  const { id, call, origin, conn } = task
-  delete tasks[id]
+  const { id, call, origin, conn } = pending
+  delete pendingCalls[id]
   out.cancelTimer(`attempt:${id}`)
   const servedBy = ((conn === null ? undefined : connections[conn]?.address) ?? lastCalled) as NodeId
   if (origin !== null) out.send(origin.from, { t: 'used', conn: origin.conn, op: call.id, result })
@@ -216,10 +229,10 @@ const receive = (state: LocatorState, from: NodeId, m: NamingMessage, now: numbe
   const { memory } = state
   switch (m.t) {
     case 'records':
-      if (receiveRecords(memory, m, now, out)) resumeTasks(state, now, out)
+      if (receiveRecords(memory, m, now, out)) resumeWaitingCalls(state, now, out)
       break
     case 'update':
-      if (receiveUpdate(memory, m, out)) resumeTasks(state, now, out)
+      if (receiveUpdate(memory, m, out)) resumeWaitingCalls(state, now, out)
       break
     case 'opened':
       receiveOpened(state, m, now, out)
@@ -234,8 +247,7 @@ const receive = (state: LocatorState, from: NodeId, m: NamingMessage, now: numbe
       acceptConnection(memory.inbound, memory.config.name, from, m, out)
       break
     case 'use':
-      if (checkConnectionOrReset(memory.inbound, from, m, out))
-        startCall(state, m.call, { from, conn: m.conn }, now, out)
+      if (admitCallOrSendReset(memory.inbound, from, m, out)) startCall(state, m.call, { from, conn: m.conn }, now, out)
       break
     default:
       break
@@ -247,9 +259,9 @@ const onTimer = (state: LocatorState, timer: LocatorTimer, now: number, out: Loc
   if (timer === 'renew') subscribe(memory, out)
   else if (timer === 'lookup') memory.isQueryPending = false
   else {
-    const task = memory.tasks[timerSuffix(timer)]
+    const pending = memory.pendingCalls[timerSuffix(timer)]
     const reasons = { 'looking up': 'the name was not resolved', opening: 'nobody answers there', calling: 'no answer' }
-    if (task !== undefined) retryOrGiveUp(state, task, reasons[task.phase], now, out)
+    if (pending !== undefined) retryOrGiveUp(state, pending, reasons[pending.phase], now, out)
   }
 }
 
@@ -263,7 +275,7 @@ const configure = (state: LocatorState, config: LocatorConfig, now: number, out:
   memory.isQueryPending = false
   out.cancelTimer('renew')
   subscribe(memory, out)
-  resumeTasks(state, now, out)
+  resumeWaitingCalls(state, now, out)
 }
 
 const on = (
@@ -294,8 +306,14 @@ const on = (
   }
 }
 
-/** A client that finds a service by name and calls it. It also acts as a load balancer. */
-export const locator: Protocol<LocatorDisk, LocatorMemory, NamingMessage, LocatorTimer, Partial<LocatorConfig>> = {
+/** A client that finds a service by name and calls it. It can also forward other clients' calls, as a load balancer. */
+export const locatorClient: Protocol<
+  LocatorDisk,
+  LocatorMemory,
+  NamingMessage,
+  LocatorTimer,
+  Partial<LocatorConfig>
+> = {
   name: 'locator',
   revision: 2,
   noteSentences: { hears: '{node} hears that {name} is at {addresses}' },
@@ -307,7 +325,7 @@ export const locator: Protocol<LocatorDisk, LocatorMemory, NamingMessage, Locato
       cache: null,
       lastQueryId: 0,
       isQueryPending: false,
-      tasks: {},
+      pendingCalls: {},
       connections: {},
       inbound: [],
       roundRobin: 0,

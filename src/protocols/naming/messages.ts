@@ -27,7 +27,7 @@ type DirectoryMessage =
   | { readonly t: 'update'; readonly name: string; readonly addresses: readonly Address[]; readonly version: number }
   /** Registers an instance. When repeated, it serves as a heartbeat. */
   | ({ readonly t: 'register' } & InstanceReport)
-  /** The reports that one registry passes on to another. */
+  /** The latest heartbeat of each instance that a registry knows, passed on to another registry. */
   | { readonly t: 'gossip'; readonly reports: readonly InstanceReport[] }
   /** A health check and its reply, which repeats the check's number `n` and the `address` that was checked. */
   | { readonly t: 'probe'; readonly n: number; readonly address: Address }
@@ -46,7 +46,7 @@ type ConnectionMessage =
       readonly nonce: number
     }
   | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
-  /** A call over an open connection. `used` is its reply. */
+  /** Uses an open connection to make a call. `used` carries the call's result. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }

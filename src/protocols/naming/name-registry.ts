@@ -58,26 +58,28 @@ export const nameRegistryOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof nameRegistryOptions>
-/** One instance's entry in the list: the name of its service, and its address. */
+/** A registered instance: the name of its service, and its address. */
 type Registration = Pick<InstanceReport, 'name' | 'address'>
-/** `versions` counts the changes to each name's address list that have been published to subscribers. */
+/**
+ * `versions` holds the version of each name's address list. It goes up whenever subscribers are sent a changed list.
+ */
 type Disk = { registrations: Registration[]; versions: { [name: string]: number } }
 type Memory = {
   config: Config
-  /** The other registries in the same role. `gossipRound` selects the next one to gossip to. */
+  /** The other registries, with which this one gossips. `gossipRound` selects the next of them. */
   readonly peers: readonly NodeId[]
   gossipRound: number
   /**
    * The highest heartbeat counter (`beat`) seen, by name and address. It is kept after the registration expires, so
    * that stale gossip cannot bring the instance back.
    */
-  beats: { [registration: string]: number }
+  latestHeartbeats: { [registration: string]: number }
   /** When each registration was last renewed, by name and address. */
   renewedUs: { [registration: string]: number }
   /** The number of health checks sent to each address since its last reply. */
-  unanswered: { [address: string]: number }
-  // Counts the rounds of health checks. Each probe carries the count as `n`.
-  probes: number
+  unansweredHealthChecks: { [address: string]: number }
+  // Counts the rounds of health checks. Each `probe` message carries the count as `n`.
+  healthCheckRound: number
   /** For each name, its subscribers and when they last renewed their subscriptions, in µs. */
   subscribers: { [name: string]: { [node: string]: number } }
   /** For each name, the addresses that were last sent to its subscribers, joined by spaces. */
@@ -91,24 +93,27 @@ type Out = Outbox<NamingMessage, Timer>
  * How often the registry expires registrations and sends health checks. An expired registration therefore stays in use
  * for up to this long.
  */
-const TICK_MS = 4000
+const SWEEP_INTERVAL_MS = 4000
 /**
- * An address is left out once this many health checks have been sent since its last reply, counting one that is still
- * in flight.
+ * The registry stops giving an address to clients once this many health checks of it are unanswered, counting one that
+ * is still in flight.
  */
-const MAX_UNANSWERED_PROBES = 2
+const MAX_UNANSWERED_HEALTH_CHECKS = 2
 /** How long clients may cache the reply that a name has no address. */
 const NEGATIVE_TTL_MS = 60_000
 /** A subscription expires if it is not renewed within this time. */
 const SUBSCRIPTION_TTL_US = 60_000_000
 
 const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address[] => {
-  const { config, unanswered } = memory
+  const { config, unansweredHealthChecks } = memory
   if (config.keptBy === 'hand') return valuesForName(config.records, name) as readonly Address[]
   return disk.registrations
     .filter(registration => registration.name === name)
     .map(({ address }) => address)
-    .filter(address => config.keptBy === 'heartbeats' || (lookup(unanswered, address) ?? 0) < MAX_UNANSWERED_PROBES)
+    .filter(
+      address =>
+        config.keptBy === 'heartbeats' || (lookup(unansweredHealthChecks, address) ?? 0) < MAX_UNANSWERED_HEALTH_CHECKS,
+    )
     .sort()
 }
 
@@ -149,20 +154,23 @@ const keyOf = ({ name, address }: Registration): string => `${name} ${address}`
 const register = ({ disk, memory }: Registry, { name, address, beat }: InstanceReport, now: number, out: Out): void => {
   const key = keyOf({ name, address })
   memory.renewedUs[key] = now
-  memory.beats[key] = Math.max(beat, memory.beats[key] ?? 0)
+  memory.latestHeartbeats[key] = Math.max(beat, memory.latestHeartbeats[key] ?? 0)
   if (disk.registrations.some(registration => keyOf(registration) === key)) return
   disk.registrations.push({ name, address })
   out.sync()
-  memory.unanswered[address] = 0
+  memory.unansweredHealthChecks[address] = 0
   out.note('registered', { name, address })
 }
 
 /** Sends all registrations to the next registry, round-robin. */
 const gossip = ({ disk, memory }: Registry, out: Out): void => {
-  const { peers, beats } = memory
+  const { peers, latestHeartbeats } = memory
   const peer = peers[memory.gossipRound % peers.length]
   memory.gossipRound += 1
-  const reports = disk.registrations.map(registration => ({ ...registration, beat: beats[keyOf(registration)] ?? 0 }))
+  const reports = disk.registrations.map(registration => ({
+    ...registration,
+    beat: latestHeartbeats[keyOf(registration)] ?? 0,
+  }))
   if (peer !== undefined && reports.length > 0) out.send(peer, { t: 'gossip', reports })
   armGossip(memory, out)
 }
@@ -173,9 +181,10 @@ const armGossip = ({ config: { gossipMs } }: Memory, out: Out): void => {
 }
 
 const receiveGossip = (state: Registry, reports: readonly InstanceReport[], now: number, out: Out): void => {
-  const { beats, config } = state.memory
+  const { latestHeartbeats, config } = state.memory
   for (const report of reports)
-    if (config.signOfLife === 'mention' || report.beat > (beats[keyOf(report)] ?? -1)) register(state, report, now, out)
+    if (config.signOfLife === 'mention' || report.beat > (latestHeartbeats[keyOf(report)] ?? -1))
+      register(state, report, now, out)
 }
 
 const removeExpired = ({ disk, memory }: Registry, now: number, out: Out): void => {
@@ -194,16 +203,16 @@ const removeExpired = ({ disk, memory }: Registry, now: number, out: Out): void 
 }
 
 const checkHealth = ({ disk, memory }: Registry, out: Out): void => {
-  memory.probes += 1
+  memory.healthCheckRound += 1
   for (const { address } of disk.registrations) {
-    out.send(address, { t: 'probe', n: memory.probes, address })
-    memory.unanswered[address] = (lookup(memory.unanswered, address) ?? 0) + 1
+    out.send(address, { t: 'probe', n: memory.healthCheckRound, address })
+    memory.unansweredHealthChecks[address] = (lookup(memory.unansweredHealthChecks, address) ?? 0) + 1
   }
 }
 
-const tick = (state: Registry, now: number, out: Out): void => {
+const sweep = (state: Registry, now: number, out: Out): void => {
   const { keptBy } = state.memory.config
-  out.setTimer('tick', afterMs(TICK_MS))
+  out.setTimer('tick', afterMs(SWEEP_INTERVAL_MS))
   if (keptBy === 'hand') return
   removeExpired(state, now, out)
   if (keptBy === 'health-checks') checkHealth(state, out)
@@ -227,7 +236,7 @@ const receive = (state: Registry, from: NodeId, message: NamingMessage, now: num
       publish(state, now, out)
       break
     case 'alive':
-      state.memory.unanswered[message.address] = 0
+      state.memory.unansweredHealthChecks[message.address] = 0
       publish(state, now, out)
       break
     default:
@@ -242,10 +251,10 @@ const on = (state: Registry, event: NodeEvent<NamingMessage, Timer, Partial<Conf
       break
     case 'timer':
       if (event.timer === 'gossip') gossip(state, out)
-      else tick(state, event.now, out)
+      else sweep(state, event.now, out)
       break
     case 'started':
-      out.setTimer('tick', afterMs(TICK_MS))
+      out.setTimer('tick', afterMs(SWEEP_INTERVAL_MS))
       armGossip(state.memory, out)
       break
     case 'configured':
@@ -276,7 +285,12 @@ const view = (state: Registry): NodeView => {
 const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails => ({
   expiring: (config.keptBy === 'hand' ? [] : disk.registrations).map(registration => {
     const [sinceUs, ttlUs] = [renewedUs[keyOf(registration)], config.expireMs * 1000]
-    return { name: registration.address, ttlUs, untilUs: sinceUs === undefined ? null : sinceUs + ttlUs, isSwept: true }
+    return {
+      name: registration.address,
+      ttlUs,
+      untilUs: sinceUs === undefined ? null : sinceUs + ttlUs,
+      isEvictedLazily: true,
+    }
   }),
 })
 
@@ -289,13 +303,13 @@ export const nameRegistry: Protocol<Disk, Memory, NamingMessage, Timer, Partial<
     disk: disk ?? { registrations: [], versions: {} },
     memory: {
       config: nameRegistryOptions.withDefaults(config),
-      // Peers that sort after this node come first, so that the registries start with different peers.
+      // Start the list just after this node, so that each registry sends its first gossip to a different peer.
       peers: [...peers].sort().sort((a, b) => Number(a < self) - Number(b < self)),
       gossipRound: 0,
-      beats: {},
+      latestHeartbeats: {},
       renewedUs: {},
-      unanswered: {},
-      probes: 0,
+      unansweredHealthChecks: {},
+      healthCheckRound: 0,
       subscribers: {},
       published: {},
     },

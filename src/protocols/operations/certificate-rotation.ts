@@ -1,124 +1,133 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { RootCa } from './certificate.ts'
-import type { DomainConfig } from './domain-config.ts'
-import { isLocalHourBetween, localHour, SCENARIO_HOUR_US, universalHour } from './office-clock.ts'
+import { COMPRESSED_HOUR_US, hoursSinceStart, isLocalHourBetween, localHour } from './local-time.ts'
+import type { OrganisationConfig } from './organisation-config.ts'
 
 /**
- * The stages of a root certificate rotation, in order: which roots a domain (one owner's part of a request path)
- * `accepts`, and which root issued the certificate that it `shows`.
+ * The phases that an organisation goes through, in order, to replace the old root CA with the new one. In each phase it
+ * `accepts` certificates from certain roots, and `presents` its own certificate from one root.
  */
-export const rotationStages = {
-  old: { accepts: ['old'], shows: 'old' },
-  ready: { accepts: ['old', 'new'], shows: 'old' },
-  moved: { accepts: ['old', 'new'], shows: 'new' },
-  new: { accepts: ['new'], shows: 'new' },
-} as const satisfies { readonly [stage: string]: { readonly accepts: readonly RootCa[]; readonly shows: RootCa } }
+export const caRotationPhases = {
+  old: { accepts: ['old'], presents: 'old' },
+  ready: { accepts: ['old', 'new'], presents: 'old' },
+  moved: { accepts: ['old', 'new'], presents: 'new' },
+  new: { accepts: ['new'], presents: 'new' },
+} as const satisfies { readonly [phase: string]: { readonly accepts: readonly RootCa[]; readonly presents: RootCa } }
 
-export type RotationStage = keyof typeof rotationStages
-const stageOrder = Object.keys(rotationStages) as readonly RotationStage[]
+export type CaRotationPhase = keyof typeof caRotationPhases
+const phaseOrder = Object.keys(caRotationPhases) as readonly CaRotationPhase[]
 
 /**
- * A domain's stage in the rotation, and when it last advanced, by its own clock (null until it has). It is on disk
- * because a restart must not undo a step.
+ * How far an organisation has got with replacing the old root CA. `enteredUs` is when it entered `phase`, by its own
+ * clock, or null in the first phase. This is kept on disk, because a restart must not undo a phase change.
  */
-export type RotationProgress = { stage: RotationStage; steppedUs: number | null }
+export type CaRotationProgress = { phase: CaRotationPhase; enteredUs: number | null }
 
-/** What a domain has learned about a neighbour from their handshakes. */
+/**
+ * What TLS handshakes have revealed about the root CAs of a neighbour: an organisation that calls this one, or that
+ * this one calls.
+ */
 type Neighbour = {
   /** The roots that the neighbour last said it accepts (`certificate_authorities`: RFC 8446, section 4.2.4). */
-  accepts: readonly RootCa[]
-  /** The root of the certificate that the neighbour last presented. */
-  shows: RootCa | null
+  acceptedRoots: readonly RootCa[]
+  /** The root CA that issued the certificate that the neighbour last presented. */
+  presentedRoot: RootCa | null
   /** When the neighbour last presented a certificate issued by the old root. */
-  oldSeenUs: number | null
+  oldRootLastSeenUs: number | null
 }
-/** What a domain knows about the root CAs of each domain that it calls or is called by. */
+/** What an organisation knows about the root CAs of each organisation that it calls or is called by. */
 export type NeighbourRoots = { [node: string]: Neighbour }
 
 /**
- * Records which roots a neighbour accepted or presented in a handshake. Until a neighbour says otherwise, it is assumed
- * to accept only the old root.
+ * Records what a TLS handshake revealed about a neighbour: which root CAs it `accepts`, or from which root it
+ * `presents` a certificate. Until a neighbour says otherwise, it is assumed to accept only the old root.
  */
 export const recordNeighbourRoots = (
   neighbours: NeighbourRoots,
   node: NodeId,
-  { accepts, shows }: { readonly accepts?: readonly RootCa[]; readonly shows?: RootCa },
+  { accepts, presents }: { readonly accepts?: readonly RootCa[]; readonly presents?: RootCa },
   now: number,
 ): void => {
-  neighbours[node] ??= { accepts: ['old'], shows: null, oldSeenUs: null }
+  neighbours[node] ??= { acceptedRoots: ['old'], presentedRoot: null, oldRootLastSeenUs: null }
   const neighbour = neighbours[node]
-  if (accepts !== undefined) neighbour.accepts = accepts
-  if (shows !== undefined) neighbour.shows = shows
-  if (shows === 'old') neighbour.oldSeenUs = now
+  if (accepts !== undefined) neighbour.acceptedRoots = accepts
+  if (presents !== undefined) neighbour.presentedRoot = presents
+  if (presents === 'old') neighbour.oldRootLastSeenUs = now
 }
 
-/** Whether the domain's office clock is within the daily hours in which its owner makes changes. */
-export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: DomainConfig, now: number): boolean =>
+/**
+ * Whether the organisation's local time is within its maintenance window, the daily hours in which it makes changes.
+ */
+export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: OrganisationConfig, now: number): boolean =>
   isLocalHourBetween(zoneH, now, windowFromH, windowToH)
 
 /**
- * The `moment` plan: jumps straight to the final stage at the agreed hour or, with `onlyInWindow`, as soon after it as
- * the maintenance window is open.
+ * The phase under `plan: moment`, a flag-day cutover: the organisation jumps straight to the final phase at an agreed
+ * hour. With the `onlyInWindow` option, it also waits for its maintenance window.
  */
-const stageByMoment = (config: DomainConfig, stage: RotationStage, now: number): RotationStage => {
+const phaseInFlagDayCutover = (config: OrganisationConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? localHour(zoneH, now) : universalHour(now)
-  return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : stage
+  const hour = localTime ? localHour(zoneH, now) : hoursSinceStart(now)
+  return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
 /**
- * Whether all the neighbours heard from accept the new root. There must be at least one, and the downstream domain
- * (`next`), if there is one, must be among them.
+ * Whether all the neighbours heard from accept the new root CA. There must be at least one, and the downstream
+ * organisation (`next`), if there is one, must be among them.
  */
-const allAcceptNewRoot = ({ next }: DomainConfig, neighbours: NeighbourRoots): boolean => {
+const allAcceptNewRoot = ({ next }: OrganisationConfig, neighbours: NeighbourRoots): boolean => {
   const known = Object.values(neighbours)
   if (known.length === 0 || (next !== '' && lookup(neighbours, next) === undefined)) return false
-  return known.every(({ accepts }) => accepts.includes('new'))
+  return known.every(({ acceptedRoots }) => acceptedRoots.includes('new'))
 }
 
-/** Whether all neighbours present the new root, and none has presented the old one for `quietH` hours. */
-const isOldRootUnused = ({ quietH }: DomainConfig, neighbours: NeighbourRoots, now: number): boolean =>
+/**
+ * Whether all neighbours present certificates from the new root CA, and none has presented one from the old root for as
+ * long as the `quietH` option requires.
+ */
+const isOldRootUnused = ({ quietH }: OrganisationConfig, neighbours: NeighbourRoots, now: number): boolean =>
   Object.values(neighbours).every(
-    ({ shows, oldSeenUs }) => shows === 'new' && (oldSeenUs === null || now - oldSeenUs >= quietH * SCENARIO_HOUR_US),
+    ({ presentedRoot, oldRootLastSeenUs }) =>
+      presentedRoot === 'new' && (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * COMPRESSED_HOUR_US),
   )
 
 /**
- * The `dates` and `evidence` plans: takes the next step in a maintenance window. With `dates`, each step waits for its
- * date. With `evidence`, only the first does; the second waits until the neighbours accept the new root, and the third
- * until they have also stopped presenting the old one.
+ * The phase in a gradual rotation of the root CA, which advances one phase at a time, in a maintenance window. With
+ * `plan: dates`, each phase has an agreed date. With `plan: evidence`, the organisation:
+ * - starts to accept both roots on an agreed date;
+ * - presents its new certificate once all neighbours accept the new root;
+ * - stops accepting the old root once no neighbour presents it any more.
  */
-const stageByStep = (
-  config: DomainConfig,
-  rotation: RotationProgress,
+const phaseInGradualRotation = (
+  config: OrganisationConfig,
+  rotation: CaRotationProgress,
   neighbours: NeighbourRoots,
   now: number,
-): RotationStage => {
-  const { stage, steppedUs } = rotation
-  // Steps are at least 12 hours apart, which allows one in each daily window, unless the window is longer than that.
-  const isNewWindow = steppedUs === null || now - steppedUs >= 12 * SCENARIO_HOUR_US
-  if (stage === 'new' || !isNewWindow || !isInMaintenanceWindow(config, now)) return stage
+): CaRotationPhase => {
+  const { phase, enteredUs } = rotation
+  // Phase changes are at least 12 hours apart, so that each day's maintenance window has only one. A window of more
+  // than 12 hours may have two.
+  const hasWaitedSinceLastChange = enteredUs === null || now - enteredUs >= 12 * COMPRESSED_HOUR_US
+  if (phase === 'new' || !hasWaitedSinceLastChange || !isInMaintenanceWindow(config, now)) return phase
   const { plan, expandH, presentH, retireH } = config
-  const dateH = { old: expandH, ready: presentH, moved: retireH }[stage]
+  const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]
   const isDue =
-    stage === 'old' || plan === 'dates'
-      ? universalHour(now) >= dateH
-      : allAcceptNewRoot(config, neighbours) && (stage === 'ready' || isOldRootUnused(config, neighbours, now))
-  return isDue ? (stageOrder[stageOrder.indexOf(stage) + 1] as RotationStage) : stage
+    phase === 'old' || plan === 'dates'
+      ? hoursSinceStart(now) >= dateH
+      : allAcceptNewRoot(config, neighbours) && (phase === 'ready' || isOldRootUnused(config, neighbours, now))
+  return isDue ? (phaseOrder[phaseOrder.indexOf(phase) + 1] as CaRotationPhase) : phase
 }
 
-/**
- * The rotation stage that the domain should be in now, according to its owner's plan. The stepwise plans advance at
- * most one stage beyond `rotation.stage`.
- */
-export const plannedRotationStage = (
-  config: DomainConfig,
-  rotation: RotationProgress,
+/** The phase of the root CA rotation that an organisation should be in now, according to its `plan` option. */
+export const dueCaRotationPhase = (
+  config: OrganisationConfig,
+  rotation: CaRotationProgress,
   neighbours: NeighbourRoots,
   now: number,
-): RotationStage => {
-  if (config.plan === 'none') return rotation.stage
+): CaRotationPhase => {
+  if (config.plan === 'none') return rotation.phase
   return config.plan === 'moment'
-    ? stageByMoment(config, rotation.stage, now)
-    : stageByStep(config, rotation, neighbours, now)
+    ? phaseInFlagDayCutover(config, rotation.phase, now)
+    : phaseInGradualRotation(config, rotation, neighbours, now)
 }

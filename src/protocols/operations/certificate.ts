@@ -5,14 +5,14 @@ import type { Signed } from '../../kernel/signature.ts'
 export type RootCa = 'old' | 'new'
 
 /**
- * What each side of a handshake presents: its certificate (RFC 5280: subject, issuer, validity), signed to prove that
- * it holds the key. `to`, the other side, and `n`, the handshake's number, bind the proof to this handshake
- * (CertificateVerify: RFC 8446, section 4.4.3). A root is assumed to issue certificates only to their true subjects.
+ * What each side of a TLS handshake presents: its certificate (RFC 5280: subject, issuer, validity), signed to prove
+ * that it holds the key. `to`, the other side, and `n`, the handshake's number, bind the proof to this handshake
+ * (CertificateVerify: RFC 8446, section 4.4.3). A root CA is assumed to issue certificates only to their true subjects.
  */
-export type DomainCertificate = {
+export type PresentedCertificate = {
   readonly subject: NodeId
   readonly root: RootCa
-  /** The last instant at which the certificate is valid, in universal time. */
+  /** The last instant at which the certificate is valid. The validating node compares it with its own clock. */
   readonly notAfterUs: number
   readonly to: NodeId
   readonly n: number
@@ -26,7 +26,7 @@ export type TlsAlert = 'bad_certificate' | 'certificate_expired' | 'unknown_ca'
  * certificate is valid.
  */
 export const validateCertificate = (
-  { signer, payload }: Signed<DomainCertificate>,
+  { signer, payload }: Signed<PresentedCertificate>,
   isSignatureValid: boolean,
   expected: { readonly from: NodeId; readonly self: NodeId; readonly n: number },
   trusted: readonly RootCa[],

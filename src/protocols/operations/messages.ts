@@ -4,13 +4,14 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
-import type { DomainCertificate, RootCa, TlsAlert } from './certificate.ts'
+import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
- * Messages between domains: for each call, a TLS 1.3 handshake with client authentication (RFC 8446, section 2), which
- * the initiating domain numbers with `n`; and support tickets.
+ * The messages between the services of different organisations. Each call has its own TLS 1.3 handshake with client
+ * authentication (RFC 8446, section 2), which the caller numbers with `n`. People are simulated too: an on-call team
+ * reports an outage to another organisation with `ticket`, and gets `resolved` back.
  */
-export type DomainMessage =
+export type OrganisationMessage =
   | Call
   | CallReply
   | { readonly t: 'client-hello'; readonly n: number; readonly op: RequestId; readonly accepts: readonly RootCa[] }
@@ -19,21 +20,27 @@ export type DomainMessage =
       readonly n: number
       readonly op: RequestId
       readonly accepts: readonly RootCa[]
-      readonly certificate: Signed<DomainCertificate>
+      readonly certificate: Signed<PresentedCertificate>
     }
-  | { readonly t: 'request'; readonly n: number; readonly certificate: Signed<DomainCertificate>; readonly call: Call }
+  | {
+      readonly t: 'request'
+      readonly n: number
+      readonly certificate: Signed<PresentedCertificate>
+      readonly call: Call
+    }
   | { readonly t: 'alert'; readonly n: number; readonly op: RequestId; readonly alert: TlsAlert }
   | { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
   | { readonly t: 'ticket' }
   | { readonly t: 'resolved' }
 
-export type DomainMessageOf<Type extends DomainMessage['t']> = Extract<DomainMessage, { t: Type }>
+/** The `OrganisationMessage` whose tag `t` is `Type`. */
+export type OrganisationMessageOf<Type extends OrganisationMessage['t']> = Extract<OrganisationMessage, { t: Type }>
 
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-/** A message's label, purpose and size, for the network and the stage. */
-export const describeDomainMessage = (m: DomainMessage): MessageInfo => {
+/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
+export const describeOrganisationMessage = (m: OrganisationMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':

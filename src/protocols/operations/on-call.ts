@@ -1,33 +1,36 @@
 /**
- * A service's on-call team and its probe: a synthetic customer that makes a small call every hour and checks the reply
- * (black-box monitoring: Beyer et al., "Site Reliability Engineering", 2016, chapter 6). What the probe detects depends
- * on where it sends its calls. An internal probe calls the service directly. An external probe takes the customers'
- * path, through everything that other owners have put in between.
+ * The options of a service's on-call team. Customers reach the service through other organisations, such as a content
+ * delivery network, and any of those can cause an outage.
  *
- * Two failed probes in a row raise the alarm. The team then takes `findH` hours to find out whose part of the path has
- * failed, and files a ticket with that owner. How long the reply takes is up to the owner. A contract with a penalty
- * turns hours of outage into money, but does not shorten the outage.
+ * The team runs a probe: a synthetic customer that makes a small call every hour and checks the reply (black-box
+ * monitoring: Beyer et al., "Site Reliability Engineering", 2016, chapter 6). `probes` is the node that the probe
+ * calls. An internal probe calls the service directly. An external probe takes the customers' path, through the other
+ * organisations.
+ *
+ * Two failed probes in a row raise the alarm. The team then takes `findH` hours to find the organisation at fault,
+ * which the `owner` option names, and files a support ticket there. That organisation decides how soon the ticket is
+ * resolved. A contract with a penalty turns hours of outage into money, but does not shorten the outage.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { callOf } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
-import { type DomainMessage, describeDomainMessage } from './messages.ts'
-import { SCENARIO_HOUR_MS, SCENARIO_HOUR_US } from './office-clock.ts'
+import { COMPRESSED_HOUR_MS, COMPRESSED_HOUR_US } from './local-time.ts'
+import { describeOrganisationMessage, type OrganisationMessage } from './messages.ts'
 
-export const onCallOptions = defineOptions({
+export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
   owner: nodeOption({ default: '', doc: 'The owner whose part of the path fails; empty for nobody.' }),
   findH: numberOption({ min: 0, default: 0, doc: 'How many hours it takes to find out who that is.' }),
   penaltyUsd: numberOption({ min: 0, default: 0, doc: 'What the contract pays for an hour of outage, in US dollars.' }),
 })
 
-type Config = ConfigOf<typeof onCallOptions>
+type Config = ConfigOf<typeof onCallTeamOptions>
 type Memory = {
   readonly self: NodeId
   config: Config
@@ -43,11 +46,11 @@ type Memory = {
   outageH: number
 }
 /**
- * `probe` sends the hourly probe, `timeout` counts an unanswered one as failed, and `found` fires when the team has
- * found out whose part of the path failed.
+ * `probe` sends the hourly probe, `timeout` counts an unanswered probe as failed, and `found` fires when the team has
+ * found the organisation that causes the outage.
  */
 type Timer = 'probe' | 'timeout' | 'found'
-type Out = Outbox<DomainMessage, Timer>
+type Out = Outbox<OrganisationMessage, Timer>
 
 const PROBE_TIMEOUT_MS = 500
 /** This many failed probes in a row raise the alarm. */
@@ -55,7 +58,7 @@ const FAILURES_FOR_ALARM = 2
 
 const sendProbe = (memory: Memory, out: Out): void => {
   const { self, config } = memory
-  out.setTimer('probe', afterMs(SCENARIO_HOUR_MS))
+  out.setTimer('probe', afterMs(COMPRESSED_HOUR_MS))
   if (config.probes === '') return
   memory.probesSent += 1
   memory.isProbePending = true
@@ -72,20 +75,20 @@ const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
   if (memory.consecutiveFailures < FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
   out.note('alarm', { probe: probes })
-  if (owner !== '') out.setTimer('found', afterMs(findH * SCENARIO_HOUR_MS))
+  if (owner !== '') out.setTimer('found', afterMs(findH * COMPRESSED_HOUR_MS))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   memory.isProbePending = false
   memory.consecutiveFailures = 0
-  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / SCENARIO_HOUR_US)
+  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / COMPRESSED_HOUR_US)
   if (memory.isAlarmOn) out.note('alarm over', { outageH: memory.outageH })
   memory.outageStartUs = null
   memory.isAlarmOn = false
   out.cancelTimer('found')
 }
 
-const receive = (memory: Memory, m: DomainMessage, now: number, out: Out): void => {
+const receive = (memory: Memory, m: OrganisationMessage, now: number, out: Out): void => {
   if (m.t === 'resolved') memory.ticket = 'resolved'
   // Only the reply to the latest probe counts. A probe's operation id ends in its number.
   else if (m.t === 'answer' && memory.isProbePending && m.op.endsWith(`#${memory.probesSent}`)) {
@@ -108,13 +111,14 @@ const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<DomainMessage, Timer, Partial<Config>>,
+  event: NodeEvent<OrganisationMessage, Timer, Partial<Config>>,
   out: Out,
 ): void => {
   switch (event.type) {
     case 'started':
-      // Probe between the full hours, because the owners make their changes on the hour.
-      out.setTimer('probe', afterMs(0.6 * SCENARIO_HOUR_MS))
+      // Send the hourly probes at 36 minutes past, because the monitored organisations change their certificates and
+      // settings on the hour.
+      out.setTimer('probe', afterMs(0.6 * COMPRESSED_HOUR_MS))
       break
     case 'message':
       receive(memory, event.message, event.now, out)
@@ -126,7 +130,7 @@ const on = (
       out.complete(event.request.id, { outcome: 'fail', reason: 'it only watches' })
       break
     case 'configured':
-      memory.config = onCallOptions.withDefaults(event.config)
+      memory.config = onCallTeamOptions.withDefaults(event.config)
       break
     case 'synced':
       break
@@ -142,24 +146,24 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
     role: isAlarmOn ? (ticket === 'sent' ? 'waiting' : 'ringing') : 'quiet',
     values: {},
     facts: [
-      dataFact('probe', probes === '' ? 'none' : `${probes} ${consecutiveFailures === 0 ? 'ok' : 'fails'}`),
+      textFact('probe', probes === '' ? 'none' : `${probes} ${consecutiveFailures === 0 ? 'ok' : 'fails'}`),
       { label: 'alarm', value: isAlarmOn ? 'ringing' : 'quiet' },
-      dataFact('ticket', ticket),
+      textFact('ticket', ticket),
       numberFact('outage h', outageH),
       ...(penaltyUsd === 0 ? [] : [numberFact('credit usd', outageH * penaltyUsd)]),
     ],
   }
 }
 
-/** A service's on-call team, which probes it every hour, raises the alarm and files tickets. */
-export const onCall: Protocol<null, Memory, DomainMessage, Timer, Partial<Config>> = {
+/** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
+export const onCallTeam: Protocol<null, Memory, OrganisationMessage, Timer, Partial<Config>> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
     disk: null,
     memory: {
       self,
-      config: onCallOptions.withDefaults(config),
+      config: onCallTeamOptions.withDefaults(config),
       probesSent: 0,
       isProbePending: false,
       consecutiveFailures: 0,
@@ -171,5 +175,5 @@ export const onCall: Protocol<null, Memory, DomainMessage, Timer, Partial<Config
   }),
   on,
   view,
-  describe: describeDomainMessage,
+  describe: describeOrganisationMessage,
 }

@@ -16,10 +16,11 @@ import {
   quorumSize,
 } from './state.ts'
 
-// Checkpoints (section 4.3): once a quorum has certified a state, the messages that led to it can be discarded. This
-// file also covers how a replica catches up on what it has missed, with the status messages of Castro's thesis.
+// This file has PBFT's checkpoints (section 4.3 of the paper): once a quorum has certified a state, the messages that
+// led to it can be discarded. It also has the status messages of Castro's thesis, with which a replica catches up on
+// what it has missed.
 
-const dropThrough = (table: { [n: string]: unknown }, n: number): void => {
+const deleteKeysUpTo = (table: { [n: string]: unknown }, n: number): void => {
   for (const key of Object.keys(table)) if (Number(key) <= n) delete table[key]
 }
 
@@ -32,7 +33,7 @@ const stabilize = (
   out: PbftOutbox,
 ): void => {
   disk.stable = { n, machine, proof }
-  for (const table of [disk.slots, disk.prepared, disk.checkpoints, disk.snapshots]) dropThrough(table, n)
+  for (const table of [disk.slots, disk.prepared, disk.checkpoints, disk.snapshots]) deleteKeysUpTo(table, n)
   disk.lastAssigned = Math.max(disk.lastAssigned, n)
   out.note('stable checkpoint', { n })
 }
@@ -85,8 +86,11 @@ export const sendStatus = ({ disk, memory }: PbftState, out: PbftOutbox): void =
 
 type Status = Extract<PbftMessage, { t: 'status' }>
 
-/** Sends the view-change or new-view message that the other replica needs to reach this replica's view. */
-const sendView = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
+/**
+ * Resends the view-change or new-view message that replica `to`, which reported `status`, needs to reach this replica's
+ * view.
+ */
+const resendViewMessage = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const ownViewChange = disk.viewChanges[memory.self]
   if (disk.changing) {
     if (ownViewChange !== undefined) out.send(to, { t: 'view-change', signed: ownViewChange })
@@ -95,8 +99,8 @@ const sendView = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: 
   }
 }
 
-/** Resends the pre-prepares and this replica's votes for all sequence numbers above `after`. */
-const sendSlots = ({ disk, memory }: PbftState, to: NodeId, after: number, out: PbftOutbox): void => {
+/** Resends the pre-prepares, and this replica's own prepares and commits, for all sequence numbers above `after`. */
+const resendAgreementMessages = ({ disk, memory }: PbftState, to: NodeId, after: number, out: PbftOutbox): void => {
   for (const [n, slot] of Object.entries(disk.slots)) {
     if (Number(n) <= after) continue
     const { prePrepare, request, prepares, commits } = slot
@@ -132,8 +136,10 @@ export const receiveStatus = (state: PbftState, from: NodeId, status: Status, ou
   const stuck = memory.lastStatus[from] === statusKey
   memory.lastStatus[from] = statusKey
   if (!stuck) return
-  if (status.view < disk.view || (status.view === disk.view && status.changing)) sendView(state, from, status, out)
-  if (status.view === disk.view && !status.changing && !disk.changing) sendSlots(state, from, status.executed, out)
+  if (status.view < disk.view || (status.view === disk.view && status.changing))
+    resendViewMessage(state, from, status, out)
+  if (status.view === disk.view && !status.changing && !disk.changing)
+    resendAgreementMessages(state, from, status.executed, out)
   sendCheckpoints(state, from, status, out)
 }
 

@@ -22,8 +22,8 @@ export type PbftRequest = {
   readonly input: Json
 }
 /**
- * A vote to assign sequence number `n` in this view to the request whose digest is `value`. `is` puts the phase under
- * the signature, so that one kind of vote cannot pass for another.
+ * A vote to assign sequence number `n` in `view` to the request whose digest is `value`. The phase (the field `is`) is
+ * signed too, so that a prepare, say, cannot pass for a commit.
  */
 type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: number; readonly value: string }
 /** The primary's proposal to give a request a sequence number. */
@@ -58,7 +58,10 @@ export type PreparedCertificate = {
 export type ViewChange = {
   readonly is: 'view-change'
   readonly view: number
-  /** The sequence number of the last stable checkpoint. `proof` is the paper's set C for that checkpoint. */
+  /**
+   * The sequence number of the last stable checkpoint. `proof` holds the checkpoint messages that certify it (the
+   * paper's set C).
+   */
   readonly stable: number
   readonly proof: readonly Signed<Checkpoint>[]
   readonly prepared: readonly PreparedCertificate[]
@@ -124,7 +127,7 @@ const shortDigest = (digest: string): string => digest.slice(0, 3)
 /** Formats a request with its unique id, such as `alice#1: write x=2`. */
 export const formatPbftRequest = (request: PbftRequest): string => `${request.op}: ${formatCall(request)}`
 
-/** A message's label, purpose and size, for the network and the stage. */
+/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describePbftMessage = (m: PbftMessage): MessageInfo => {
   switch (m.t) {
     case 'request': {
@@ -152,8 +155,8 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'view-change': {
       const { view, prepared, proof } = m.signed.payload
-      // The message's own signature, the checkpoint's proof, and for each prepared request its own signature, the
-      // pre-prepare's and the prepares'.
+      // The sender signs once, and the checkpoint's proof has one signature per message. Each prepared request carries
+      // the signatures of its client, of the primary and of every backup that sent a prepare.
       const signatures =
         1 + proof.length + prepared.reduce((sum, certificate) => sum + 2 + certificate.prepares.length, 0)
       return messageInfo(`view-change v${view}`, 'election', signatures * SIGNATURE_BYTES)

@@ -240,10 +240,10 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   const { disk } = state
   const { op, kind, key, input, client, seq } = request
   const command = { op, kind, key, input, session: { client, seq } }
-  // The term is 0 instead of the view, because another replica may execute the same request in a later view, and its
-  // state must have the same digest.
-  const result = applyCommand(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, over) =>
-    out.note('applied', { key: changedKey, op: writeOp, over, index: n }),
+  // The shared key-value state machine records a Raft-style term with each write. Pass 0, not the view: another replica
+  // may execute the same request in a later view, and its state must have the same digest.
+  const result = applyCommand(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
+    out.note('applied', { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
   disk.pending = disk.pending.filter(({ payload }) => payload.client !== client || payload.seq > seq)
   if (result.is !== 'expired') reply(state, request, result.output, out)
@@ -261,7 +261,9 @@ const recordProgress = (state: PbftState, out: PbftOutbox): void => {
   if (disk.pending.length > 0) armProgressTimer(state, out)
 }
 
-/** When a new view starts, a backup prepares the view's initial pre-prepares like any others. */
+/**
+ * When a new view starts, a backup sends a prepare for each pre-prepare in the new-view message (the paper's set O).
+ */
 const onViewStarted = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   for (const key of Object.keys(disk.slots)) {
@@ -352,10 +354,10 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
 }
 
 /**
- * A line for the node's card, `first`, naming the client whose request this replica has accepted for sequence number 1.
- * Empty unless that slot is in the log.
+ * A line for the node's card that names the client whose request this replica has accepted for sequence number 1. A lab
+ * uses it to show replicas that were told different things. There is no line unless that number is in the log.
  */
-const firstVoteFacts = ({ slots }: PbftDisk): readonly Fact[] => {
+const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client
   return client === undefined ? [] : [{ label: 'first', value: client }]
 }
@@ -368,14 +370,14 @@ const view = (state: PbftState): NodeView => {
     numberFact('executed', disk.executed),
     numberFact('votes', quorumSize(memory), ` of ${memory.replicas.length}`),
     numberFact('log', Object.keys(disk.slots).length),
-    ...firstVoteFacts(disk),
+    ...firstRequestFacts(disk),
   ]
   const term = disk.view
   if (!isPrimary(state)) return { role: 'replica', term, values, facts }
   return { role: 'primary', term, authority: { over: '*', term }, values, facts }
 }
 
-/** A replica of a key-value store that runs Practical Byzantine Fault Tolerance, as the top of this file describes. */
+/** A replica of a key-value store that runs Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI 1999). */
 export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, Partial<PbftConfig>> = {
   name: 'pbft',
   revision: 2,

@@ -134,7 +134,8 @@ export const maxFaulty = (replicas: readonly NodeId[]): number => Math.floor((re
 
 /**
  * The smallest size at which any two quorums share at least f + 1 replicas, and so a correct one. That is 2f + 1 out of
- * 3f + 1, and in general more than half of n + f. The broken rule `quorum-2f` makes it one less.
+ * 3f + 1, and in general more than half of n + f. The option `breakRule: quorum-2f` injects a bug: quorums are one vote
+ * too small.
  */
 export const quorumSize = ({ replicas, config }: PbftMemory): number => {
   const size = Math.floor((replicas.length + maxFaulty(replicas)) / 2) + 1
@@ -173,8 +174,8 @@ export const multicastToOtherReplicas = (
 }
 
 /**
- * Whether the message has a valid signature from one of the replicas. It may come from a faulty node, so its type is
- * not trusted. `out` only verifies the signature.
+ * Whether the message has a valid signature from one of the replicas. A Byzantine node can send anything, so `signed`
+ * may not even be an object. Nothing is sent: `out` is needed only for its `verify`.
  */
 export const isSignedByReplica = <P extends Json>(
   { replicas }: PbftMemory,

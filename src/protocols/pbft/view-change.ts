@@ -201,7 +201,10 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, out: PbftOu
   )
 }
 
-/** Enters the announced view, if the message is valid and the view has not started or been left here. */
+/**
+ * Enters the announced view if the message is valid, unless this replica has already entered that view or moved past
+ * it.
+ */
 export const receiveNewView = (state: PbftState, signed: Signed<NewView>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload

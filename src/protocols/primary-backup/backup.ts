@@ -8,10 +8,9 @@ import { compareEpochs, type Epoch, type PrimarySnapshot, type Replicate } from 
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
- * Returns whether to follow the sender as primary. If so, this also adopts its epoch (term of office), restarts the
- * failover timer and forwards the calls that were waiting for a primary. With fencing, a primary of an earlier epoch is
- * sent `fenced` and its message is ignored. Without fencing, a node follows any sender, unless it believes that it is
- * the primary itself.
+ * Returns whether to follow the sender as primary. If so, this also adopts the sender's epoch, restarts the failover
+ * timer and forwards the calls that were waiting for a primary. With fencing, a primary of an earlier epoch is rejected
+ * and sent `fenced`. Without fencing, a node follows any sender, unless it believes that it is the primary itself.
  */
 export const acceptPrimary = (
   state: PrimaryBackupState,
@@ -80,8 +79,8 @@ const canAppend = ({ disk }: PrimaryBackupState, m: Replicate): boolean => {
 }
 
 /**
- * Replaces this node's state with the primary's. Writes that only this node had are discarded and noted as `rolled
- * back`.
+ * Replaces this node's state with the primary's. Writes that only this node had are discarded, and each gets a `rolled
+ * back` note in the trace.
  */
 export const receivePrimarySnapshot = (
   state: PrimaryBackupState,
@@ -107,8 +106,8 @@ export const receivePrimarySnapshot = (
 }
 
 /**
- * Notes `rolled back` for every local write that the snapshot lacks: those still in the log, and each key's latest
- * write if it has left the log.
+ * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. Of the writes that have been
+ * trimmed from the log, only each key's latest is still known.
  */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>

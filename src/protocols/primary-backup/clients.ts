@@ -8,16 +8,16 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { appendAndApply, readLocalValue } from './log.ts'
 import {
   advancePrimaryCommit,
-  armFallbackTimer,
-  cancelFallbackTimer,
+  armAsyncFallbackTimer,
+  cancelAsyncFallbackTimer,
   replicateToBackups,
-  suspendIfIsolated,
+  stopServingIfIsolated,
 } from './primary.ts'
-import { isActivePrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
+import { isServingPrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
 /**
- * Handles a call from a client, or one that a backup forwarded. The active primary serves it. Any other node redirects
- * or forwards it, except for a read with `reads: local`.
+ * Handles a call from a client, or one that a backup forwarded. Only a serving primary executes it. Any other node
+ * redirects or forwards it, except for a read with the option `reads: local`.
  */
 export const receivePrimaryBackupCall = (
   state: PrimaryBackupState,
@@ -27,10 +27,10 @@ export const receivePrimaryBackupCall = (
   out: PrimaryBackupOutbox,
 ): void => {
   const { memory } = state
-  suspendIfIsolated(state, now, out)
-  const isPrimary = isActivePrimary(state)
+  stopServingIfIsolated(state, now, out)
+  const isPrimary = isServingPrimary(state)
   if (isRead(call) && (isPrimary || memory.config.reads === 'local')) {
-    // Any node but the active primary serves its latest value, committed or not.
+    // The `readSees` option applies only at the primary. Other nodes return their latest value, committed or not.
     const output = readLocalValue(state, call.key, isPrimary ? memory.config.readSees : 'applied')
     replyToCall(memory.self, out, from, call, { outcome: 'ok', output })
   } else if (isPrimary) handleWrite(state, from, call, out)
@@ -51,23 +51,23 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
     const index = disk.log.findLast(({ command }) => command.op === op)?.index ?? 0
     memory.pendingWrites.push({ index, from, op, attempt, output: copyJson(cached.output) })
   }
-  armFallbackTimer(state, out)
+  armAsyncFallbackTimer(state, out)
   replyToCommittedWrites(state, out)
   replicateToBackups(state, out)
 }
 
 /**
- * On the active primary, advances the commit index and replies to the clients whose writes are now committed. If there
- * were any, the fallback timer starts afresh for the writes that still wait.
+ * On a serving primary, advances the commit index and replies to the clients whose writes are now committed. After such
+ * progress, the remaining writes get a full timeout again before replication falls back to asynchronous.
  */
 export const replyToCommittedWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
-  if (!isActivePrimary(state)) return
+  if (!isServingPrimary(state)) return
   advancePrimaryCommit(state)
   const ready = memory.pendingWrites.filter(({ index }) => index <= disk.committed)
   if (ready.length === 0) return
   memory.pendingWrites = memory.pendingWrites.filter(({ index }) => index > disk.committed)
   for (const write of ready) replyToCall(memory.self, out, write.from, write, { outcome: 'ok', output: write.output })
-  cancelFallbackTimer(state, out)
-  armFallbackTimer(state, out)
+  cancelAsyncFallbackTimer(state, out)
+  armAsyncFallbackTimer(state, out)
 }

@@ -1,7 +1,6 @@
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
 import { awaitSyncOption } from '../shared/disk-queue.ts'
 
-/** The options of a primary/backup store. */
 export const primaryBackupOptions = defineOptions({
   mode: enumOption(['asynchronous', 'semi-synchronous', 'synchronous'], {
     doc: 'A write is answered when the primary has it, when one backup has it too, or when every backup has it.',

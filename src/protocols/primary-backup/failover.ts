@@ -1,14 +1,14 @@
 import { afterMs } from '../shared/timer.ts'
 import { compareEpochs, type Epoch } from './messages.ts'
-import { cancelFallbackTimer, startLeading } from './primary.ts'
+import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
 import { configuredPrimary, type PrimaryBackupOutbox, type PrimaryBackupState, successionOrder } from './state.ts'
 
-// Failover: how a node becomes primary, and how it steps down.
+// This file has failover: how a node becomes primary, and how it steps down.
 
 /**
- * How many nodes precede this one in the order of succession after the current primary. Null if the node may not take
- * over: failover is manual, it is already the primary, or it has lost its disk (epoch number 0) and would wipe out the
- * other nodes' data.
+ * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over:
+ * failover is manual, it is already the primary, or it has lost its disk (epoch number 0) and would wipe out the other
+ * nodes' data.
  */
 const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => {
   if (memory.config.failover === 'manual' || disk.isPrimary || disk.epoch.n === 0) return null
@@ -61,22 +61,22 @@ const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbo
 const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!disk.isPrimary) return
-  const wasActive = memory.leading && !memory.suspended
+  const wasActive = memory.hasStartedLeading && !memory.isIsolated
   disk.isPrimary = false
-  memory.leading = false
-  memory.suspended = false
-  memory.degraded = false
+  memory.hasStartedLeading = false
+  memory.isIsolated = false
+  memory.hasFallenBackToAsync = false
   memory.pendingWrites = []
   memory.progress = {}
   memory.queue.dirty = true
-  cancelFallbackTimer(state, out)
+  cancelAsyncFallbackTimer(state, out)
   out.cancelTimer('beat')
   if (wasActive) out.note('steps down', { epoch: disk.epoch.n })
 }
 
 /**
- * Follows the primary of `epoch` (a term of office). If that is not this node's current epoch, it adopts it, even an
- * earlier one, and steps down if it was primary.
+ * Follows the primary of `epoch`. If the epoch differs from this node's, the node adopts it and steps down if it was
+ * primary. Without fencing, the epoch may be an earlier one, because nodes then obey whichever primary spoke last.
  */
 export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
@@ -90,8 +90,8 @@ export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: Primary
 }
 
 /**
- * Handles a change of the `primary` option, by which an operator names another primary. The named node starts a new
- * epoch unless it is primary already. Every other node steps down and sends its clients there.
+ * Handles an operator's change of the `primary` option. The named node promotes itself, unless it is primary already.
+ * Every other node steps down, and from now on redirects its clients to the named node.
  */
 export const applyManualFailover = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state

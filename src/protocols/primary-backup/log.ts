@@ -3,10 +3,12 @@ import { applyCommand, type KvCommand, type StoredValue } from '../shared/kv-mac
 import { compareEpochs, type Epoch, type EpochStart, type PrimaryBackupLogEntry } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
-// Every node applies a command as soon as it appends it. Each entry keeps the previous values of its keys, so that the
-// committed state can still be read. An entry is identified by its index and epoch: only an epoch's primary creates
-// entries of that epoch, and a log accepts an entry only if the preceding one matches, so two logs that share an entry
-// share all earlier ones (as in Raft, section 5.3).
+// This file has the log of a primary/backup node. Every node applies a command as soon as it appends it. Each entry
+// keeps the previous values of its keys, so that the committed state can still be read.
+//
+// An entry is identified by its index and epoch. Only an epoch's primary creates entries of that epoch, and a log
+// accepts an entry only if the preceding one matches. So two logs that share an entry share all earlier ones (as in
+// Raft, section 5.3).
 
 /** Trimming keeps at least this many recent entries, so that a backup that lags slightly needs no snapshot. */
 const MIN_LOG_ENTRIES = 128
@@ -77,7 +79,8 @@ export const appendAndApply = (
 
 /**
  * Raises the commit index to `index`, at most to the end of the log, and trims old committed entries. A primary passes
- * `firstNeeded`, the first index that some backup lacks, to keep the entries from there on, within `MAX_LOG_ENTRIES`.
+ * `firstNeeded`, the first index that some backup lacks. Entries from there on are not trimmed, unless they are more
+ * than `MAX_LOG_ENTRIES` behind the end of the log.
  */
 export const commitThrough = (
   { disk, memory }: PrimaryBackupState,
@@ -91,7 +94,7 @@ export const commitThrough = (
   const first = disk.log[0]?.index ?? 0
   const trimThrough = Math.max(Math.min(disk.index - MIN_LOG_ENTRIES, firstNeeded - 1), disk.index - MAX_LOG_ENTRIES)
   const surplus = Math.min(disk.committed, trimThrough) - first + 1
-  // Trim in batches, not entry by entry.
+  // Trimming copies the log, so wait until many entries can go at once.
   if (surplus >= MIN_LOG_ENTRIES) disk.log = disk.log.slice(surplus)
 }
 

@@ -53,8 +53,9 @@ export type ReplicateRejection = {
 /** Tells a deposed primary that the later `epoch` exists. */
 type Fenced = { readonly t: 'fenced'; readonly epoch: Epoch }
 /**
- * The primary's full state, which replaces the backup's. `index` is the end of its log, and `epochs` says where each
- * epoch starts in it. `tail` holds the uncommitted entries, which are already applied to `machine`.
+ * The primary's full state, which replaces the backup's. `index` is the end of the primary's log, and `epochs` says
+ * where each epoch starts in that log. `tail` holds the uncommitted entries. The state machine (`machine`) already
+ * includes them, because nodes apply an entry as soon as they append it.
  */
 export type PrimarySnapshot = {
   readonly t: 'snapshot'
@@ -78,7 +79,7 @@ export type PrimaryBackupMessage =
 /** Formats an epoch as its number and its primary: `e2@n1`. */
 export const formatEpoch = ({ n, of }: Epoch): string => `e${n}@${of}`
 
-/** Negative if `a` is earlier than `b`. Null, the epoch before the first entry, is the earliest. */
+/** Negative if `a` is earlier than `b`. Null, which stands for the epoch of an empty log, is the earliest. */
 export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1)
   if (a.n !== b.n) return a.n - b.n
@@ -97,7 +98,7 @@ const describeReplicate = ({ epoch, entries, prevIndex }: Replicate): MessageInf
   return messageInfo(`replicate ${formatEpoch(epoch)} i${range}`, 'replicate', bytesOfEntries(entries), op)
 }
 
-/** A message's label, purpose and size, for the network and the stage. */
+/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describePrimaryBackupMessage = (m: PrimaryBackupMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

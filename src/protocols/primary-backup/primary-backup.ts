@@ -7,28 +7,28 @@
  *
  * - Asynchronous: once the primary has it. If the primary is replaced, acknowledged writes that no backup has are lost.
  * - Semi-synchronous: once one backup has it too. The write is still lost if a different backup takes over. After
- *   `fallbackMs` without an acknowledgement, the primary falls back to asynchronous until a backup has caught up (MySQL
- *   Reference Manual, "Semisynchronous Replication", rpl_semi_sync_source_timeout).
+ *   `fallbackMs` without an acknowledgement, the primary falls back to asynchronous replication until a backup has
+ *   caught up (MySQL Reference Manual, "Semisynchronous Replication", rpl_semi_sync_source_timeout).
  * - Synchronous: once every backup has it. Budhiraja et al. assume that crashes are detected reliably, and let the
  *   primary stop waiting for a crashed backup. Here a timeout proves nothing, so the primary waits for every backup,
- *   and a single unreachable one blocks all writes. Their clients get no reply, so the outcome is unknown: the write is
- *   in the log and takes effect when the backup returns, unless the primary is replaced first.
+ *   and a single unreachable one blocks all writes. A blocked write gets no reply, so its outcome is unknown: it is in
+ *   the log and takes effect when the backup returns, unless the primary is replaced first.
  *
  * Reads at the primary see only committed writes, as with MySQL's AFTER_SYNC. With `readSees: applied` they also see
  * writes that may still be lost (AFTER_COMMIT). The primary does not confirm its role before a read, so a deposed
  * primary that has not noticed serves stale values.
  *
  * Failover (`failover.ts`) is either manual, when an operator names a `primary`, or automatic: a backup that has not
- * heard from the primary for `electMs` takes over, the next by name first. No majority is required. A silent primary is
- * not necessarily dead, so a partition leaves two primaries that both accept writes: split brain. With `selfDemoteMs`
- * below `electMs`, a primary that is cut off from all backups stops in time, provided that the clocks run at the same
- * rate. A primary that still reaches some backup does not stop.
+ * heard from the primary for `electMs` takes over. Backups take their turns in the order of their names. No majority is
+ * required. A silent primary is not necessarily dead, so a partition leaves two primaries that both accept writes:
+ * split brain. With `selfDemoteMs` below `electMs`, a primary that is cut off from all backups stops in time, provided
+ * that the clocks run at the same rate. A primary that still reaches some backup does not stop.
  *
  * Each primary's term of office is an epoch, identified by a number and the primary's name. With `fencing`, nodes
  * follow the latest epoch that they know and reject primaries of earlier ones. When a partition heals, the new primary
- * compares the deposed one's log with its own. The deposed primary discards the writes that only it had (noted as
- * `rolled back`) and installs the new primary's full state. Without fencing, both primaries carry on for ever, and each
- * backup follows the one that it heard from last and discards the other's writes.
+ * compares the deposed one's log with its own. The deposed primary rolls back the writes that only it had, and installs
+ * the new primary's full state. Without fencing, both primaries carry on for ever, and each backup follows the one that
+ * it heard from last and discards the other's writes.
  *
  * A restarted node has its log on disk and catches up from the primary. A restarted primary stays primary until it
  * learns otherwise. A node that has lost its disk becomes a backup, and does not take over until it has followed a
@@ -36,7 +36,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
@@ -49,7 +49,7 @@ import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
 import { compareEpochs, describePrimaryBackupMessage, formatEpoch, type PrimaryBackupMessage } from './messages.ts'
 import {
-  cancelFallbackTimer,
+  cancelAsyncFallbackTimer,
   fallBackToAsynchronous,
   receiveBackupReply,
   replicateToBackups,
@@ -58,7 +58,7 @@ import {
 } from './primary.ts'
 import {
   bootPrimaryBackup,
-  isActivePrimary,
+  isServingPrimary,
   type PrimaryBackupDisk,
   type PrimaryBackupEvent,
   type PrimaryBackupMemory,
@@ -124,8 +124,8 @@ const handleStart = (state: PrimaryBackupState, restarted: boolean, now: number,
   const { disk, memory } = state
   memory.heardUs = now
   if (restarted && !disk.hasStarted) {
-    // The disk was lost. A fresh disk assumes the first epoch and its primary, which may be out of date, so forget
-    // both.
+    // The disk was lost. `emptyDisk` has filled in epoch 1 and the configured primary, which may be out of date by now,
+    // so forget both.
     disk.epoch = { n: 0, of: memory.self }
     disk.isPrimary = false
     disk.maxEpochNumber = 0
@@ -143,8 +143,8 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
   const previousPrimary = memory.config.primary
   memory.config = primaryBackupOptions.withDefaults(config)
   if (memory.config.primary !== previousPrimary) applyManualFailover(state, now, out)
-  if (memory.config.mode !== 'semi-synchronous') memory.degraded = false
-  cancelFallbackTimer(state, out)
+  if (memory.config.mode !== 'semi-synchronous') memory.hasFallenBackToAsync = false
+  cancelAsyncFallbackTimer(state, out)
   armFailoverTimer(state, out)
   replyToCommittedWrites(state, out)
 }
@@ -152,8 +152,8 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
 const handleSynced = (state: PrimaryBackupState, now: number, out: Out): void => {
   const { disk, memory } = state
   releaseSyncedMessages(memory, out)
-  const isEpochDurable = compareEpochs(memory.queue.durable.epoch, disk.epoch) === 0
-  if (disk.isPrimary && !memory.leading && isEpochDurable) startLeading(state, now, out)
+  const isEpochDurable = compareEpochs(memory.queue.durablePosition.epoch, disk.epoch) === 0
+  if (disk.isPrimary && !memory.hasStartedLeading && isEpochDurable) startLeading(state, now, out)
   replicateToBackups(state, out)
   replyToCommittedWrites(state, out)
 }
@@ -183,11 +183,11 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
       assertNever(event)
   }
   // A new primary executes the calls that it had queued for forwarding.
-  if (isActivePrimary(state) && memory.forwarded.length > 0)
+  if (isServingPrimary(state) && memory.forwarded.length > 0)
     for (const { from, call } of takeUnsentCalls(memory)) receivePrimaryBackupCall(state, from, call, event.now, out)
 }
 
-/** What the stage shows of a server. The fact `log 12/14` means 14 entries, of which 12 are committed. */
+/** What a server's card shows. The line `log 12/14` means 14 entries, of which 12 are committed. */
 const view = (state: PrimaryBackupState): NodeView => {
   const { disk, memory } = state
   const values: { [key: string]: KeyCopy } = {}
@@ -195,16 +195,16 @@ const view = (state: PrimaryBackupState): NodeView => {
     const copy = { value, op, version: `e${term} i${index}` }
     values[key] = index > disk.committed ? { ...copy, tentative: true } : copy
   }
-  const isPrimary = isActivePrimary(state)
+  const isPrimary = isServingPrimary(state)
   // The card shows a primary's uncommitted values with a question mark after the key, as in `x? 8`.
   const uncommitted = Object.entries(values).filter(([, { tentative }]) => isPrimary && tentative === true)
   const facts: Fact[] = [
     { label: 'epoch', value: disk.epoch.n === 0 ? 'none: the disk was lost' : formatEpoch(disk.epoch) },
     numberFact('log', disk.committed, `/${disk.index}`),
-    { label: 'mode', value: memory.degraded ? `${memory.config.mode}, fallen back` : memory.config.mode },
+    { label: 'mode', value: memory.hasFallenBackToAsync ? `${memory.config.mode}, fallen back` : memory.config.mode },
   ]
-  if (memory.suspended) facts.push({ label: 'stopped', value: 'hears no backup' })
-  if (memory.leading) {
+  if (memory.isIsolated) facts.push({ label: 'stopped', value: 'hears no backup' })
+  if (memory.hasStartedLeading) {
     for (const peer of memory.peers)
       facts.push(numberFact(`${peer} behind`, disk.index - (memory.progress[peer]?.acked ?? 0)))
   } else {
@@ -213,12 +213,11 @@ const view = (state: PrimaryBackupState): NodeView => {
   }
   if (memory.pendingWrites.length > 0) facts.push(numberFact('waiting clients', memory.pendingWrites.length))
   if (memory.forwarded.length > 0) facts.push(numberFact('waiting calls', memory.forwarded.length))
-  facts.push(...uncommitted.map(([key, { value }]) => dataFact(`${key}?`, String(value))))
+  facts.push(...uncommitted.map(([key, { value }]) => textFact(`${key}?`, String(value))))
   const common: NodeView = { role: isPrimary ? 'primary' : 'backup', term: disk.epoch.n, values, facts }
   return isPrimary ? { ...common, authority: { over: '*', term: disk.epoch.n } } : common
 }
 
-/** A server of the primary/backup store that the top of this file describes. */
 export const primaryBackup: Protocol<
   PrimaryBackupDisk,
   PrimaryBackupMemory,

@@ -6,12 +6,11 @@ import { commitThrough, entriesAfter, epochAt } from './log.ts'
 import { compareEpochs, type PrimaryBackupLogEntry, type ReplicateAck, type ReplicateRejection } from './messages.ts'
 import { type BackupProgress, durableLogIndex, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
-// The primary's side of replication. With `awaitSync`, the primary sends and counts only entries that are durable on
-// its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a backup holds, and never
-// reuses a log index within its epoch.
+// This file has the primary's side of replication. With the `awaitSync` option, the primary sends and commits only
+// entries that are durable on its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a
+// backup holds, and never reuses a log index within its epoch.
 
-/** The maximum number of entries in one message. */
-const MAX_BATCH_ENTRIES = 64
+const MAX_ENTRIES_PER_MESSAGE = 64
 /**
  * A repair, which resends what a backup lacks, is not restarted within this many heartbeat intervals, because its
  * messages may still be in flight.
@@ -24,9 +23,9 @@ const REPAIR_RETRY_HEARTBEATS = 4
  */
 export const startLeading = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
-  memory.leading = true
-  memory.suspended = false
-  memory.degraded = false
+  memory.hasStartedLeading = true
+  memory.isIsolated = false
+  memory.hasFallenBackToAsync = false
   memory.primary = memory.self
   memory.inheritedIndex = disk.index
   memory.progress = {}
@@ -68,7 +67,7 @@ const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackup
   const progress = state.memory.progress[to]
   const through = durableLogIndex(state)
   if (progress === undefined || progress.sent >= through) return
-  const entries = entriesAfter(state.disk, progress.sent, through, MAX_BATCH_ENTRIES)
+  const entries = entriesAfter(state.disk, progress.sent, through, MAX_ENTRIES_PER_MESSAGE)
   if (entries === undefined) {
     sendSnapshot(state, to, out)
     return
@@ -82,7 +81,7 @@ const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackup
  * this node is leading.
  */
 export const replicateToBackups = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
-  if (!state.memory.leading) return
+  if (!state.memory.hasStartedLeading) return
   for (const peer of state.memory.peers) sendNextBatch(state, peer, out)
 }
 
@@ -97,23 +96,23 @@ const sendSnapshot = ({ disk, memory }: PrimaryBackupState, to: NodeId, out: Pri
 
 /**
  * Sends every backup an empty `replicate` with the last index sent to it, and schedules the next heartbeats. A backup
- * that has missed entries replies `behind`. A primary that has suspended itself still sends them, so that it notices
- * when a backup is back.
+ * that has missed entries replies `behind`. An isolated primary, which has stopped serving clients, still sends
+ * heartbeats, so that it notices when a backup is back.
  */
 export const sendHeartbeatsToBackups = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { memory } = state
-  if (!memory.leading) return
-  suspendIfIsolated(state, now, out)
+  if (!memory.hasStartedLeading) return
+  stopServingIfIsolated(state, now, out)
   for (const peer of memory.peers)
     sendReplicate(state, peer, Math.min(memory.progress[peer]?.sent ?? 0, durableLogIndex(state)), [], out)
   out.setTimer('beat', afterMs(memory.config.heartbeatMs))
 }
 
 /**
- * Suspends a primary that has heard from no backup for `selfDemoteMs` (0 for never), because another node may have
- * taken over. It keeps its epoch, but does not serve as primary until a backup replies.
+ * Stops serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another node
+ * may have taken over. The primary keeps its epoch, and serves again when a backup replies.
  */
-export const suspendIfIsolated = (
+export const stopServingIfIsolated = (
   { disk, memory }: PrimaryBackupState,
   now: number,
   out: PrimaryBackupOutbox,
@@ -121,9 +120,9 @@ export const suspendIfIsolated = (
   const { selfDemoteMs } = memory.config
   // A clock that jumped backwards must not extend the time for which an isolated primary stays active.
   if (memory.heardUs > now) memory.heardUs = now
-  if (!memory.leading || memory.suspended || selfDemoteMs === 0 || memory.peers.length === 0) return
+  if (!memory.hasStartedLeading || memory.isIsolated || selfDemoteMs === 0 || memory.peers.length === 0) return
   if (now - memory.heardUs < selfDemoteMs * 1000) return
-  memory.suspended = true
+  memory.isIsolated = true
   out.note('steps down', { epoch: disk.epoch.n, why: 'hears no backup' })
 }
 
@@ -133,10 +132,10 @@ export const suspendIfIsolated = (
  */
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
-  const { peers, progress, degraded } = state.memory
+  const { peers, progress, hasFallenBackToAsync } = state.memory
   const durable = durableLogIndex(state)
   const ackedBy = (peer: NodeId): number => progress[peer]?.acked ?? 0
-  if (mode === 'asynchronous' || degraded || peers.length === 0) return durable
+  if (mode === 'asynchronous' || hasFallenBackToAsync || peers.length === 0) return durable
   if (mode === 'semi-synchronous') return Math.min(durable, Math.max(...peers.map(ackedBy)))
   return Math.min(durable, ...peers.map(ackedBy))
 }
@@ -149,35 +148,36 @@ export const advancePrimaryCommit = (state: PrimaryBackupState): void => {
 }
 
 /**
- * In semi-synchronous mode, starts the timer for falling back to asynchronous, if a write is waiting and the timer is
- * not yet running.
+ * In semi-synchronous mode, starts the timer for falling back to asynchronous replication, if a write is waiting and
+ * the timer is not yet running.
  */
-export const armFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
+export const armAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { mode, fallbackMs } = memory.config
-  if (mode !== 'semi-synchronous' || fallbackMs === 0 || memory.degraded) return
-  if (memory.pendingWrites.length === 0 || memory.isFallbackTimerSet) return
-  memory.isFallbackTimerSet = true
+  if (mode !== 'semi-synchronous' || fallbackMs === 0 || memory.hasFallenBackToAsync) return
+  if (memory.pendingWrites.length === 0 || memory.isAsyncFallbackTimerSet) return
+  memory.isAsyncFallbackTimerSet = true
   out.setTimer('fallback', afterMs(fallbackMs))
 }
 
 /** Stops the timer after which semi-synchronous replication falls back to asynchronous. */
-export const cancelFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
-  if (!memory.isFallbackTimerSet) return
-  memory.isFallbackTimerSet = false
+export const cancelAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
+  if (!memory.isAsyncFallbackTimerSet) return
+  memory.isAsyncFallbackTimerSet = false
   out.cancelTimer('fallback')
 }
 
 /** Handles the fallback timer: no backup has acknowledged in time, so the primary stops waiting for them. */
 export const fallBackToAsynchronous = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
-  memory.isFallbackTimerSet = false
-  if (memory.pendingWrites.length === 0 || memory.config.mode !== 'semi-synchronous' || memory.degraded) return
-  memory.degraded = true
+  memory.isAsyncFallbackTimerSet = false
+  if (memory.pendingWrites.length === 0 || memory.config.mode !== 'semi-synchronous' || memory.hasFallenBackToAsync)
+    return
+  memory.hasFallenBackToAsync = true
   out.note('falls back to asynchronous')
 }
 
 /**
- * Handles a backup's reply to `replicate` or `snapshot`, which also ends a suspension. Replies from other epochs
- * (primaries' terms of office) are ignored.
+ * Handles a backup's reply to `replicate` or `snapshot`, unless the reply is for another epoch. A primary that had
+ * stopped serving clients because it heard from no backup now serves them again.
  */
 export const receiveBackupReply = (
   state: PrimaryBackupState,
@@ -188,10 +188,10 @@ export const receiveBackupReply = (
 ): void => {
   const { disk, memory } = state
   const progress = memory.progress[from]
-  if (!memory.leading || progress === undefined || compareEpochs(m.epoch, disk.epoch) !== 0) return
+  if (!memory.hasStartedLeading || progress === undefined || compareEpochs(m.epoch, disk.epoch) !== 0) return
   memory.heardUs = now
-  if (memory.suspended) {
-    memory.suspended = false
+  if (memory.isIsolated) {
+    memory.isIsolated = false
     out.note('becomes primary', { epoch: disk.epoch.n, why: 'hears a backup again' })
   }
   if (m.t === 'replicated') handleAck(state, from, progress, m, out)
@@ -199,8 +199,9 @@ export const receiveBackupReply = (
 }
 
 /**
- * Records that the backup's log matches the primary's up to `index`, and sends the next batch once it has all that was
- * sent. A backup that has caught up ends a fallback to asynchronous.
+ * Records that the backup's log matches the primary's up to `index`, and sends the next batch once the backup has all
+ * that was sent. If replication has fallen back to asynchronous, it becomes semi-synchronous again once a backup has
+ * caught up.
  */
 const handleAck = (
   state: PrimaryBackupState,
@@ -212,8 +213,8 @@ const handleAck = (
   const { disk, memory } = state
   progress.acked = Math.max(progress.acked, index)
   if (progress.repair?.index !== index) progress.repair = null
-  if (memory.degraded && index >= disk.index) {
-    memory.degraded = false
+  if (memory.hasFallenBackToAsync && index >= disk.index) {
+    memory.hasFallenBackToAsync = false
     out.note('back to semi-synchronous')
   }
   if (index >= progress.sent) sendNextBatch(state, from, out)

@@ -11,15 +11,16 @@ export type PrimaryBackupDisk = {
   /** False until the node has started with this disk. If it is false after a restart, the disk was lost. */
   hasStarted: boolean
   /**
-   * The epoch (a primary's term of office) that this node follows: with fencing, the latest that it knows. Number 0
-   * means that it has lost its disk and has not followed a primary since.
+   * The epoch of the primary that this node follows: with fencing the latest known, and without fencing that of the
+   * primary last heard from. The epoch's number is 0 if this node has lost its disk and has not followed a primary
+   * since.
    */
   epoch: Epoch
   /** Whether this node is the primary of `epoch`. */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
   maxEpochNumber: number
-  /** The index of the last entry, which counts the entries that have been trimmed from `log`. */
+  /** The index of the last log entry. Trimming `log` does not change any index. */
   index: number
   // Where each epoch starts in the log, oldest first, including the part that has been trimmed.
   epochs: EpochStart[]
@@ -57,15 +58,15 @@ export type PrimaryBackupMemory = {
   readonly peers: readonly NodeId[]
   config: PrimaryBackupConfig
   /**
-   * Whether this node has started leading as primary. With `awaitSync`, a promoted node does so only once its epoch is
-   * durable.
+   * Whether this node has begun to act as primary. This can lag behind `disk.isPrimary`: with the `awaitSync` option, a
+   * promoted node waits until its new epoch is durable.
    */
-  leading: boolean
-  /** Whether this primary has stopped serving because it hears from no backup. */
-  suspended: boolean
+  hasStartedLeading: boolean
+  /** Whether this primary has heard from no backup for `selfDemoteMs`, and has therefore stopped serving clients. */
+  isIsolated: boolean
   /** Whether semi-synchronous replication has fallen back to asynchronous. */
-  degraded: boolean
-  isFallbackTimerSet: boolean
+  hasFallenBackToAsync: boolean
+  isAsyncFallbackTimerSet: boolean
   pendingWrites: PendingWrite[]
   /** The last index in the log when this node started leading. Reads treat the entries up to here as committed. */
   inheritedIndex: number
@@ -85,8 +86,8 @@ export type PrimaryBackupMemory = {
 }
 
 /**
- * `beat` sends heartbeats, `fallback` ends a semi-synchronous wait, and `elect` takes over from a silent primary,
- * without a vote.
+ * `beat` sends heartbeats. `fallback` switches from semi-synchronous to asynchronous replication. `elect` is the
+ * failover timeout, at which a backup appoints itself primary.
  */
 export type PrimaryBackupTimer = 'beat' | 'fallback' | 'elect'
 export type PrimaryBackupState = ProtocolState<PrimaryBackupDisk, PrimaryBackupMemory>
@@ -131,10 +132,10 @@ export const bootPrimaryBackup = (
     self,
     peers: [...peers],
     config,
-    leading: false,
-    suspended: false,
-    degraded: false,
-    isFallbackTimerSet: false,
+    hasStartedLeading: false,
+    isIsolated: false,
+    hasFallenBackToAsync: false,
+    isAsyncFallbackTimerSet: false,
     pendingWrites: [],
     inheritedIndex: 0,
     progress: {},
@@ -148,12 +149,15 @@ export const bootPrimaryBackup = (
   return { disk, memory }
 }
 
-/** Whether this node currently serves as primary: it has started leading and is not suspended. */
-export const isActivePrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
-  disk.isPrimary && memory.leading && !memory.suspended
+/**
+ * Whether this node serves clients as primary. A promoted node does not until it has started leading, nor while it is
+ * isolated from all backups.
+ */
+export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
+  disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated
 
 /**
  * The index of the last entry that is durable on this node's disk. Without `awaitSync`, every entry counts as durable.
  */
 export const durableLogIndex = ({ disk, memory }: PrimaryBackupState): number =>
-  memory.config.awaitSync ? Math.min(memory.queue.durable.index, disk.index) : disk.index
+  memory.config.awaitSync ? Math.min(memory.queue.durablePosition.index, disk.index) : disk.index

@@ -14,25 +14,28 @@ import {
   visibleValue,
 } from '../shared/versioned-item.ts'
 import type { FetchReply, StoreReply } from './messages.ts'
-import { isRejoining } from './rejoin.ts'
+import { isRecoveringFromDiskLoss } from './rejoin.ts'
 import { readForReplica, storeForReplica, storeHint } from './replica.ts'
 import {
-  isSuspect,
+  isSuspectedDown,
   nextDot,
   type PendingRequest,
   preferenceList,
   type QuorumMemory,
   type QuorumOutbox,
   type QuorumState,
-  type ReplicaSlot,
+  type ReplicaProgress,
   ringOrderFor,
 } from './state.ts'
 import { markSuspect } from './suspicion.ts'
 
-// Coordinates a client's call, as any node may (Dynamo, section 4.5): sends it to the replicas of the key and waits for
-// R or W of them. It refuses the call at once if it is neither a read nor a write, if `shouldFailFast` says so, if it
-// duplicates a refused write, or if it is a read while this node is rejoining.
+// This file has the coordinator's side of a client's call. Any node may coordinate (Dynamo, section 4.5): it sends the
+// call to the replicas of the key, and waits for R or W of them.
 
+/**
+ * Starts coordinating a client's read or write, or refuses it. A refusal promises that a write never takes effect, so a
+ * duplicate of a refused write is refused too. Reads are refused while this node recovers from a lost disk.
+ */
 export const receiveQuorumCall = (
   state: QuorumState,
   from: NodeId,
@@ -47,12 +50,12 @@ export const receiveQuorumCall = (
   else if (shouldFailFast(memory, call) || (isWrite && wasRefused(disk.attempts, call))) {
     // Do not refuse a duplicate of a write that this node has accepted, because that write may still take effect.
     if (wasAccepted(disk.attempts, call)) return
-    if (isWrite) saveAttempts(state, withRefused(disk.attempts, call), out)
+    if (isWrite) saveAcceptedAndRefusedWrites(state, withRefused(disk.attempts, call), out)
     fail('too few replicas in reach')
   } else if (isWrite) {
-    saveAttempts(state, withAccepted(disk.attempts, call), out)
+    saveAcceptedAndRefusedWrites(state, withAccepted(disk.attempts, call), out)
     startWrite(state, from, call, now, out)
-  } else if (isRejoining(state)) fail('its disk was lost, and it copies first')
+  } else if (isRecoveringFromDiskLoss(state)) fail('its disk was lost, and it copies first')
   else startRead(state, from, call, out)
 }
 
@@ -61,21 +64,26 @@ export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
   call.copies ?? (isRead(call) ? config.r : config.w)
 
 /**
- * Whether to fail the call at once because too few replicas seem reachable. Only with a strict quorum and
- * `minorityAnswer: error`.
+ * Whether to fail the call at once because too few replicas seem reachable. This needs a strict quorum and the option
+ * `minorityAnswer: error`. Otherwise the client is left waiting.
  */
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
   if (minorityAnswer === 'silent' || sloppy) return false
-  const reachable = preferenceList(memory, call.key).filter(node => !isSuspect(memory, node)).length
+  const reachable = preferenceList(memory, call.key).filter(node => !isSuspectedDown(memory, node)).length
   return reachable < requiredReplies(memory, call)
 }
 
 /**
- * Persists which attempts at writes this node has accepted and refused, so that it treats their duplicates alike. With
- * `minorityAnswer: silent` no write is refused, so there is no need.
+ * Persists which write calls this node has accepted and refused, so that it treats a duplicated message like the
+ * original. If the store is configured never to refuse a write (`minorityAnswer: silent`), there is nothing to
+ * remember.
  */
-const saveAttempts = ({ disk, memory }: QuorumState, attempts: AttemptHistory, out: QuorumOutbox): void => {
+const saveAcceptedAndRefusedWrites = (
+  { disk, memory }: QuorumState,
+  attempts: AttemptHistory,
+  out: QuorumOutbox,
+): void => {
   if (memory.config.minorityAnswer === 'silent') return
   disk.attempts = attempts
   out.sync()
@@ -88,7 +96,7 @@ const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, o
   const version: ItemVersion = { value: input, op, dot, atUs: now }
   const item = itemForWrite(memory.config.conflict, version, clientContextOf(call))
   const pending = startRequest(state, 'write', `write ${op}/${call.attempt} ${formatDot(dot)}`, from, call, item, out)
-  for (const slot of pending.slots) sendStore(state, pending, slot, out)
+  for (const progress of pending.replicas) sendStore(state, pending, progress, out)
   advance(state, pending, out)
 }
 
@@ -107,14 +115,16 @@ const startRead = (state: QuorumState, from: NodeId, call: Call, out: QuorumOutb
     null,
     out,
   )
-  for (const slot of pending.slots) if (slot.node === memory.self) sendFetch(state, pending, slot, out)
+  for (const progress of pending.replicas)
+    if (progress.contactedNode === memory.self) sendFetch(state, pending, progress, out)
   advance(state, pending, out)
   // If the local copy was enough for the reply and read repair is off, there is no need to contact other replicas.
   if (pending.phase === 'answered' && memory.config.readRepair === 'off') {
     removeRequest(state, pending, out)
     return
   }
-  for (const slot of pending.slots) if (slot.node !== memory.self) sendFetch(state, pending, slot, out)
+  for (const progress of pending.replicas)
+    if (progress.contactedNode !== memory.self) sendFetch(state, pending, progress, out)
 }
 
 const startRequest = (
@@ -126,12 +136,15 @@ const startRequest = (
   item: VersionedItem | null,
   out: QuorumOutbox,
 ): PendingRequest => {
-  const slots: ReplicaSlot[] = []
-  for (const replica of preferenceList(memory, call.key)) {
-    const node = memory.config.sloppy && isSuspect(memory, replica) ? chooseStandIn(memory, call.key, slots) : replica
-    slots.push({ replica, node, replied: false, stored: false, item: null })
+  const replicas: ReplicaProgress[] = []
+  for (const intendedReplica of preferenceList(memory, call.key)) {
+    const contactedNode =
+      memory.config.sloppy && isSuspectedDown(memory, intendedReplica)
+        ? chooseFallbackNode(memory, call.key, replicas)
+        : intendedReplica
+    replicas.push({ intendedReplica, contactedNode, replied: false, stored: false, item: null })
   }
-  memory.pending[id] = { kind, id, from, call, phase: 'collecting', slots, item }
+  memory.pending[id] = { kind, id, from, call, phase: 'collecting', replicas, item }
   out.setTimer(`late:${id}`, afterMs(memory.config.replicaTimeoutMs))
   out.setTimer(`forget:${id}`, afterMs(memory.config.requestTimeoutMs))
   return memory.pending[id]
@@ -144,67 +157,77 @@ const removeRequest = ({ memory }: QuorumState, { id }: PendingRequest, out: Quo
 }
 
 /**
- * The stand-in for an unreachable replica: the next unsuspected node on the ring, beyond the key's N replicas, that is
- * not yet serving one of this request's `slots`, or else the coordinator itself.
+ * Chooses the fallback node that takes an unreachable replica's place in a sloppy quorum. It is the first node on the
+ * ring after the key's N replicas that is neither suspected nor already part of this request. If there is none, it is
+ * the coordinator itself.
  */
-const chooseStandIn = (memory: QuorumMemory, key: string, slots: readonly ReplicaSlot[]): NodeId => {
+const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonly ReplicaProgress[]): NodeId => {
   const candidates = ringOrderFor(memory, key).slice(memory.config.n)
-  return candidates.find(node => !isSuspect(memory, node) && !slots.some(slot => slot.node === node)) ?? memory.self
+  return (
+    candidates.find(
+      node => !isSuspectedDown(memory, node) && !replicas.some(progress => progress.contactedNode === node),
+    ) ?? memory.self
+  )
 }
 
 const sendStore = (
   state: QuorumState,
   { id, item, call }: PendingRequest,
-  slot: ReplicaSlot,
+  progress: ReplicaProgress,
   out: QuorumOutbox,
 ): void => {
   const { op, key } = call
   if (item === null) return
-  if (slot.node !== state.memory.self) {
-    out.send(slot.node, { t: 'store', id, slot: slot.replica, key, item, op })
+  if (progress.contactedNode !== state.memory.self) {
+    out.send(progress.contactedNode, { t: 'store', id, slot: progress.intendedReplica, key, item, op })
     return
   }
-  storeForReplica(state, slot.replica, key, item, out)
-  slot.replied = true
-  slot.stored = true
+  storeForReplica(state, progress.intendedReplica, key, item, out)
+  progress.replied = true
+  progress.stored = true
 }
 
-const sendFetch = (state: QuorumState, { id, call }: PendingRequest, slot: ReplicaSlot, out: QuorumOutbox): void => {
+const sendFetch = (
+  state: QuorumState,
+  { id, call }: PendingRequest,
+  progress: ReplicaProgress,
+  out: QuorumOutbox,
+): void => {
   const { op, key } = call
-  if (slot.node === state.memory.self) {
-    slot.item = readForReplica(state, slot.replica, key)
-    slot.replied = true
-  } else out.send(slot.node, { t: 'fetch', id, slot: slot.replica, key, op })
+  if (progress.contactedNode === state.memory.self) {
+    progress.item = readForReplica(state, progress.intendedReplica, key)
+    progress.replied = true
+  } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
 /** Handles a replica's acknowledgement of a write, or its reply to a read, at the coordinator. */
 export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchReply, out: QuorumOutbox): void => {
   const pending = state.memory.pending[m.id]
-  const slot = pending?.slots.find(candidate => candidate.replica === m.slot)
-  if (pending === undefined || slot === undefined) return
+  const progress = pending?.replicas.find(candidate => candidate.intendedReplica === m.slot)
+  if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
-    slot.stored = true
-    if (pending.kind === 'write') slot.replied = true
-  } else if (slot.replied) return
+    progress.stored = true
+    if (pending.kind === 'write') progress.replied = true
+  } else if (progress.replied) return
   else {
-    slot.replied = true
-    slot.item = m.item
+    progress.replied = true
+    progress.item = m.item
   }
   advance(state, pending, out)
 }
 
 /**
- * How many of the request's replicas, or their stand-ins, have `field` set. With `distinctStandIns`, a node that serves
- * for several replicas counts once.
+ * Counts the request's replicas that have `field` set. In a sloppy quorum, one fallback node may take the place of
+ * several replicas. It then counts once for each of them, unless the `distinctStandIns` option is on.
  */
-const countReplies = ({ config }: QuorumMemory, { slots }: PendingRequest, field: 'stored' | 'replied'): number => {
-  const done = slots.filter(slot => slot[field])
-  return config.distinctStandIns ? new Set(done.map(({ node }) => node)).size : done.length
+const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
+  const done = replicas.filter(progress => progress[field])
+  return config.distinctStandIns ? new Set(done.map(({ contactedNode }) => contactedNode)).size : done.length
 }
 
 /**
- * Runs whenever a request may have made progress. Replies to the client once there is a quorum, which for a read's
- * write-back is W, and finishes the request once all replicas have replied.
+ * Runs whenever a request may have made progress. Replies to the client once there is a quorum, and finishes the
+ * request once all replicas have replied. A read that writes its result back needs W acknowledgements, like a write.
  */
 const advance = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
   const { memory } = state
@@ -213,11 +236,12 @@ const advance = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox)
     const needed = pending.kind === 'write' ? requiredReplies(memory, pending.call) : memory.config.w
     if (countReplies(memory, pending, 'stored') >= needed) replyToClient(memory, pending, out)
   }
-  if (pending.phase === 'answered' && pending.slots.every(({ replied }) => replied)) finishRequest(state, pending, out)
+  if (pending.phase === 'answered' && pending.replicas.every(({ replied }) => replied))
+    finishRequest(state, pending, out)
 }
 
-const mergeReplies = ({ config }: QuorumMemory, { slots }: PendingRequest): VersionedItem | null =>
-  slots
+const mergeReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest): VersionedItem | null =>
+  replicas
     .filter(({ replied }) => replied)
     .reduce<VersionedItem | null>((newest, { item }) => mergeItems(config.conflict, newest, item), null)
 
@@ -234,9 +258,9 @@ const resolveRead = (state: QuorumState, pending: PendingRequest, out: QuorumOut
   // Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", JACM 1995: a reader writes back
   // what it is about to return, so that no later reader can miss it.
   pending.phase = 'writing-back'
-  for (const slot of pending.slots) {
-    slot.stored = slot.replied && itemDigest(slot.item) === itemDigest(newest)
-    if (!slot.stored) sendStore(state, pending, slot, out)
+  for (const progress of pending.replicas) {
+    progress.stored = progress.replied && itemDigest(progress.item) === itemDigest(newest)
+    if (!progress.stored) sendStore(state, pending, progress, out)
   }
 }
 
@@ -261,47 +285,54 @@ const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumO
   const { key } = pending.call
   const newest = pending.kind === 'read' && memory.config.readRepair !== 'off' ? mergeReplies(memory, pending) : null
   if (newest !== null)
-    for (const { replica, node, item, replied, stored } of pending.slots) {
+    for (const { intendedReplica, contactedNode, item, replied, stored } of pending.replicas) {
       if (!replied || stored || itemDigest(item) === itemDigest(newest)) continue
-      if (node === memory.self) storeForReplica(state, replica, key, newest, out)
-      else out.send(node, { t: 'store', id: 'repair', slot: replica, key, item: newest, op: null })
+      if (contactedNode === memory.self) storeForReplica(state, intendedReplica, key, newest, out)
+      else out.send(contactedNode, { t: 'store', id: 'repair', slot: intendedReplica, key, item: newest, op: null })
     }
   removeRequest(state, pending, out)
 }
 
 /**
- * Handles the timer `late:` of request `id`. Suspects the replicas that have not replied in time, and sends the request
- * to stand-ins (with `sloppy`) or keeps a write as a hint for them (with `hintedHandoff`).
+ * Handles the replicas that have not replied to request `id` in time, and suspects them of being down. In a sloppy
+ * quorum, the request goes to fallback nodes instead. In a strict quorum, the coordinator keeps a missed write for
+ * hinted handoff, if that is on.
  */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]
   if (pending === undefined) return
-  for (const slot of pending.slots) {
-    const isMissing = pending.phase === 'writing-back' ? !slot.stored : !slot.replied
-    if (!isMissing || slot.node === memory.self) continue
-    markSuspect(state, slot.node, out)
-    replaceReplica(state, pending, slot, out)
+  for (const progress of pending.replicas) {
+    const isMissing = pending.phase === 'writing-back' ? !progress.stored : !progress.replied
+    if (!isMissing || progress.contactedNode === memory.self) continue
+    markSuspect(state, progress.contactedNode, out)
+    replaceReplica(state, pending, progress, out)
   }
   if (pending.phase === 'answered') finishRequest(state, pending, out)
   else advance(state, pending, out)
 }
 
-const replaceReplica = (state: QuorumState, pending: PendingRequest, slot: ReplicaSlot, out: QuorumOutbox): void => {
+const replaceReplica = (
+  state: QuorumState,
+  pending: PendingRequest,
+  progress: ReplicaProgress,
+  out: QuorumOutbox,
+): void => {
   const { memory } = state
   const { sloppy, hintedHandoff } = memory.config
-  const { kind, phase, call, item, slots } = pending
+  const { kind, phase, call, item, replicas } = pending
   const keepsHint = hintedHandoff && kind === 'write' && item !== null
   if (sloppy && (phase !== 'answered' || keepsHint)) {
-    slot.node = chooseStandIn(memory, call.key, slots)
-    if (kind === 'write' || phase === 'writing-back') sendStore(state, pending, slot, out)
-    else sendFetch(state, pending, slot, out)
-  } else if (keepsHint) storeHint(state, slot.replica, call.key, item, out)
+    progress.contactedNode = chooseFallbackNode(memory, call.key, replicas)
+    if (kind === 'write' || phase === 'writing-back') sendStore(state, pending, progress, out)
+    else sendFetch(state, pending, progress, out)
+  } else if (keepsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
 }
 
 /**
  * Gives up request `id` after `requestTimeoutMs`. A write gets no reply, because it is not rolled back and may still
- * take effect. A read can safely be refused, and is with `minorityAnswer: error`.
+ * take effect. A read can safely fail: its client gets an error if the `minorityAnswer` option is `error`, and
+ * otherwise no reply.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

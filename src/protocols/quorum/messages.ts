@@ -13,26 +13,32 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-message.ts'
 import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
-/**
- * Asks a node to store an item. `slot` is the intended replica: the receiver itself, or the node for which it stands in
- * (a hinted write). `id` is echoed in the acknowledgement: it is the id of the coordinator's request, `repair` for read
- * repair, or `hint <digest>` for a handoff. `op` is the client operation, or null for those last two.
- */
+/** Asks a node to store an item. */
 export type StoreRequest = {
   readonly t: 'store'
+  /**
+   * Echoed in the acknowledgement: the id of the coordinator's request, `repair` for read repair, or `hint <digest>`
+   * for hinted handoff.
+   */
   readonly id: string
+  /**
+   * The replica that the item is meant for. If that is not the receiver, the receiver keeps the item for hinted
+   * handoff.
+   */
   readonly slot: NodeId
   readonly key: string
   readonly item: VersionedItem
+  /** The client's operation; null for read repair and hinted handoff. */
   readonly op: RequestId | null
 }
 /** Acknowledges a `StoreRequest`. */
 export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
 
-/** Asks a node for its copy of a key. `id` and `slot` are as in `StoreRequest`. */
+/** Asks a node for its copy of a key. `id` is the id of the coordinator's request. */
 export type FetchRequest = {
   readonly t: 'fetch'
   readonly id: string
+  /** The replica whose copy is wanted: the receiver, or the replica whose place it takes in a sloppy quorum. */
   readonly slot: NodeId
   readonly key: string
   readonly op: RequestId
@@ -41,9 +47,12 @@ export type FetchRequest = {
 export type FetchReply = Omit<FetchRequest, 't'> & { readonly t: 'fetched'; readonly item: VersionedItem | null }
 
 /** Sent by a node that has lost its disk, to ask another node for all its items. */
-type CopyRequest = { readonly t: 'copy' }
-/** Answers a `CopyRequest` with all the sender's items, and its hints for the node that asked. */
-export type CopyReply = { readonly t: 'copied'; readonly items: KeyedItems }
+type StateTransferRequest = { readonly t: 'copy' }
+/**
+ * The reply to a node that has lost its disk. `items` holds the sender's own items, followed by those that it keeps for
+ * hinted handoff to that node.
+ */
+export type StateTransferReply = { readonly t: 'copied'; readonly items: KeyedItems }
 
 type Ping = { readonly t: 'ping' | 'pong' }
 
@@ -56,11 +65,11 @@ export type QuorumMessage =
   | FetchReply
   | DigestsMessage
   | ExchangeMessage
-  | CopyRequest
-  | CopyReply
+  | StateTransferRequest
+  | StateTransferReply
   | Ping
 
-/** A message's label, purpose and size, for the network and the stage. */
+/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

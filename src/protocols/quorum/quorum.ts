@@ -47,7 +47,13 @@ import {
   requiredReplies,
 } from './coordinator.ts'
 import { describeQuorumMessage, type QuorumMessage } from './messages.ts'
-import { isRejoining, receiveCopyReply, receiveCopyRequest, requestCopies, startRejoin } from './rejoin.ts'
+import {
+  isRecoveringFromDiskLoss,
+  receiveStateTransferReply,
+  receiveStateTransferRequest,
+  requestStateTransfers,
+  startDiskLossRecovery,
+} from './rejoin.ts'
 import {
   handOffHints,
   receiveDigests,
@@ -82,7 +88,7 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       else receiveReplicaReply(state, m, out)
       break
     case 'fetch':
-      if (!isRejoining(state)) receiveFetch(state, from, m, out)
+      if (!isRecoveringFromDiskLoss(state)) receiveFetch(state, from, m, out)
       break
     case 'fetched':
       receiveReplicaReply(state, m, out)
@@ -94,10 +100,10 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveExchange(state, from, m, out)
       break
     case 'copy':
-      receiveCopyRequest(state, from, out)
+      receiveStateTransferRequest(state, from, out)
       break
     case 'copied':
-      receiveCopyReply(state, from, m, out)
+      receiveStateTransferReply(state, from, m, out)
       break
     case 'ping':
       out.send(from, { t: 'pong' })
@@ -114,21 +120,21 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
   if (timer === 'probe') sendProbes(state, now, out)
   else if (timer === 'gossip') startAntiEntropyRound(state, out)
   else if (timer === 'handoff') handOffHints(state, out)
-  else if (timer === 'rejoin') requestCopies(state, out)
+  else if (timer === 'rejoin') requestStateTransfers(state, out)
   else if (timer.startsWith('late:')) handleReplicaTimeout(state, timerSuffix(timer), out)
   else handleRequestTimeout(state, timerSuffix(timer), out)
 }
 
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
-  // If the disk or its unsynced writes were lost, the node could reuse its write counters, and new writes would look
-  // like ones that every replica has already seen. So it takes a new actor id, the name under which it numbers its
-  // writes. Last write wins does not rely on the counters, so there only a lost disk matters.
+  // A restarted node may have lost its latest write counters. If it reused them, its new writes would look like ones
+  // that every replica has already seen. So it takes a new actor id, the name under which it numbers its writes. With
+  // last write wins, timestamps decide between writes, so the node keeps its id unless it has lost its whole disk.
   if (restarted && (!disk.hasStarted || memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
-  if (restarted && !disk.hasStarted) startRejoin(state)
+  if (restarted && !disk.hasStarted) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()
-  requestCopies(state, out)
+  requestStateTransfers(state, out)
   armAntiEntropyTimer(state.memory.config, out)
   armProbeTimer(state, out)
   handOffHints(state, out)
@@ -181,17 +187,19 @@ const view = ({ disk, memory }: QuorumState): NodeView => {
     values[key] = siblings.length > 1 ? { ...copy, siblings } : copy
   }
   const facts: Fact[] = [{ label: 'quorum', value: `N=${n} R=${r} W=${w}${sloppy ? ' sloppy' : ''}` }]
-  if (disk.copiedFrom !== undefined)
-    facts.unshift(numberFact('copies first', disk.copiedFrom.length, ` of ${memory.nodes.length - 1}`))
+  if (disk.recoveredFromNodes !== undefined)
+    facts.unshift(numberFact('copies first', disk.recoveredFromNodes.length, ` of ${memory.nodes.length - 1}`))
   if (memory.suspects.length > 0) facts.push({ label: 'suspects', value: memory.suspects.join(' ') })
-  // Four hints are listed, an arbitrary limit that keeps the card short. If there are more, the total is shown too.
+  // List at most four writes that await hinted handoff, an arbitrary limit that keeps the node's card on the map short.
+  // If there are more, show the total too.
   for (const { replica, key, item } of disk.hints.slice(0, 4))
     facts.push({ label: `hint for ${replica}`, value: `${key}=${JSON.stringify(visibleValue(item))}` })
   if (disk.hints.length > 4) facts.push(numberFact('hints', disk.hints.length))
   if (conflict === 'lww')
     for (const [key, { versions }] of Object.entries(disk.items))
       facts.push({ label: `${key} set`, value: formatWriteTime(Math.max(...versions.map(({ atUs }) => atUs))) })
-  // Show the version vector only with siblings, because a reader of a union never learns that there was a conflict.
+  // Show the version vector only with the option `conflict: siblings`. With `conflict: union`, concurrent writes are
+  // merged into one list, so clients never learn of a conflict.
   if (conflict === 'siblings')
     for (const [key, { context }] of Object.entries(disk.items))
       for (const node of memory.nodes) facts.push(numberFact(`${key} from ${node}`, countDotsFrom(context, node)))
@@ -204,18 +212,18 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
   return {
     r: config.r,
     w: config.w,
-    pending: Object.values(memory.pending).map(({ call, slots }) => ({
+    pending: Object.values(memory.pending).map(({ call, replicas }) => ({
       op: call.op,
-      needs: requiredReplies(memory, call),
-      asked: slots.map(({ node }) => node),
+      requiredReplies: requiredReplies(memory, call),
+      asked: replicas.map(({ contactedNode }) => contactedNode),
     })),
     replicasOf: key => preferenceList({ nodes, config }, key),
-    held: key => visibleValue(items.get(key) ?? null, config.conflict),
+    storedValue: key => visibleValue(items.get(key) ?? null, config.conflict),
   }
 }
 
-/** A node of the leaderless, Dynamo-style store that the top of this file describes. */
-export const quorum: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, Partial<QuorumConfig>> = {
+/** A node of a leaderless, Dynamo-style store with read and write quorums. */
+export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, Partial<QuorumConfig>> = {
   name: 'quorum',
   revision: 2,
   boot: bootQuorum,

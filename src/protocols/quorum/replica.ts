@@ -11,14 +11,13 @@ import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { afterMs } from '../shared/timer.ts'
 import { itemDigest, mergeItems, type VersionedItem } from '../shared/versioned-item.ts'
 import type { FetchRequest, StoreReply, StoreRequest } from './messages.ts'
-import { isSuspect, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
+import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
 
-/** The interval between attempts at hinted handoff. */
-const HANDOFF_INTERVAL_MS = 200
+const HINTED_HANDOFF_RETRY_MS = 200
 
 /**
- * Merges an item into this node's own copy. For every version that is new here it emits `applied` notes: one for each
- * write that the merge overwrote, named in `over`, or a single one if there is none.
+ * Merges an item into this node's own copy. Each write that is new here is recorded in the trace with an `applied` note
+ * for every write that it overwrites (`over`). A write that overwrites nothing gets one note with `over: null`.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -42,7 +41,7 @@ export const storeLocally = (
   }
 }
 
-/** Stores an item as a hint for `replica`, until it can be handed off (Dynamo, section 4.6). */
+/** Keeps an item for an unreachable `replica` until hinted handoff delivers it (Dynamo, section 4.6). */
 export const storeHint = (
   state: QuorumState,
   replica: NodeId,
@@ -59,7 +58,7 @@ export const storeHint = (
   armHandoff(state, out)
 }
 
-/** Stores an item meant for `replica`: in the local copy if that is this node, otherwise as a hint. */
+/** Stores an item meant for `replica`: in the local copy if that is this node, otherwise for hinted handoff. */
 export const storeForReplica = (
   state: QuorumState,
   replica: NodeId,
@@ -71,14 +70,19 @@ export const storeForReplica = (
   else storeHint(state, replica, key, item, out)
 }
 
-/** Stores the item, as a hint if this node is only standing in, and acknowledges it without waiting for the disk. */
+/**
+ * Stores the item, for hinted handoff if it is meant for another replica, and acknowledges it without waiting for the
+ * disk.
+ */
 export const receiveStore = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
   storeForReplica(state, m.slot, m.key, m.item, out)
   if (m.id.startsWith('hint ')) out.note('handed over', { from, key: m.key })
   out.send(from, { t: 'stored', id: m.id, slot: m.slot, key: m.key, op: m.op })
 }
 
-/** This node's copy of a key, merged with its hint for `replica` if it is standing in for that node. */
+/**
+ * This node's copy of a key. If `replica` is another node, any item kept for hinted handoff to that node is merged in.
+ */
 export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, key: string): VersionedItem | null => {
   const hint =
     replica === memory.self
@@ -87,7 +91,7 @@ export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, k
   return mergeItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-/** Replies to a coordinator with this node's copy of a key. */
+/** Replies to a coordinator with this node's copy of a key, on behalf of the replica that `m.slot` names. */
 export const receiveFetch = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
   out.send(from, {
     t: 'fetched',
@@ -101,7 +105,7 @@ export const receiveFetch = (state: QuorumState, from: NodeId, m: FetchRequest, 
 const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   if (memory.isHandoffTimerSet || disk.hints.length === 0) return
   memory.isHandoffTimerSet = true
-  out.setTimer('handoff', afterMs(HANDOFF_INTERVAL_MS))
+  out.setTimer('handoff', afterMs(HINTED_HANDOFF_RETRY_MS))
 }
 
 /**
@@ -112,19 +116,23 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   memory.isHandoffTimerSet = false
   for (const { replica, key, item } of disk.hints) {
-    if (isSuspect(memory, replica)) continue
+    if (isSuspectedDown(memory, replica)) continue
     out.send(replica, { t: 'store', id: `hint ${itemDigest(item)}`, slot: replica, key, item, op: null })
   }
   armHandoff(state, out)
 }
 
 /**
- * Deletes a hint that its replica has acknowledged, unless newer versions have been merged into the hint since it was
- * sent. The echoed `id` holds the digest of what was sent.
+ * Deletes a hint once the replica that it was kept for has acknowledged it. The hint stays if newer versions have been
+ * merged into it since it was sent: the echoed `id` holds the digest of what was sent.
  */
-export const receiveHandoffAck = ({ disk }: QuorumState, { id, slot, key }: StoreReply, out: QuorumOutbox): void => {
+export const receiveHandoffAck = (
+  { disk }: QuorumState,
+  { id, slot: intendedReplica, key }: StoreReply,
+  out: QuorumOutbox,
+): void => {
   const remaining = disk.hints.filter(
-    hint => hint.replica !== slot || hint.key !== key || `hint ${itemDigest(hint.item)}` !== id,
+    hint => hint.replica !== intendedReplica || hint.key !== key || `hint ${itemDigest(hint.item)}` !== id,
   )
   if (remaining.length === disk.hints.length) return
   disk.hints = remaining

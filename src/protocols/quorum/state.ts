@@ -23,24 +23,30 @@ export type QuorumDisk = {
   writeCounters: { [key: string]: number }
   items: { [key: string]: VersionedItem }
   hints: Hint[]
-  /** Set while this node rejoins after losing its disk: the nodes whose items it has copied so far. */
-  copiedFrom?: NodeId[]
   /**
-   * The attempts at writes that this node has accepted or refused. Maintained only with `minorityAnswer: error`, where
-   * writes can be refused.
+   * The nodes whose items this node has copied so far, while it recovers from a lost disk. Absent at all other times.
+   */
+  recoveredFromNodes?: NodeId[]
+  /**
+   * The write calls that this node has recently accepted or refused. Maintained only with the option `minorityAnswer:
+   * error`, under which writes can be refused.
    */
   attempts: AttemptHistory
 }
 
-/** One replica's part in a request. `node` is the node that serves it: the replica itself or a stand-in. */
-export type ReplicaSlot = {
-  readonly replica: NodeId
-  node: NodeId
-  // Whether the node has returned its copy to a read, or acknowledged a write. A read's write-back sets only `stored`.
+/** The coordinator's record of how far one of the key's N replicas has got with a request. */
+export type ReplicaProgress = {
+  readonly intendedReplica: NodeId
+  // The node that is asked: the intended replica or, in a sloppy quorum, a fallback node that takes its place.
+  contactedNode: NodeId
+  // Whether the contacted node has replied to the request itself: returned its copy to a read, or acknowledged a write.
   replied: boolean
-  /** Whether the node has acknowledged the item being written. */
+  /**
+   * Whether the contacted node is known to have stored the request's item: the new write, or the result that a read
+   * writes back.
+   */
   stored: boolean
-  /** The item that the node returned to a read. */
+  /** The item that the contacted node returned to a read. */
   item: VersionedItem | null
 }
 
@@ -54,7 +60,7 @@ export type PendingRequest = {
   // `collecting`: waiting for a quorum. `writing-back`: a read is storing its result before it returns (`readRepair:
   // before-return`). `answered`: the client has its reply, but some replicas have not replied yet.
   phase: 'collecting' | 'writing-back' | 'answered'
-  slots: ReplicaSlot[]
+  replicas: ReplicaProgress[]
   /** What is being written, or what a read has found. */
   item: VersionedItem | null
 }
@@ -79,8 +85,11 @@ export type QuorumMemory = {
 }
 
 /**
- * `late:` ends a request's wait for slow replicas, and `forget:` gives the request up; both end in its id. `probe`
- * sends pings, `gossip` starts a round of anti-entropy, `handoff` sends hints, and `rejoin` asks for copies again.
+ * - `late:<id>` stops waiting for the slow replicas of a request, and `forget:<id>` gives the request up.
+ * - `probe` sends pings.
+ * - `gossip` starts a round of anti-entropy.
+ * - `handoff` retries hinted handoff.
+ * - `rejoin` asks the other nodes for their data again, after this node has lost its disk.
  */
 export type QuorumTimer = `late:${string}` | `forget:${string}` | 'probe' | 'gossip' | 'handoff' | 'rejoin'
 export type QuorumState = ProtocolState<QuorumDisk, QuorumMemory>
@@ -125,12 +134,11 @@ export const ringOrderFor = (
   // If every node holds every key, as in most labs, the order does not matter, so the nodes stay sorted by name.
   config.n >= nodes.length ? nodes : ringFrom(nodes, key)
 
-/** The `n` nodes that replicate a key, without any stand-ins (Dynamo, section 4.3). */
+/** The `n` nodes that replicate a key, without the fallback nodes of a sloppy quorum (Dynamo, section 4.3). */
 export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
   ringOrderFor(memory, key).slice(0, memory.config.n)
 
-/** Whether this node suspects `node` of being down. */
-export const isSuspect = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
+export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
 /** Allocates the dot (the unique id: actor and counter) for this node's next write to `key`. */
 export const nextDot = (disk: QuorumDisk, key: string): Dot => {
@@ -139,6 +147,6 @@ export const nextDot = (disk: QuorumDisk, key: string): Dot => {
   return { node: disk.actor, n }
 }
 
-/** This node's own copy of a key, ignoring hints, or null if it has none. */
+/** This node's own copy of a key, or null if it has none. Items kept for hinted handoff to other nodes do not count. */
 export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null =>
   Object.hasOwn(disk.items, key) ? (disk.items[key] ?? null) : null

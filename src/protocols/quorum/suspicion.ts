@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { afterMs } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
-import { isSuspect, type QuorumOutbox, type QuorumState } from './state.ts'
+import { isSuspectedDown, type QuorumOutbox, type QuorumState } from './state.ts'
 
 // Failure detection. A timeout proves nothing, so a slow node is suspected too. Failure is a local notion here, as in
 // Dynamo (section 4.8.3): all that matters to a node is whether another node responds to it.
@@ -12,7 +12,7 @@ const PROBE_INTERVAL_MS = 200
 /** Suspects `node` of being down, and makes sure that it is pinged until it is heard from again. */
 export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox): void => {
   const { memory } = state
-  if (node === memory.self || isSuspect(memory, node)) return
+  if (node === memory.self || isSuspectedDown(memory, node)) return
   memory.suspects = [...memory.suspects, node].sort()
   out.note('suspect', { node })
   armProbeTimer(state, out)
@@ -26,7 +26,7 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
   const { memory } = state
   if (!memory.nodes.includes(node)) return
   memory.heardUs[node] = now
-  if (!isSuspect(memory, node)) return
+  if (!isSuspectedDown(memory, node)) return
   memory.suspects = memory.suspects.filter(suspected => suspected !== node)
   out.note('trust', { node })
   if (state.disk.hints.some(({ replica }) => replica === node)) handOffHints(state, out)
@@ -49,7 +49,7 @@ export const sendProbes = (state: QuorumState, now: number, out: QuorumOutbox): 
   const { heartbeatMs, suspectMs } = memory.config
   memory.isProbeTimerSet = false
   for (const node of memory.nodes) {
-    if (node === memory.self || (heartbeatMs === 0 && !isSuspect(memory, node))) continue
+    if (node === memory.self || (heartbeatMs === 0 && !isSuspectedDown(memory, node))) continue
     out.send(node, { t: 'ping' })
     const heardUs = memory.heardUs[node] ?? now
     memory.heardUs[node] = heardUs

@@ -10,11 +10,12 @@ import { broadcastAppendEntries, propose } from './leader.ts'
 import { entryAt, lastLogIndex } from './log.ts'
 import { type PendingRead, type RaftOutbox, type RaftState, reachedByMajority } from './state.ts'
 
-// Client requests. Writes go through the log, and reads bypass it (dissertation, section 6.4).
+// This file has a Raft server's handling of client requests. Writes go through the log, and reads bypass it (Ongaro's
+// dissertation, section 6.4).
 
 /**
- * How many times faster one clock may run than another. A lease is shortened by this factor (dissertation, section
- * 6.4.1).
+ * How many times faster one server's clock is assumed to run than another's, at most. A leader's lease is shortened by
+ * this factor (Ongaro's dissertation, section 6.4.1).
  */
 const CLOCK_DRIFT_BOUND = 1.1
 
@@ -88,10 +89,11 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
 }
 
 /**
- * Handles a read at the leader (dissertation, section 6.4). It can be answered once commitIndex is known to be current
- * (an entry of this term is committed), a majority has acknowledged a round of heartbeats that started after the read
- * arrived, and all entries up to `readIndex` are applied. With `reads: lease`, a valid lease replaces the round of
- * heartbeats.
+ * Handles a read at the leader (Ongaro's dissertation, section 6.4). The leader replies once:
+ * - its commitIndex is known to be current, because an entry of its own term is committed;
+ * - a majority has acknowledged a round of heartbeats that started after the read arrived or, with the option `reads:
+ *   lease`, its lease is valid;
+ * - all entries up to `readIndex` are applied.
  */
 const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
   const { memory } = state
@@ -109,7 +111,7 @@ const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out
 
 /**
  * Whether the leader's lease is valid, so that no other server can be elected as long as clock drift stays within the
- * bound (dissertation, section 6.4.1). The lease lasts for the minimum election timeout, counted from when the
+ * bound (Ongaro's dissertation, section 6.4.1). The lease lasts for the minimum election timeout, counted from when the
  * heartbeat that a majority acknowledged was sent.
  */
 const holdsLease = ({ memory }: RaftState, now: number): boolean =>

@@ -3,10 +3,10 @@ import {
   booleanOption,
   type ConfigOf,
   defineOptions,
+  durationRangeOption,
   enumOption,
   numberOption,
   numberOrNullOption,
-  rangeOption,
 } from '../options.ts'
 import { awaitSyncOption } from '../shared/disk-queue.ts'
 
@@ -42,7 +42,7 @@ const breakRules = [
 
 /** The options of a Raft server. The timeouts are those of the paper's evaluation (section 9.3). */
 export const raftOptions = defineOptions({
-  electionTimeoutMs: rangeOption({
+  electionTimeoutMs: durationRangeOption({
     min: 0.001,
     default: [150, 300],
     doc: 'A follower that hears from no leader for a time drawn from this range stands for election.',
@@ -53,7 +53,7 @@ export const raftOptions = defineOptions({
     doc: 'Ask whether an election could be won before raising the term (dissertation, section 9.6).',
   }),
   // With this option, a server that has heard from a leader within the minimum election timeout also refuses to vote
-  // (dissertation, section 4.2.3).
+  // (Ongaro's dissertation, section 4.2.3).
   checkQuorum: booleanOption({
     default: false,
     doc: 'A leader that hears from no majority for an election timeout steps down (dissertation, section 6.2).',

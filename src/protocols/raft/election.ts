@@ -8,7 +8,8 @@ import type { RequestVote, RequestVoteReply } from './messages.ts'
 import { newFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 
-// Leader election (section 5.2): the election timer, the transitions between roles, and both sides of RequestVote.
+// This file has leader election (section 5.2 of the Raft paper): the election timer, the transitions between roles, and
+// both sides of RequestVote.
 
 /** Resets the election timer to a random timeout from the configured range. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
@@ -72,7 +73,9 @@ export const handleElectionTimeout = (state: RaftState, now: number, out: RaftOu
   else startElection(state, now, out)
 }
 
-/** Asks whether this server could win an election, without incrementing its term (dissertation, section 9.6). */
+/**
+ * Asks whether this server could win an election, without incrementing its term (Ongaro's dissertation, section 9.6).
+ */
 const startPreVote = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   memory.role = 'pre-candidate'
@@ -110,8 +113,8 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
 })
 
 /**
- * Whether this server is the leader, or has heard from one within the minimum election timeout (dissertation, section
- * 4.2.3).
+ * Whether this server is the leader, or has heard from one within the minimum election timeout (Ongaro's dissertation,
+ * section 4.2.3). It also corrects `leaderHeardUs` if the clock has jumped backwards.
  */
 const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean => {
   if (memory.role === 'leader') return true
@@ -122,8 +125,9 @@ const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean => 
 }
 
 /**
- * Whether this server ignores candidates because it is the leader or has recently heard from one. Always false unless
- * `checkQuorum` or `reads: lease` is on, which depend on this.
+ * Whether this server ignores candidates because it is the leader or has recently heard from one. Servers do so only
+ * with the options `checkQuorum` or `reads: lease`. A lease would be unsafe if another leader could be elected before
+ * it ran out.
  */
 export const trustsLeader = (state: RaftState, now: number): boolean => {
   const { checkQuorum, reads } = state.memory.config
@@ -152,7 +156,8 @@ export const receiveRequestVote = (
     forTerm: m.term,
   })
   if (m.pre) {
-    // Say whether this server would grant the vote, without changing any state (dissertation, section 9.6).
+    // PreVote: say whether this server would grant the vote, without changing any state (Ongaro's dissertation, section
+    // 9.6).
     out.send(from, reply(m.term > disk.currentTerm && upToDate && !hasRecentLeaderContact(state, now)))
     return
   }

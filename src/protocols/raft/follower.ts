@@ -16,11 +16,11 @@ import {
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply } from './messages.ts'
 import type { RaftOutbox, RaftState } from './state.ts'
 
-// A follower's side of replication: AppendEntries (section 5.3) and InstallSnapshot (section 7).
+// This file is a follower's side of replication: AppendEntries and InstallSnapshot (Raft paper, sections 5.3 and 7).
 //
 // Raft's invariants, such as that a committed entry is never deleted, are not asserted here, because labs break its
-// rules on purpose (`breakRule`) and the run must go on to show what follows. The tests watch them from outside
-// (`test/protocols/raft/watch.ts`).
+// rules on purpose (`breakRule`) and the run must go on to show what follows. The tests check the invariants from
+// outside (`test/protocols/raft/watch.ts`).
 
 /**
  * Accepts the sender as the leader of this term: "if AppendEntries RPC received from new leader: convert to follower"
@@ -36,12 +36,12 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * Replaces the fields that a reply echoes from its request, when the request came from a leader of an earlier term, so
- * that the reply cannot confirm a read or extend a lease.
+ * A reply normally echoes its request's round and send time. A reply to a leader of an earlier term carries these zeros
+ * instead, so that it cannot confirm a read or extend a lease.
  */
-const noEcho = { round: 0, sentUs: 0 } as const
+const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
 
-/** AppendEntries RPC, receiver implementation (Figure 2). */
+/** AppendEntries RPC, receiver implementation (Raft paper, Figure 2). */
 export const receiveAppendEntries = (
   state: RaftState,
   from: NodeId,
@@ -64,7 +64,7 @@ export const receiveAppendEntries = (
   }
   // 1. Reply false if term < currentTerm (5.1).
   if (m.term < disk.currentTerm) {
-    out.send(from, { ...baseReply, ...noEcho })
+    out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
     return
   }
   followLeader(state, m.leaderId, now, out)
@@ -111,8 +111,8 @@ const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries
 }
 
 /**
- * InstallSnapshot RPC, receiver implementation (Figure 13). Steps 2 to 4, which handle chunks, are omitted because a
- * snapshot is sent in one piece.
+ * InstallSnapshot RPC, receiver implementation (Raft paper, Figure 13). Steps 2 to 4, which handle chunks, are omitted
+ * because a snapshot is sent in one piece.
  */
 export const receiveSnapshot = (
   state: RaftState,
@@ -132,7 +132,7 @@ export const receiveSnapshot = (
   }
   // 1. Reply immediately if term < currentTerm.
   if (m.term < disk.currentTerm) {
-    out.send(from, { ...reply, ...noEcho })
+    out.send(from, { ...reply, ...zeroRoundAndSendTime })
     return
   }
   followLeader(state, m.leaderId, now, out)
@@ -144,6 +144,7 @@ export const receiveSnapshot = (
   sendAfterSync(state, out, from, reply)
 }
 
+/** Steps 5 to 8 of the InstallSnapshot RPC (Raft paper, Figure 13). */
 const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm, data }: InstallSnapshot): void => {
   const { disk, memory } = state
   // 5. Save snapshot file, discard any existing or partial snapshot with a smaller index.
@@ -152,8 +153,8 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   //    and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // 7. Discard the entire log. `truncateFrom` also drops the pending writes for its uncommitted entries, and lowers
-    //    the durable index.
+    // 7. Discard the entire log. `truncateFrom` is called only to forget the clients' writes that wait for uncommitted
+    //    entries, and to lower the durable index.
     truncateFrom(state, memory.commitIndex + 1)
     disk.log = []
     disk.logStart = lastIncludedIndex

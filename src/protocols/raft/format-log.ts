@@ -3,7 +3,7 @@ import { entryAt, lastLogIndex } from './log.ts'
 import type { RaftEntry } from './messages.ts'
 import type { RaftDisk } from './state.ts'
 
-/** The number of entries that fit on two lines of a card. */
+/** The number of entries that fit on two lines of a node's card on the map. */
 const MAX_ENTRIES_SHOWN = 5
 
 /**

@@ -7,9 +7,9 @@ import { formatEntries } from './format-log.ts'
 import { appendEntry, durableIndex, entryAt, lastIndexOfTermAtMost, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, FollowerReply, RaftEntry } from './messages.ts'
 import {
-  becomeProbe,
-  becomeReplicate,
-  becomeSnapshot,
+  enterProbeState,
+  enterReplicateState,
+  enterSnapshotState,
   type FollowerProgress,
   isStaleRejection,
   recordReply,
@@ -21,8 +21,8 @@ import { majoritySize, type RaftOutbox, type RaftState, reachedByMajority } from
 const noEntries: readonly RaftEntry[] = Object.freeze([])
 
 /**
- * `count` entries of the log, starting at index `from`. They are not copied here, because the outbox copies what it is
- * given.
+ * Lists `count` log entries, starting at index `from`. The entries are not cloned, because the outbox makes a deep copy
+ * of every message.
  */
 const sliceLog = ({ disk }: RaftState, from: number, count: number): readonly RaftEntry[] => {
   if (count === 0) return noEntries
@@ -56,9 +56,11 @@ const sendAppend = (
 }
 
 /**
- * Section 7: sends the snapshot to a follower that needs discarded entries. While the snapshot is in flight, the
- * follower gets only heartbeats. It is resent after the minimum election timeout, if the follower has replied to
- * anything since.
+ * Sends the snapshot to a follower that needs discarded entries (Raft paper, section 7). While the snapshot is in
+ * flight, the follower gets only heartbeats.
+ *
+ * The snapshot counts as lost, and is resent, once the minimum election timeout has passed and the follower has shown
+ * that it is reachable by replying to something else.
  */
 const sendSnapshot = (
   state: RaftState,
@@ -74,7 +76,7 @@ const sendSnapshot = (
     sendAppend(state, peer, disk.logStart, 0, now, out)
     return
   }
-  becomeSnapshot(progress, now)
+  enterSnapshotState(progress, now)
   const { lastIncludedIndex, lastIncludedTerm, data } = disk.snapshot
   out.send(peer, {
     t: 'install-snapshot',
@@ -112,8 +114,8 @@ export const broadcastAppendEntries = (state: RaftState, now: number, out: RaftO
 
 /**
  * Appends a command (null for a no-op) to the leader's log, and sends it to the followers whose logs are known to match
- * (state `replicate`). The others get it as they catch up. If the leader alone is a majority, it commits as soon as it
- * is durable.
+ * (state `replicate`). The other followers get the entry as they catch up. In a cluster of one, the entry commits as
+ * soon as it is durable.
  */
 export const propose = (state: RaftState, command: KvCommand | null, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -147,12 +149,12 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   if (n <= memory.commitIndex) return
   if (termAt(disk, n) !== disk.currentTerm && breakRule !== 'commit-old-term') return
   const { commitIndex, noOpIndex } = memory
-  // If committing up to `n` also commits entries from before this term's no-op, emit a note for the story. `own` is the
-  // entry at `n`, and `by` the followers that have it.
+  // Record in the trace when entries of earlier terms are committed along with an entry of the leader's own term, so
+  // that the story can say so.
   if (n >= noOpIndex && commitIndex + 1 < noOpIndex) {
     const entries = formatEntries(disk, commitIndex + 1, noOpIndex - 1)
-    const by = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
-    out.note('commits earlier entries', { by, own: formatEntries(disk, n, n), entries })
+    const followersWithEntry = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
+    out.note('commits earlier entries', { by: followersWithEntry, own: formatEntries(disk, n, n), entries })
   }
   memory.commitIndex = n
   applyCommitted(state, out)
@@ -166,7 +168,7 @@ export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean =>
   now - reachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
 
 /**
- * Notes, for the story, that a follower has acknowledged an uncommitted entry, and how many more acknowledgements a
+ * Records in the trace that a follower has acknowledged an uncommitted entry, and how many more acknowledgements a
  * majority needs.
  */
 const noteAgreement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
@@ -188,7 +190,7 @@ const handleMatch = (state: RaftState, peer: NodeId, index: number, now: number,
   const progress = memory.progress[peer] as FollowerProgress
   if (updateMatchIndex(progress, index) && index > memory.commitIndex) noteAgreement(state, peer, index, out)
   const hasReachedLogStart = progress.matchIndex >= disk.logStart
-  if (progress.state === 'probe' || (progress.state === 'snapshot' && hasReachedLogStart)) becomeReplicate(progress)
+  if (progress.state === 'probe' || (progress.state === 'snapshot' && hasReachedLogStart)) enterReplicateState(progress)
   if (index > memory.commitIndex) advanceCommit(state, out)
   if (progress.nextIndex <= lastLogIndex(disk)) replicateTo(state, peer, now, out)
 }
@@ -226,14 +228,14 @@ const handleRejection = (
     const common = lastIndexOfTermAtMost(disk, reply.index, reply.conflictTerm)
     if (termAt(disk, common) === reply.conflictTerm) next = common + 1
   }
-  becomeProbe(progress, Math.min(next, reply.index))
+  enterProbeState(progress, Math.min(next, reply.index))
   replicateTo(state, peer, now, out)
 }
 
 /**
- * Figure 2, leaders: updates nextIndex and matchIndex of the follower that replied. The caller has checked that the
- * reply is of the current term. One with round 0 (`noEcho`) answers a message that this server sent as leader of an
- * earlier term, and is ignored.
+ * Updates nextIndex and matchIndex of the follower that replied (Raft paper, Figure 2, leaders). The reply must be of
+ * the current term. A reply with round 0 is ignored, because it belongs to a message that this server sent as leader of
+ * an earlier term.
  */
 export const receiveFollowerReply = (
   state: RaftState,
@@ -246,7 +248,7 @@ export const receiveFollowerReply = (
   if (progress === undefined || reply.round === 0) return
   recordReply(progress, reply, now)
   if (reply.t === 'install-snapshot-reply') {
-    if (progress.state === 'snapshot') becomeProbe(progress, reply.lastIncludedIndex + 1)
+    if (progress.state === 'snapshot') enterProbeState(progress, reply.lastIncludedIndex + 1)
     handleMatch(state, from, reply.lastIncludedIndex, now, out)
   } else if (reply.success) handleMatch(state, from, reply.index, now, out)
   else handleRejection(state, from, reply, now, out)

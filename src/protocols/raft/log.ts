@@ -38,8 +38,8 @@ export const truncateFrom = ({ disk, memory }: RaftState, index: number): void =
   disk.log.length = Math.max(0, index - disk.logStart - 1)
   const { queue } = memory
   queue.dirty = true
-  queue.durable = Math.min(queue.durable, index - 1)
-  queue.syncingExtent = Math.min(queue.syncingExtent, index - 1)
+  queue.durablePosition = Math.min(queue.durablePosition, index - 1)
+  queue.syncingPosition = Math.min(queue.syncingPosition, index - 1)
   // These writes may still survive on other servers, so their clients get no reply from this one.
   while ((memory.pendingWrites.at(-1)?.index ?? 0) >= index) memory.pendingWrites.pop()
 }
@@ -67,7 +67,9 @@ export const sendAfterSync = ({ memory }: RaftState, out: RaftOutbox, to: NodeId
  * section 10.2.1). Without `awaitSync`, or with the broken rule `ack-before-sync`, the whole log counts as durable.
  */
 export const durableIndex = ({ disk, memory }: RaftState): number =>
-  memory.config.awaitSync && memory.config.breakRule !== 'ack-before-sync' ? memory.queue.durable : lastLogIndex(disk)
+  memory.config.awaitSync && memory.config.breakRule !== 'ack-before-sync'
+    ? memory.queue.durablePosition
+    : lastLogIndex(disk)
 
 /** Discards the entries up to and including `index`, which a snapshot covers (section 7). */
 export const discardThrough = (disk: RaftDisk, index: number): void => {

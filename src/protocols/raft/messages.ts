@@ -9,11 +9,11 @@ import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 export type RaftEntry = { readonly term: number; readonly command: KvCommand | null }
 
 /**
- * Fields that a follower echoes, so that the leader knows which message a reply is for: the heartbeat round
- * (`RaftMemory.round`, from 1), which confirms reads, and the leader's clock when it sent the message, from which a
+ * The fields of a leader's message that the follower echoes in its reply. `round` is the heartbeat round
+ * (`RaftMemory.round`, from 1), which confirms reads. `sentUs` is the send time on the leader's clock, from which a
  * lease counts. A reply to a leader of an earlier term has round 0 and confirms nothing.
  */
-type Echo = { readonly round: number; readonly sentUs: number }
+type RoundAndSendTime = { readonly round: number; readonly sentUs: number }
 
 export type RequestVote = {
   readonly t: 'request-vote'
@@ -29,13 +29,13 @@ export type RequestVoteReply = {
   readonly t: 'request-vote-reply'
   readonly term: number
   readonly voteGranted: boolean
-  /** Whether this answers a PreVote. */
+  /** Whether the request was a PreVote. */
   readonly pre: boolean
-  /** The term of the request that this answers. `term` is the voter's own. */
+  /** The term for which the vote was requested. `term` is the voter's current term, which may differ. */
   readonly forTerm: number
 }
 
-export type AppendEntries = Echo & {
+export type AppendEntries = RoundAndSendTime & {
   readonly t: 'append-entries'
   readonly term: number
   readonly leaderId: NodeId
@@ -45,7 +45,7 @@ export type AppendEntries = Echo & {
   readonly leaderCommit: number
 }
 
-export type AppendEntriesReply = Echo & {
+export type AppendEntriesReply = RoundAndSendTime & {
   readonly t: 'append-entries-reply'
   readonly term: number
   readonly success: boolean
@@ -61,8 +61,11 @@ export type AppendEntriesReply = Echo & {
   readonly conflictIndex: number
 }
 
-/** The whole snapshot in one chunk: `offset` is always 0 and `done` always true (Figure 13). */
-export type InstallSnapshot = Echo & {
+/**
+ * Carries the leader's whole snapshot in one message, so the chunking fields `offset` and `done` of the Raft paper's
+ * Figure 13 are omitted.
+ */
+export type InstallSnapshot = RoundAndSendTime & {
   readonly t: 'install-snapshot'
   readonly term: number
   readonly leaderId: NodeId
@@ -71,7 +74,7 @@ export type InstallSnapshot = Echo & {
   readonly data: KvMachineState
 }
 
-export type InstallSnapshotReply = Echo & {
+export type InstallSnapshotReply = RoundAndSendTime & {
   readonly t: 'install-snapshot-reply'
   readonly term: number
   readonly lastIncludedIndex: number

@@ -22,7 +22,7 @@ export type FollowerProgress = {
    */
   ackedRound: number
   ackedSentUs: number
-  /** When the follower last replied, on the leader's clock. Until it does, when the leader was elected. */
+  /** When the follower last replied, on the leader's clock. It starts as the time of the leader's election. */
   heardUs: number
 }
 
@@ -44,7 +44,7 @@ export const newFollowerProgress = (nextIndex: number, now: number): FollowerPro
  * Enters the `probe` state, to find out whether the logs match before `nextIndex`. Entries that are known to match are
  * never resent.
  */
-export const becomeProbe = (progress: FollowerProgress, nextIndex: number): void => {
+export const enterProbeState = (progress: FollowerProgress, nextIndex: number): void => {
   progress.state = 'probe'
   progress.nextIndex = Math.max(progress.matchIndex + 1, nextIndex)
 }
@@ -53,20 +53,20 @@ export const becomeProbe = (progress: FollowerProgress, nextIndex: number): void
  * Enters the `replicate` state once the logs are known to match, so that the leader pipelines entries without waiting
  * for acknowledgements.
  */
-export const becomeReplicate = (progress: FollowerProgress): void => {
+export const enterReplicateState = (progress: FollowerProgress): void => {
   progress.state = 'replicate'
   progress.nextIndex = progress.matchIndex + 1
 }
 
 /** Records that a snapshot is in flight. */
-export const becomeSnapshot = (progress: FollowerProgress, now: number): void => {
+export const enterSnapshotState = (progress: FollowerProgress, now: number): void => {
   progress.state = 'snapshot'
   progress.snapshotSentUs = now
 }
 
 /**
- * Records that `count` entries were sent. In `replicate`, nextIndex runs ahead of the acknowledgements. A probe leaves
- * it unchanged, and so is repeated until it is answered.
+ * Records that `count` entries were sent. In the `replicate` state, nextIndex runs ahead of the acknowledgements. In
+ * the `probe` state it does not move, so the probe is repeated until the follower replies.
  */
 export const recordSentEntries = (progress: FollowerProgress, count: number): void => {
   if (progress.state === 'replicate') progress.nextIndex += count
@@ -81,9 +81,8 @@ export const updateMatchIndex = (progress: FollowerProgress, index: number): boo
 }
 
 /**
- * Whether a rejection of the AppendEntries whose prevLogIndex was `index` is out of date, and should be ignored: a
- * snapshot is in flight, the logs are already known to match that far, or it answers an earlier probe than the current
- * one.
+ * Whether a rejection of the AppendEntries whose prevLogIndex was `index` is out of date and should be ignored. It is
+ * if a snapshot is in flight, if the logs are already known to match that far, or if a newer probe has been sent.
  */
 export const isStaleRejection = ({ state, matchIndex, nextIndex }: FollowerProgress, index: number): boolean =>
   state === 'snapshot' || index <= matchIndex || (state === 'probe' && index !== nextIndex - 1)

@@ -35,7 +35,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
@@ -161,8 +161,8 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
 const MAX_ENTRIES_SCANNED = 8
 
 /**
- * The latest uncommitted write to each key, shown as `x? 2`. It may be committed later, or overwritten by another
- * leader.
+ * Lists the latest uncommitted write to each key as a line for the server's card, such as `x? 2`. Such a write may be
+ * committed later, or overwritten by another leader.
  */
 const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
   const last = lastLogIndex(disk)
@@ -172,12 +172,12 @@ const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
     if (command && !isRead(command) && !latestByKey.has(command.key))
       latestByKey.set(command.key, String(command.input))
   }
-  return [...latestByKey].map(([key, value]) => dataFact(`${key}?`, value))
+  return [...latestByKey].map(([key, value]) => textFact(`${key}?`, value))
 }
 
 /**
- * The index of the last entry in the log that came from a client; 0 if there is none. Labs test it as the fact
- * `lastCommand`.
+ * The index of the last log entry that came from a client, or 0 if there is none. The view reports it as `lastCommand`,
+ * for labs to use in their conditions.
  */
 const lastCommandIndex = ({ log, logStart }: RaftDisk): number => {
   const offset = log.findLastIndex(({ command }) => command !== null)
@@ -198,7 +198,7 @@ const view = ({ disk, memory }: RaftState): NodeView => {
     numberFact('commitIndex', memory.commitIndex),
     numberFact('lastApplied', memory.lastApplied),
     numberFact('currentTerm', currentTerm),
-    dataFact('entries', formatLog(disk, memory.commitIndex)),
+    textFact('entries', formatLog(disk, memory.commitIndex)),
   ]
   if (memory.role === 'candidate' || memory.role === 'pre-candidate')
     facts.push({ label: 'votes', value: memory.votes.join(' ') })
@@ -214,8 +214,8 @@ const view = ({ disk, memory }: RaftState): NodeView => {
 }
 
 /**
- * The explorer, which searches the orders of events, is assumed never to build a log this long. So it never sees a
- * snapshot if `compactAfter` is at least this.
+ * A log length that the explorer, which searches the orders of events, is assumed never to reach. If `compactAfter` is
+ * at least this, the explorer never sees a snapshot.
  */
 const UNEXPLORED_LOG_LENGTH = 1000
 
@@ -240,8 +240,8 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
   }),
   authority,
   describe: describeRaftMessage,
-  // Plain Raft needs only timers. Only PreVote, CheckQuorum, leases and the resending of a snapshot compare clock
-  // readings.
+  // Plain Raft needs only timers. PreVote, CheckQuorum and leases compare clock readings. So does the resending of a
+  // snapshot, which cannot happen if `compactAfter` is too high for any snapshot to be taken.
   ignoresClock: ({ preVote, checkQuorum, reads, compactAfter }) =>
     !preVote && !checkQuorum && reads !== 'lease' && (compactAfter ?? UNEXPLORED_LOG_LENGTH) >= UNEXPLORED_LOG_LENGTH,
   noteSentences: {

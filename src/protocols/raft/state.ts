@@ -9,7 +9,7 @@ import { type RaftConfig, raftOptions } from './config.ts'
 import type { RaftEntry, RaftMessage } from './messages.ts'
 import type { FollowerProgress } from './progress.ts'
 
-/** Persistent state (Figure 2), with the snapshot of section 7. */
+/** A server's persistent state (Raft paper, Figure 2), with its snapshot (section 7). */
 export type RaftDisk = {
   currentTerm: number
   votedFor: NodeId | null
@@ -52,7 +52,7 @@ export type PendingRead = {
   readonly readIndex: number
 }
 
-/** Volatile state (Figure 2), with what this implementation adds. */
+/** A server's volatile state (Raft paper, Figure 2), with what this implementation adds. */
 export type RaftMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
@@ -77,16 +77,18 @@ export type RaftMemory = {
    */
   noOpIndex: number
   /**
-   * The number of the current heartbeat round, which every message to a follower carries and its reply echoes. It rises
-   * on election and when reads need confirming, not with each heartbeat. Once a majority has echoed it, this server
-   * still led when the round began (dissertation, section 6.4).
+   * The number of the current heartbeat round, by which a leader confirms that it still leads before it serves reads
+   * (Ongaro's dissertation, section 6.4). Every message to a follower carries the number, and the reply echoes it.
+   * Echoes from a majority prove that no newer leader had been elected when the round began.
+   *
+   * A new round begins on election and when reads need confirming. Periodic heartbeats repeat the current number.
    */
   round: number
   pendingWrites: PendingWrite[]
   pendingReads: PendingRead[]
   // The clients' calls that this server has forwarded to a leader, or will once it knows one.
   forwarded: ForwardedCall[]
-  /** Messages that wait for a sync, and the last log index that is durable. */
+  /** Holds outgoing messages until the disk is synced, and tracks the last durable log index. */
   queue: DiskQueue<RaftMessage, number>
 }
 

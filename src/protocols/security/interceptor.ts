@@ -2,8 +2,8 @@
  * A simulated attacker on the wire. All traffic between a client and a service passes through this node, because the
  * service's address points here. It is the attacker of Dolev and Yao ("On the Security of Public Key Protocols", IEEE
  * Transactions on Information Theory, 1983): it can read, store, modify, replay and forge messages, but it can neither
- * sign as another node nor decrypt a box meant for another node. What it achieves therefore depends on the protocols at
- * both ends.
+ * sign as another node nor decrypt a message meant for another node. What it achieves therefore depends on the
+ * protocols at both ends.
  *
  * By default it forwards everything and records the latest request. With `impersonates` it is a man in the middle: it
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
@@ -15,7 +15,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -53,8 +53,8 @@ type Config = ConfigOf<typeof interceptorOptions>
 type Exchange = {
   readonly client: NodeId
   /**
-   * The `replyTo` of the client's request, for which the reply must be re-encrypted. Null unless the attacker has
-   * decrypted that request.
+   * The node that expects an encrypted reply, for which the attacker must re-encrypt the service's reply. Null unless
+   * the attacker has decrypted the request.
    */
   encryptReplyFor: NodeId | null
 }
@@ -74,11 +74,14 @@ type Memory = {
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
   lastRequest: { readonly message: SecureRequestMessage; readonly contents: RequestBody | null } | null
-  /** The amount to put into the next intercepted request, or null to forward it unchanged. */
+  /**
+   * The number, such as a sum of money, that replaces the input of the next intercepted request. Null to forward that
+   * request unchanged.
+   */
   nextAmount: number | null
   lastNonce: number
-  // How often the attacker has done each thing. The keys are the labels on its card. A request is `garbled` if it was
-  // to be changed but could not be decrypted.
+  // How often the attacker has done each thing, keyed by the label shown on the map. `garbled` counts the requests that
+  // it could not decrypt, and so corrupted blindly instead of changing them.
   counts: { changed: number; garbled: number; 'sent again': number; 'made up': number }
 }
 type Out = Outbox<SecureMessage, never>
@@ -100,7 +103,7 @@ const getOrCreateExchange = ({ exchanges }: Memory, conn: RequestId, client: Nod
 
 /**
  * Sends a request to the service with the encryption that the service requires, and has the reply encrypted for the
- * attacker. Over a connection, it sends only the hello, and the request follows in `receiveCertificate`.
+ * attacker. With `encryption: connection`, this only starts the handshake, and `receiveCertificate` sends the request.
  */
 const submit = (memory: Memory, conn: RequestId, request: SecureRequest | Signed<SecureRequest>, out: Out): void => {
   const { passTo, encryption } = memory.config
@@ -114,8 +117,6 @@ const submit = (memory: Memory, conn: RequestId, request: SecureRequest | Signed
   const body = encryption === 'box' ? out.seal([passTo as NodeId], contents) : contents
   sendToService(memory, { t: 'ask', conn, body }, out)
 }
-
-// Intercepted traffic.
 
 const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: Out): void => {
   const { conn, name, nonce } = hello
@@ -141,9 +142,10 @@ const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMe
   if (nextAmount !== null) counts[contents === null ? 'garbled' : 'changed'] += 1
   if (contents === null) {
     out.note('cannot read', null)
-    // Two more hexadecimal digits corrupt the box, so that the service cannot open it.
-    const box = isSealed(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
-    sendToService(memory, { ...message, body: box }, out)
+    // The attacker cannot change a request that it cannot decrypt. If told to, it corrupts the ciphertext with an extra
+    // byte instead, and the service then fails to decrypt it.
+    const forwardedBody = isSealed(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
+    sendToService(memory, { ...message, body: forwardedBody }, out)
     return
   }
   const request = nextAmount === null ? contents.request : withAmount(contents.request, nextAmount)
@@ -182,8 +184,6 @@ const receiveReply = ({ exchanges }: Memory, reply: SecureReplyMessage, out: Out
   else out.send(client, { ...reply, body: out.seal([encryptReplyFor], out.sign(opened.payload)) })
 }
 
-// The learner's commands.
-
 /**
  * Resends the latest request `times` times, as part of the learner's operation `op`. If the service requires a
  * connection and the attacker has read the request, each copy gets a new connection. Otherwise the recorded body is
@@ -209,6 +209,7 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   submit(memory, op, signs ? out.sign(request) : request, out)
 }
 
+/** Carries out the attack that the learner has asked for: `change`, `forge` or `replay`. */
 const handleCommand = (memory: Memory, { id, key, input }: ClientRequest, now: number, out: Out): void => {
   // Some kinds of requests carry a number as text.
   const amount = Number(input ?? 1) || 1
@@ -268,8 +269,8 @@ const on = (
 }
 
 /**
- * Summarises for a card what the attacker has read. A signed request with the key `kiosk` and the input 100 gives
- * `kiosk=100 signed`.
+ * Summarises what the attacker has read of the latest request: `kiosk=100 signed` for a signed request with the key
+ * `kiosk` and the input 100, or `a box` for one that it could not decrypt.
  */
 const describeLastRequest = ({ lastRequest }: Memory): string => {
   if (lastRequest === null) return 'nothing yet'
@@ -285,7 +286,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => ({
   values: {},
   facts: [
     ...(memory.nextAmount === null ? [] : [{ label: 'next', value: `becomes ${memory.nextAmount}` }]),
-    dataFact('reads', describeLastRequest(memory)),
+    textFact('reads', describeLastRequest(memory)),
     ...Object.entries(memory.counts).flatMap(([label, count]) => (count > 0 ? [numberFact(label, count)] : [])),
   ],
 })

@@ -32,8 +32,8 @@ export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
 /** The message that carries a request to the service, in plaintext or encrypted. */
 export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
 /**
- * The service's reply. It is signed and encrypted if the request was encrypted and the service accepted that
- * encryption.
+ * The service's reply. It is signed and encrypted if the request was encrypted, unless the service could not decrypt
+ * the request or refused it as out of sequence.
  */
 export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
 
@@ -61,33 +61,33 @@ export type SecureRequest = {
   readonly token?: Signed<AccessToken>
 }
 
-/** The plaintext body of a request message. It is sealed in a box if the request is encrypted. */
+/** The plaintext of a request message, before any encryption. */
 export type RequestBody = {
   readonly request: SecureRequest | Signed<SecureRequest>
-  /** The node for which the reply is encrypted, if the request was. */
+  /** The sender's own id. If the request is encrypted, the server encrypts its reply for this node. */
   readonly replyTo: NodeId
-  /** The id that the server gave the connection in its certificate, or null outside a connection. */
+  /** The session id that the server assigned in the handshake, or null outside a connection. */
   readonly session: string | null
   /**
-   * This record's sequence number within the connection. Senders always use 1, because each request gets a connection
-   * of its own.
+   * The sequence number of this message within its connection, as in a TLS record. Senders always use 1, because each
+   * request gets a connection of its own.
    */
   readonly record: number
 }
 
-/** A secure server's answer to a request: its output, or the reason for refusing it. */
+/** A secure server's result for a request: its output, or the reason for refusing it. */
 export type SecureResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
 type ReplyBody = { readonly op: RequestId; readonly result: SecureResult }
 
 /**
- * How a request can travel: in plaintext, in an encrypted box of its own, or as a numbered record of an encrypted
- * connection.
+ * How a request can travel: in plaintext (`none`), encrypted by itself with the recipient's public key (`box`), or over
+ * a TLS-like connection (`connection`).
  */
 export const encryptionModes = ['none', 'box', 'connection'] as const
 
-/** Whether a message's body is encrypted (sealed in a box). */
+/** Whether a message's body is encrypted. */
 export const isSealed = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
 
 /** Whether a request carries a signature. The signature is not verified. */

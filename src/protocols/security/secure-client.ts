@@ -1,22 +1,22 @@
 /**
  * A client on an untrusted network. It has three defences:
  *
- * - Encrypt its requests (`encryption`), each in its own box (an encrypted payload) or over a connection as in TLS.
- * - Authenticate the server before it sends a request over a connection (`verify`): the certificate must name the
- *   intended service and have that service's key (RFC 9525; RFC 8446, section 4.4). A client that does not verify still
- *   encrypts, but for whoever replied.
- * - Sign its requests (`signs`), so that the service knows who sent them.
+ * - It encrypts its requests (`encryption`), either one by one or over a connection as in TLS.
+ * - It authenticates the server before it sends a request over a connection (`verify`): the certificate must name the
+ *   intended service and carry that service's public key (RFC 9525; RFC 8446, section 4.4). Without this check, it
+ *   encrypts for whoever replied to its hello.
+ * - It signs its requests (`signs`), so that the service knows who sent them.
  *
- * If it holds an access token for a user, it attaches the token to requests whose key is that user's name.
+ * If it holds an access token for a user, it attaches the token to requests for the data stored under that user's name.
  *
  * Every request carries a nonce and a timestamp. It is up to the service to check them.
  *
- * The reply to an encrypted request is accepted only if it is signed with the key that the request was encrypted for.
+ * The reply to an encrypted request is accepted only if it is signed by the node that the request was encrypted for.
  * Otherwise the outcome is unknown, because anybody on the wire could have forged the reply.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -69,16 +69,16 @@ type Config = ConfigOf<typeof secureClientOptions>
 /** An operation that waits for its reply. */
 type Pending = {
   readonly request: ClientRequest
-  /** Where the request is sent. An attacker may sit there. */
+  /** The node to which the request is sent. It may be an attacker instead of the service. */
   readonly address: NodeId
-  /** The service that the client expects at that address. */
+  /** The service that the client expects to find at `address`. */
   readonly service: NodeId
   readonly nonce: number
   readonly stampUs: number
-  // False while the request waits for the handshake. A timeout until then is a definite failure.
-  sent: boolean
-  /** The node that the request was encrypted for. Null if it went in plaintext or has not been sent yet. */
-  reader: NodeId | null
+  // False while the request waits for the handshake. An operation that times out unsent has definitely failed.
+  isSent: boolean
+  /** Null if the request went in plaintext or has not been sent yet. */
+  encryptedFor: NodeId | null
 }
 /** The last nonce used. It is on disk so that no nonce is reused after a crash. */
 type Disk = { lastNonce: number }
@@ -86,9 +86,8 @@ type Memory = {
   readonly self: NodeId
   config: Config
   pending: { [op: string]: Pending }
-  /** The signer of the last certificate received, valid or not, for the card. Empty before the first. */
-  lastSigner: string
-  /** The access tokens that this client holds, by user. */
+  /** Who signed the last certificate received, valid or not. It is kept only for display, and is empty at first. */
+  lastCertificateSigner: string
   tokens: { [user: string]: Signed<AccessToken> }
 }
 type Timer = `timeout:${string}`
@@ -102,13 +101,13 @@ const completeOperation = (memory: Memory, op: RequestId, result: Completion, ou
 }
 
 /**
- * Sends the request, encrypted for `reader` unless that is null. `session` is the connection's id, or null outside a
- * connection.
+ * Sends the request, in plaintext if `encryptedFor` is null. `session` is the session id from the handshake, or null
+ * outside a connection.
  */
 const sendRequest = (
   memory: Memory,
   pending: Pending,
-  reader: NodeId | null,
+  encryptedFor: NodeId | null,
   session: string | null,
   out: Out,
 ): void => {
@@ -124,20 +123,20 @@ const sendRequest = (
     session,
     record: 1,
   }
-  pending.sent = true
-  pending.reader = reader
-  out.send(address, { t: 'ask', conn: op, body: reader === null ? contents : out.seal([reader], contents) })
+  pending.isSent = true
+  pending.encryptedFor = encryptedFor
+  out.send(address, { t: 'ask', conn: op, body: encryptedFor === null ? contents : out.seal([encryptedFor], contents) })
 }
 
 const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: number, out: Out): void => {
   const { server, name, routes, encryption, timeoutMs } = memory.config
   const { id: op, key } = request
-  const [route] = valuesForName(routes, key)
-  const address = (route ?? server) as NodeId
-  const service = (route ?? (name || server)) as NodeId
+  const [addressForKey] = valuesForName(routes, key)
+  const address = (addressForKey ?? server) as NodeId
+  const service = (addressForKey ?? (name || server)) as NodeId
   const nonce = ++disk.lastNonce
   out.sync()
-  const pending: Pending = { request, address, service, nonce, stampUs: now, sent: false, reader: null }
+  const pending: Pending = { request, address, service, nonce, stampUs: now, isSent: false, encryptedFor: null }
   memory.pending[op] = pending
   out.setTimer(`timeout:${op}`, afterMs(timeoutMs))
   if (encryption === 'connection') out.send(address, { t: 'hello', conn: op, name: service, nonce })
@@ -150,10 +149,14 @@ const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: n
  */
 const receiveCertificate = (memory: Memory, { conn, proof }: CertificateMessage, out: Out): void => {
   const pending = memory.pending[conn]
-  if (pending === undefined || pending.sent) return
+  if (pending === undefined || pending.isSent) return
   const { service, nonce } = pending
-  memory.lastSigner = proof.signer
-  const error = identityError(proof, { name: service, nonce, keys: memory.config.verify ? [service] : null }, out)
+  memory.lastCertificateSigner = proof.signer
+  const error = identityError(
+    proof,
+    { name: service, nonce, trustedSigners: memory.config.verify ? [service] : null },
+    out,
+  )
   if (error === null) sendRequest(memory, pending, proof.signer, proof.payload.session, out)
   else completeOperation(memory, conn, { outcome: 'fail', reason: error }, out)
 }
@@ -163,17 +166,18 @@ const isToken = (output: Json): output is Signed<AccessToken> =>
 
 const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyMessage, out: Out): void => {
   const pending = memory.pending[conn]
-  if (pending === undefined || !pending.sent) return
-  const { reader } = pending
+  if (pending === undefined || !pending.isSent) return
+  const { encryptedFor } = pending
   const signed = isSealed(body) ? out.open(body) : undefined
-  const verified = signed !== undefined && signed.signer === reader && out.verify(signed) ? signed.payload : undefined
-  const reply = reader === null && !isSealed(body) ? body : verified
+  const verified =
+    signed !== undefined && signed.signer === encryptedFor && out.verify(signed) ? signed.payload : undefined
+  const reply = encryptedFor === null && !isSealed(body) ? body : verified
   if (reply?.op === conn) {
     const { result } = reply
     const { trusts } = memory.config
     if (trusts !== '' && result.outcome === 'ok' && isToken(result.output))
       out.send(trusts, { t: 'token', conn, token: result.output })
-    completeOperation(memory, conn, { ...result, servedBy: reader ?? from }, out)
+    completeOperation(memory, conn, { ...result, servedBy: encryptedFor ?? from }, out)
   } else completeOperation(memory, conn, { outcome: 'unknown', reason: 'an answer without proof' }, out)
 }
 
@@ -194,7 +198,7 @@ const on = (state: Client, event: NodeEvent<SecureMessage, Timer, Partial<Config
       break
     case 'timer': {
       const op = timerSuffix(event.timer) as RequestId
-      if (memory.pending[op]?.sent) completeOperation(memory, op, { outcome: 'unknown', reason: 'no answer' }, out)
+      if (memory.pending[op]?.isSent) completeOperation(memory, op, { outcome: 'unknown', reason: 'no answer' }, out)
       else completeOperation(memory, op, { outcome: 'fail', reason: 'nobody was there' }, out)
       break
     }
@@ -215,7 +219,7 @@ const view = ({ memory }: Client): NodeView => ({
   role: 'client',
   values: {},
   facts: [
-    ...(memory.lastSigner === '' ? [] : [dataFact('met', memory.lastSigner)]),
+    ...(memory.lastCertificateSigner === '' ? [] : [textFact('met', memory.lastCertificateSigner)]),
     ...Object.keys(memory.tokens).map(user => ({ label: 'holds', value: `a token of ${user}` })),
     ...Object.values(memory.tokens).map(({ payload }) => numberFact('expiry', Math.round(payload.untilUs / MINUTE_US))),
   ],
@@ -230,7 +234,13 @@ export const secureClient: Protocol<Disk, Memory, SecureMessage, Timer, Partial<
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { lastNonce: 0 },
-    memory: { self, config: secureClientOptions.withDefaults(config), pending: {}, lastSigner: '', tokens: {} },
+    memory: {
+      self,
+      config: secureClientOptions.withDefaults(config),
+      pending: {},
+      lastCertificateSigner: '',
+      tokens: {},
+    },
   }),
   on,
   view,

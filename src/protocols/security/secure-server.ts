@@ -13,8 +13,9 @@
  *   refused (Saltzer and Schroeder, "The Protection of Information in Computer Systems", 1975: fail-safe defaults,
  *   least privilege).
  * - A caller that acts for many users can request the data of any of them, and so can an attacker who takes it over.
- *   `tokensFrom` requires the user's access token with each request (RFC 9068, section 4). A service with `issuesFor`
- *   issues such tokens for another service.
+ *   The remedy is to require the user's access token with each request (RFC 9068, section 4). `tokensFrom` names the
+ *   login service that must have signed the token. On the login service, `issuesFor` names the service at which its
+ *   tokens are valid.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -94,14 +95,16 @@ type Disk = UnreplicatedStore & {
 type Memory = {
   readonly self: NodeId
   config: Config
-  /** The next expected record number, by connection. A crash ends all connections. */
-  nextRecord: { [session: string]: number }
+  /** The sequence number that the next TLS-like record of each open session must have. A crash ends all sessions. */
+  nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
 }
 /**
- * Why a request is refused: `kind` labels a counter on the card, and `reason` is sent to the caller. `out of place`
- * means that it is not the next record of an open connection, `old` that its timestamp is outside the window in either
- * direction, and `repeated` that its nonce is known.
+ * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the map counts it:
+ *
+ * - `out of place`: its sequence number is not the next one of an open connection.
+ * - `old`: its timestamp is too far from the server's clock, in the past or in the future.
+ * - `repeated`: its nonce has been seen before.
  */
 type Refusal = {
   readonly kind: 'unreadable' | 'out of place' | 'forged' | 'old' | 'repeated' | 'not allowed' | 'no token'
@@ -121,9 +124,9 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
   disk.connectionCount += 1
   out.sync()
   const session = `${memory.self}/${disk.connectionCount}`
-  const [oldest, ...others] = Object.keys(memory.nextRecord)
-  if (oldest !== undefined && others.length + 1 >= MAX_CONNECTIONS) delete memory.nextRecord[oldest]
-  memory.nextRecord[session] = 1
+  const [oldest, ...others] = Object.keys(memory.nextRecordBySession)
+  if (oldest !== undefined && others.length + 1 >= MAX_CONNECTIONS) delete memory.nextRecordBySession[oldest]
+  memory.nextRecordBySession[session] = 1
   out.send(from, { t: 'certificate', conn, proof: out.sign({ name: serviceNameOf(memory), nonce, session }) })
 }
 
@@ -131,9 +134,10 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
  * Accepts a record only if it is the next one of an open connection, and advances the expected number. This rejects
  * replays.
  */
-const acceptRecord = ({ nextRecord }: Memory, { session, record }: RequestBody): boolean => {
-  if (session === null || !Object.hasOwn(nextRecord, session) || nextRecord[session] !== record) return false
-  nextRecord[session] = record + 1
+const acceptRecord = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
+  if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
+    return false
+  nextRecordBySession[session] = record + 1
   return true
 }
 
@@ -176,10 +180,7 @@ const hasValidToken = (memory: Memory, { key, token }: SecureRequest, now: numbe
   token.payload.user === key &&
   now < token.payload.untilUs
 
-/**
- * Why the request is refused, or null. The caller records a nonce only if this is null, so with `signatures` an
- * impostor cannot use up another client's nonce.
- */
+/** Checks a request's signature, freshness and authorisation. Returns why it is refused, or null if it passes. */
 const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: number, out: Out): Refusal | null => {
   const { signatures, freshness, windowMs, policy, tokensFrom } = memory.config
   const payload = unwrapRequest(request)
@@ -212,8 +213,8 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
 }
 
 /**
- * Executes a request on the store or, at a login service (`issuesFor`), answers any request with an access token for
- * its caller.
+ * Executes a request on the store. If the option `issuesFor` names a service, this node is that service's login server,
+ * and instead returns an access token for the caller.
  */
 const executeRequest = ({ disk, memory }: Server, request: SecureRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
@@ -232,6 +233,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
   const request = unwrapRequest(contents.request)
   expireNonces(state, now)
   const refusal = refusalOf(state, contents, now, out)
+  // Only an accepted request uses up its nonce. Otherwise a forgery could get a real request refused as a replay.
   if (refusal === null && checksNonces(memory.config)) disk.noncesSeenUs[request.nonce] = now
   const result: SecureResult =
     refusal === null
@@ -292,7 +294,7 @@ export const secureServer: Protocol<Disk, Memory, SecureMessage, never, Partial<
     const config = secureServerOptions.withDefaults(partialConfig)
     return {
       disk: disk ?? { applied: 0, values: initialValues(config.holds), noncesSeenUs: {}, connectionCount: 0 },
-      memory: { self, config, nextRecord: {}, refusals: {} },
+      memory: { self, config, nextRecordBySession: {}, refusals: {} },
     }
   },
   on,

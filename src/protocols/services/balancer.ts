@@ -4,7 +4,7 @@
  *
  * With `fanOut: one`, a call goes to one server, chosen round robin or by the fewest outstanding calls. A server that
  * is dead, partitioned or hung keeps getting its share until health checks or consecutive failures take it out of
- * rotation (`rotation.ts`). `retries` tries another server after a failure. As with any retry, a write may then be
+ * rotation (`backend-pool.ts`). `retries` tries another server after a failure. As with any retry, a write may then be
  * executed twice.
  *
  * With `all`, `majority` or `any`, a call goes to every server and succeeds once that many have replied. If each server
@@ -37,22 +37,22 @@ import {
 import { type Call, type CallReply, callOf } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
-import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 import {
   availableBackends,
+  type BackendPool,
+  backendPoolOptions,
   chooseBackend,
-  createRotation,
-  type Rotation,
+  createBackendPool,
   readmitBackend,
   receiveCheckReply,
+  reconfigureBackendPool,
   recordRequestOutcome,
-  rotationOptions,
   startCheckRound,
-  updateRotation,
-} from './rotation.ts'
+} from './backend-pool.ts'
+import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 
 export const balancerOptions = defineOptions({
-  ...rotationOptions.declared,
+  ...backendPoolOptions.declared,
   fanOut: enumOption(['one', 'any', 'majority', 'all'], {
     doc: 'A request goes to one server; or to every server, and needs the answer of any one, of more than half, or of all.',
   }),
@@ -68,34 +68,38 @@ export const balancerOptions = defineOptions({
 type BalancerConfig = ConfigOf<typeof balancerOptions>
 
 /**
- * One attempt to send a call to a server, and its outcome. It is `open` while it awaits a reply, and `silent` once it
- * has timed out. A late reply can still make it `ok` or `refused`.
+ * A request that the balancer has sent to one backend on behalf of a client's call. If it has timed out, a late reply
+ * can still make it `ok` or `refused`.
  */
-type BackendTry = {
+type BackendRequest = {
   readonly to: NodeId
   readonly attempt: number
-  status: 'open' | 'ok' | 'refused' | 'silent'
+  status: 'pending' | 'ok' | 'refused' | 'timed-out'
   output: Json
 }
 
-/** A client's call that has no reply yet. `needed` is the number of successful replies that it requires. */
-type PendingCall = { readonly from: NodeId; readonly call: Call; readonly needed: number; tries: BackendTry[] }
+/** A client's call that has no reply yet. It needs more than one success if `fanOut` is `majority` or `all`. */
+type PendingCall = {
+  readonly from: NodeId
+  readonly call: Call
+  readonly successesNeeded: number
+  backendRequests: BackendRequest[]
+}
 
 /**
- * The attempts that the balancer has accepted or refused. They are on disk, because a refusal guarantees that the
- * attempt never takes effect, even after a crash.
+ * The calls that the balancer has accepted or refused, so that it never accepts one copy of a call and refuses another.
+ * They are on disk, because a refusal guarantees that the call has no effect, even after a crash.
  */
 type BalancerDisk = { attempts: AttemptHistory }
 type BalancerMemory = {
   readonly self: NodeId
   config: BalancerConfig
-  rotation: Rotation
+  pool: BackendPool
   /** Keyed by operation and attempt: `alice#3/1`. */
   pendingCalls: { [name: string]: PendingCall }
-  // How many calls have succeeded.
-  answered: number
-  // How many calls were refused or given up.
-  unanswered: number
+  succeededCalls: number
+  // The calls that the balancer refused or gave up on.
+  unsuccessfulCalls: number
 }
 /**
  * `try:` is the timeout of a pending call, `back:` ends a server's ejection, and `check` starts a round of health
@@ -117,65 +121,70 @@ export const repliesNeeded = ({ fanOut, backends }: BalancerConfig): number => {
 /** Replies with a definite failure, and records it so that a duplicate of the call is not forwarded. */
 const refuse = ({ disk, memory }: BalancerState, from: NodeId, call: Call, reason: string, out: Out): void => {
   disk.attempts = withRefused(disk.attempts, call)
-  memory.unanswered += 1
+  memory.unsuccessfulCalls += 1
   replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
 }
 
-const sendTo = ({ config, rotation }: BalancerMemory, pending: PendingCall, to: NodeId, out: Out): void => {
+const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, to: NodeId, out: Out): void => {
   const { op, kind, key, input, session, attempt: callerAttempt } = pending.call
-  // Each of the caller's attempts gets its own range of numbers, one for each try, so that replies can be told apart.
-  // The tries of a fan-out share a number, because they go to different servers.
-  const attempt = (callerAttempt - 1) * (config.retries + 1) + 1 + (config.fanOut === 'one' ? pending.tries.length : 0)
-  pending.tries.push({ to, attempt, status: 'open', output: null })
-  const member = lookup(rotation.members, to)
-  if (member !== undefined) member.outstanding += 1
+  // Number the request so that its reply can be matched to it. With `retries: 2`, the client's first attempt uses the
+  // numbers 1 to 3, and its second 4 to 6. The requests of a fan-out share a number, as their backends differ.
+  const attempt =
+    (callerAttempt - 1) * (config.retries + 1) + 1 + (config.fanOut === 'one' ? pending.backendRequests.length : 0)
+  pending.backendRequests.push({ to, attempt, status: 'pending', output: null })
+  const backend = lookup(pool.statusByBackend, to)
+  if (backend !== undefined) backend.outstanding += 1
   out.send(to, { t: 'call', op, attempt, kind, key, input, session })
 }
 
 /**
- * Finishes a call: with the result of the first successful try if enough have succeeded, with a failure if nothing can
- * have taken effect, or otherwise with no reply.
+ * Ends a call. It succeeds, with the first successful backend's output, if `successesNeeded` backends have succeeded.
+ * It fails if it is a read or every backend refused it. Otherwise a write may have taken effect, so the client gets no
+ * reply.
  */
 const finishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { memory } = state
-  const successes = pending.tries.filter(({ status }) => status === 'ok')
+  const successes = pending.backendRequests.filter(({ status }) => status === 'ok')
   delete memory.pendingCalls[id]
   out.cancelTimer(`try:${id}`)
-  // Tries that are still open no longer count as outstanding.
-  for (const attempt of pending.tries) {
-    const member = attempt.status === 'open' ? lookup(memory.rotation.members, attempt.to) : undefined
-    if (member !== undefined) member.outstanding = Math.max(0, member.outstanding - 1)
+  // The balancer stops waiting for the remaining replies, so they no longer count towards their backends' load.
+  for (const request of pending.backendRequests) {
+    const backend = request.status === 'pending' ? lookup(memory.pool.statusByBackend, request.to) : undefined
+    if (backend !== undefined) backend.outstanding = Math.max(0, backend.outstanding - 1)
   }
   const [first] = successes
-  if (first !== undefined && successes.length >= pending.needed) {
-    memory.answered += 1
+  if (first !== undefined && successes.length >= pending.successesNeeded) {
+    memory.succeededCalls += 1
     replyToCall(memory.self, out, pending.from, pending.call, { outcome: 'ok', output: first.output })
     return
   }
-  const missing = pending.tries.filter(({ status }) => status !== 'ok').map(({ to }) => to)
-  const hadNoEffect = pending.tries.every(({ status }) => status === 'refused') || isRead(pending.call)
+  const missing = pending.backendRequests.filter(({ status }) => status !== 'ok').map(({ to }) => to)
+  const hadNoEffect = pending.backendRequests.every(({ status }) => status === 'refused') || isRead(pending.call)
   if (hadNoEffect) refuse(state, pending.from, pending.call, `nothing from ${missing.join(', ')}`, out)
   else {
-    memory.unanswered += 1
+    memory.unsuccessfulCalls += 1
     out.note('gave up', { op: pending.call.op, missing })
   }
 }
 
-/** Retries on another server, keeps waiting, or finishes the call. */
-const advance = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
-  const { config, rotation } = state.memory
-  const { tries, needed } = pending
-  const okCount = tries.filter(({ status }) => status === 'ok').length
-  const openCount = tries.filter(({ status }) => status === 'open').length
-  if (okCount >= needed || (config.fanOut !== 'one' && okCount + openCount < needed))
+/**
+ * Decides what follows a backend's reply or timeout. The call ends once it has enough successes or can no longer get
+ * them. Until then it waits for its pending requests, or is retried on another backend if there are none.
+ */
+const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
+  const { config, pool } = state.memory
+  const { backendRequests, successesNeeded } = pending
+  const okCount = backendRequests.filter(({ status }) => status === 'ok').length
+  const pendingCount = backendRequests.filter(({ status }) => status === 'pending').length
+  if (okCount >= successesNeeded || (config.fanOut !== 'one' && okCount + pendingCount < successesNeeded))
     finishCall(state, id, pending, out)
-  else if (openCount === 0) {
-    const tried = tries.map(({ to }) => to)
-    const next = tries.length <= config.retries ? chooseBackend(rotation, config, tried) : undefined
+  else if (pendingCount === 0) {
+    const tried = backendRequests.map(({ to }) => to)
+    const next = backendRequests.length <= config.retries ? chooseBackend(pool, config, tried) : undefined
     if (next === undefined) finishCall(state, id, pending, out)
     else {
       out.note('asks another', { op: pending.call.op, to: next })
-      sendTo(state.memory, pending, next, out)
+      sendToBackend(state.memory, pending, next, out)
       out.setTimer(`try:${id}`, afterMs(config.timeoutMs))
     }
   }
@@ -183,18 +192,18 @@ const advance = (state: BalancerState, id: string, pending: PendingCall, out: Ou
 
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
-  const { config, rotation, pendingCalls } = memory
+  const { config, pool, pendingCalls } = memory
   // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds, and so would
   // forwarding it if the original was refused.
   if (wasAccepted(disk.attempts, call) || wasRefused(disk.attempts, call)) {
     out.note('copy ignored', { op: call.op })
     return
   }
-  const available = availableBackends(rotation, config)
-  const needed = repliesNeeded(config)
-  const next = config.fanOut === 'one' ? chooseBackend(rotation, config, []) : undefined
+  const available = availableBackends(pool, config)
+  const successesNeeded = repliesNeeded(config)
+  const next = config.fanOut === 'one' ? chooseBackend(pool, config, []) : undefined
   const targets = config.fanOut === 'one' ? available.filter(node => node === next) : available
-  if (targets.length < needed || targets.length === 0) {
+  if (targets.length < successesNeeded || targets.length === 0) {
     const unavailable = config.backends.filter(node => !available.includes(node))
     refuse(
       state,
@@ -207,8 +216,8 @@ const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): 
   }
   disk.attempts = withAccepted(disk.attempts, call)
   const id = attemptIdOf(call)
-  const pending: PendingCall = { from, call, needed, tries: [] }
-  for (const to of targets) sendTo(memory, pending, to, out)
+  const pending: PendingCall = { from, call, successesNeeded, backendRequests: [] }
+  for (const to of targets) sendToBackend(memory, pending, to, out)
   pendingCalls[id] = pending
   out.setTimer(`try:${id}`, afterMs(config.timeoutMs))
 }
@@ -217,14 +226,14 @@ const receiveReply = (state: BalancerState, from: NodeId, { op, attempt, result 
   const { memory } = state
   for (const [id, pending] of Object.entries(memory.pendingCalls)) {
     if (pending.call.op !== op) continue
-    const found = pending.tries.find(candidate => candidate.to === from && candidate.attempt === attempt)
-    if (found === undefined || found.status === 'ok' || found.status === 'refused') continue
-    // A try that timed out has already been recorded as a failure.
-    if (found.status === 'open')
-      recordRequestOutcome(memory.rotation, from, result.outcome === 'ok', memory.config, out)
-    found.status = result.outcome === 'ok' ? 'ok' : 'refused'
-    if (result.outcome === 'ok') found.output = result.output
-    advance(state, id, pending, out)
+    const request = pending.backendRequests.find(candidate => candidate.to === from && candidate.attempt === attempt)
+    if (request === undefined || request.status === 'ok' || request.status === 'refused') continue
+    // A request that timed out has already been recorded as a failure.
+    if (request.status === 'pending')
+      recordRequestOutcome(memory.pool, from, result.outcome === 'ok', memory.config, out)
+    request.status = result.outcome === 'ok' ? 'ok' : 'refused'
+    if (result.outcome === 'ok') request.output = result.output
+    retryOrFinishCall(state, id, pending, out)
     return
   }
   out.note('late answer', { op, from })
@@ -234,17 +243,17 @@ const handleTimeout = (state: BalancerState, id: string, out: Out): void => {
   const { memory } = state
   const pending = memory.pendingCalls[id]
   if (pending === undefined) return
-  for (const attempt of pending.tries) {
-    if (attempt.status !== 'open') continue
-    attempt.status = 'silent'
-    recordRequestOutcome(memory.rotation, attempt.to, false, memory.config, out)
+  for (const request of pending.backendRequests) {
+    if (request.status !== 'pending') continue
+    request.status = 'timed-out'
+    recordRequestOutcome(memory.pool, request.to, false, memory.config, out)
   }
-  advance(state, id, pending, out)
+  retryOrFinishCall(state, id, pending, out)
 }
 
 const sendHealthChecks = (memory: BalancerMemory, out: Out): void => {
-  const { config, rotation } = memory
-  const round = startCheckRound(rotation, out)
+  const { config, pool } = memory
+  const round = startCheckRound(pool, out)
   for (const node of config.backends) out.send(node, { t: 'check', round })
   out.setTimer('check', afterMs(config.checkMs))
 }
@@ -253,14 +262,14 @@ const handleTimer = (state: BalancerState, timer: BalancerTimer, out: Out): void
   const { memory } = state
   const subject = timerSuffix(timer)
   if (timer === 'check') sendHealthChecks(memory, out)
-  else if (timer.startsWith('back:')) readmitBackend(memory.rotation, subject, memory.config, out)
+  else if (timer.startsWith('back:')) readmitBackend(memory.pool, subject, memory.config, out)
   else handleTimeout(state, subject, out)
 }
 
 const reconfigure = (memory: BalancerMemory, config: Partial<BalancerConfig>, out: Out): void => {
   const previous = memory.config
   memory.config = balancerOptions.withDefaults(config)
-  updateRotation(memory.rotation, memory.config)
+  reconfigureBackendPool(memory.pool, memory.config)
   if (memory.config.checkMs === previous.checkMs) return
   out.cancelTimer('check')
   if (memory.config.checkMs > 0) sendHealthChecks(memory, out)
@@ -278,7 +287,7 @@ const on = (
       if (event.message.t === 'call') receiveCall(state, event.from, event.message, out)
       else if (event.message.t === 'answer') receiveReply(state, event.from, event.message, out)
       else if (event.message.t === 'check') out.send(event.from, { t: 'healthy', round: event.message.round })
-      else receiveCheckReply(memory.rotation, event.from, event.message.round, out)
+      else receiveCheckReply(memory.pool, event.from, event.message.round, out)
       break
     case 'request':
       receiveCall(state, memory.self, callOf(event.request), out)
@@ -301,8 +310,8 @@ const on = (
 }
 
 const view = ({ memory }: BalancerState): NodeView => {
-  const { config, rotation, pendingCalls } = memory
-  const available = availableBackends(rotation, config)
+  const { config, pool, pendingCalls } = memory
+  const available = availableBackends(pool, config)
   const unavailable = config.backends.filter(node => !available.includes(node))
   return {
     role: 'balancer',
@@ -311,8 +320,8 @@ const view = ({ memory }: BalancerState): NodeView => {
       { label: 'in', value: available.join(' ') || 'none' },
       ...(unavailable.length > 0 ? [{ label: 'out', value: unavailable.join(' ') }] : []),
       numberFact('waiting', Object.keys(pendingCalls).length),
-      numberFact('answered', memory.answered),
-      numberFact('unanswered', memory.unanswered),
+      numberFact('answered', memory.succeededCalls),
+      numberFact('unanswered', memory.unsuccessfulCalls),
     ],
   }
 }
@@ -333,7 +342,14 @@ export const loadBalancer: Protocol<
     const full = balancerOptions.withDefaults(config)
     return {
       disk: disk ?? { attempts: emptyAttemptHistory },
-      memory: { self, config: full, rotation: createRotation(full), pendingCalls: {}, answered: 0, unanswered: 0 },
+      memory: {
+        self,
+        config: full,
+        pool: createBackendPool(full),
+        pendingCalls: {},
+        succeededCalls: 0,
+        unsuccessfulCalls: 0,
+      },
     }
   },
   on,

@@ -13,15 +13,15 @@ type HealthCheck = { readonly t: 'check'; readonly round: number } | { readonly 
 export type ServiceMessage = Call | CallReply | HealthCheck
 
 /**
- * Appends a call's sequence number, if it has one, to its text on the map, so that a retry can be told from a new call.
- * A client's first call, with the input 30, reads `30 #1`.
+ * Appends a call's sequence number, if it has one, to the short text that the map shows beside the message. A retry can
+ * then be told from a new call. For example, `30` becomes `30 #1`.
  */
 const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): MessageInfo =>
   message.t === 'call' && message.session !== null && info.word !== undefined
     ? { ...info, word: `${info.word} #${message.session.seq}` }
     : info
 
-/** A message's label, purpose and size, for the network and the stage. */
+/** Describes a message for the simulated network and the screen: its label, category of traffic and size. */
 export const describeServiceMessage = (message: ServiceMessage): MessageInfo =>
   message.t === 'check' || message.t === 'healthy'
     ? messageInfo(message.t, 'heartbeat')

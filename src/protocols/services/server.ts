@@ -1,6 +1,6 @@
 /**
- * A single server with the only copy of the data: request, work, reply. The faults lie between it and its clients, and
- * so do the remedies.
+ * A single server with the only copy of the data. The faults that matter here happen in the network between the server
+ * and its clients.
  *
  * A call can arrive twice, because the network duplicated it or the client retried after a lost reply. It is then
  * executed twice, because nothing distinguishes it from a new call. With `deduplicate`, the server stores each reply
@@ -13,11 +13,11 @@
  * client's later operations until `gapMs` has passed, as a lost segment blocks a TCP connection (RFC 9293).
  *
  * Work takes time if `processingMs` is set (`work-queue.ts`). The reply is sent as soon as the work is done, without
- * waiting for the sync.
+ * waiting for a write to reach the disk.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -74,8 +74,8 @@ type ServerDisk = UnreplicatedStore &
     /** The next expected sequence number of each client. */
     expectedSeq: { [client: string]: number }
     /**
-     * The attempts that the server has accepted or refused, saved only with `loadShedding`, because it refuses nothing
-     * otherwise. A refusal guarantees that the attempt never takes effect, even after a crash.
+     * The calls that the server has accepted or refused, so that it never accepts one copy of a call and refuses
+     * another, even after a crash. Saved only with `loadShedding`, without which no call is ever refused.
      */
     attempts: AttemptHistory
   }
@@ -87,8 +87,8 @@ type ServerMemory = {
   heldBack: { [client: string]: Job[] }
 }
 /**
- * `work:` ends a worker's processing, `gap:` skips a client's missing sequence number, and `forget:` expires an
- * idempotency key.
+ * `work:` fires when a worker has processed its call, `gap:` when the server stops waiting for a client's missing
+ * sequence number, and `forget:` when an idempotency key expires.
  */
 type ServerTimer = `work:${string}` | `gap:${string}` | `forget:${string}`
 type ServerState = ProtocolState<ServerDisk, ServerMemory>
@@ -96,7 +96,7 @@ type Out = Outbox<ServiceMessage, ServerTimer>
 
 /**
  * How many replies are cached per client. With `deduplicate`, a retry that arrives after this many newer operations is
- * neither executed nor answered.
+ * dropped without a reply.
  */
 const MAX_CACHED_REPLIES = 256
 
@@ -291,7 +291,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
       ...(memory.config.inOrder ? [numberFact('held back', heldBack.length)] : []),
       ...(heldBack.length > 0 ? [{ label: 'early', value: `later: ${heldBack.sort().join(' ')}` }] : []),
       ...(memory.config.keyTtlMs > 0 ? [numberFact('keys kept', countKeys(disk))] : []),
-      ...(memory.config.deduplicate && lastKeys.length > 0 ? [dataFact('last key', lastKeys.join(' '))] : []),
+      ...(memory.config.deduplicate && lastKeys.length > 0 ? [textFact('last key', lastKeys.join(' '))] : []),
       ...queueFacts(memory.queue, memory.config),
       ...(memory.config.processingMs > 0 ? [numberFact('takes', memory.config.processingMs / 1000, ' s')] : []),
     ],

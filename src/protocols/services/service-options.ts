@@ -2,7 +2,7 @@ import { booleanOption, type ConfigOf, defineOptions, nodeListOption, numberOpti
 import { retryOptions } from '../shared/retry-policy.ts'
 import { queueOptions } from '../shared/work-queue.ts'
 
-/** The options of a service: a layer that passes its callers' requests on to backends (`service.ts`). */
+/** The options of a middle-tier service, which passes its callers' requests on to backends (`service.ts`). */
 export const serviceOptions = defineOptions({
   downstream: nodeListOption({ doc: 'Its backends, in the order in which it asks them.' }),
   version: textOption({ default: '', doc: 'The name of the release that it runs, shown as a fact; empty for none.' }),

@@ -1,26 +1,27 @@
 /**
- * A layer between clients and a store, such as a gateway or a service. It accepts a call, processes it for
- * `processingMs`, calls the downstream layer and relays the reply. The worker is blocked throughout (one thread per
- * request), so a slow downstream layer ties up the workers upstream.
+ * A middle-tier service between clients and a store, such as a gateway. It accepts a call, processes it for
+ * `processingMs`, calls a backend (`downstream`) and relays the reply. The worker is blocked throughout (one thread per
+ * request), so a slow backend ties up the workers upstream.
  *
- * Retries multiply across layers: three layers with up to three attempts each turn one click into up to 27 calls to the
- * last one ("Site Reliability Engineering", 2016, chapter 21, "Deciding to Retry"). A layer cannot know that its caller
- * has given up, and keeps working and retrying in vain. `retry-policy.ts` and `work-queue.ts` have the remedies, each
- * with its own option.
+ * Retries multiply across tiers: three tiers with up to three attempts each turn one click into up to 27 calls to the
+ * last one ("Site Reliability Engineering", 2016, chapter 21, "Deciding to Retry"). A service cannot know that its
+ * caller has given up, and keeps working and retrying in vain. `retry-policy.ts` and `work-queue.ts` have the remedies,
+ * each with its own option.
  *
- * The operation's id and idempotency key pass through unchanged, so that the last layer can recognise all these
- * attempts as duplicates. If no attempt gets a reply, the caller gets none either, because the layer does not know
- * whether the operation took effect. It refuses a write only if it has not sent it anywhere, or if its only attempt was
- * refused.
+ * The operation's id and idempotency key pass through unchanged, so that the last tier can recognise all these attempts
+ * as duplicates. If no attempt gets a reply, the caller gets none either, because the service does not know whether the
+ * operation took effect. A write is refused, with a definite failure, only if it was never sent on or if the backend
+ * refused the only attempt.
  *
  * With `fallback`, a read that times out or is refused downstream is served with the last value that passed through.
  * This is graceful degradation ("Site Reliability Engineering", 2016, chapter 22), at the price of staleness. Writes
  * have no such fallback.
  *
- * The answer to a read has further parts, like the recommendations on a web page, which come from the services in
- * `extras`. They are called in parallel with the downstream layer. If one of them times out, the read fails, or with
- * `partialAnswers` the answer lacks that part. Fox and Brewer, "Harvest, Yield, and Scalable Tolerant Systems", HotOS
- * 1999, trade the completeness of an answer (harvest) for the share of requests that get one (yield).
+ * A service may have dependencies (the option `extras`): other services that each add a part to the reply to a read,
+ * like the recommendations on a web page. They are called in parallel with the backend. If a dependency times out, the
+ * read fails, or with `partialAnswers` the reply lacks that part. Fox and Brewer, "Harvest, Yield, and Scalable
+ * Tolerant Systems", HotOS 1999, trade the completeness of a reply (harvest) for the share of requests that get one
+ * (yield).
  *
  * A `bulkhead` (Nygard, "Release It!", 2007, section 5.3) limits how many workers may wait for any one node, so that a
  * slow node cannot block them all.
@@ -34,7 +35,6 @@ import { emptyAttemptHistory, wasAccepted } from '../shared/attempt-history.ts'
 import { type CallReply, callOf } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
-  breakerAdmitsCall,
   createRetryState,
   type InFlightAttempt,
   type RetryTimer,
@@ -45,6 +45,7 @@ import {
   scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
+  tryPassBreaker,
 } from '../shared/retry-policy.ts'
 import { ringFrom } from '../shared/ring.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -56,7 +57,7 @@ import {
   processingRange,
   takeNextJob,
 } from '../shared/work-queue.ts'
-import { circuitNoteSentences, mayCallExtra, recordExtraOutcome } from './extra-circuits.ts'
+import { breakerNoteSentences, recordDependencyOutcome, tryPassDependencyBreaker } from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
 import { type ServiceConfig, serviceOptions } from './service-options.ts'
@@ -74,12 +75,13 @@ type Out = Outbox<ServiceMessage, ServiceTimer>
 
 /**
  * Replies to the caller, frees the worker and starts the next job. A null `taskResult` means that the outcome is
- * unknown: the caller gets no reply, unless there is a fallback.
+ * unknown, and the caller gets no reply. With the option `fallback`, an unsuccessful read returns the last value read
+ * instead.
  */
 const finishTask = (
   memory: ServiceMemory,
   worker: string,
-  { job, attempts, pendingExtras }: ServiceTask,
+  { job, downstreamAttemptCount, pendingDependencies }: ServiceTask,
   taskResult: CallReply['result'] | null,
   now: number,
   out: Out,
@@ -89,11 +91,11 @@ const finishTask = (
   const result = taskResult?.outcome === 'ok' ? taskResult : (fallbackResult(memory, call, out) ?? taskResult)
   if (result?.outcome === 'fail') markRefused(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
-  else out.note('gave up', { op: call.op, attempts })
+  else out.note('gave up', { op: call.op, attempts: downstreamAttemptCount })
   delete memory.queue.working[worker]
   cancelRetryTimers(worker, out)
-  for (const extra of pendingExtras) recordExtraOutcome(memory, extra, 'abandoned', now, out)
-  if (pendingExtras.length > 0) out.cancelTimer(`extras:${worker}`)
+  for (const dependency of pendingDependencies) recordDependencyOutcome(memory, dependency, 'abandoned', now, out)
+  if (pendingDependencies.length > 0) out.cancelTimer(`extras:${worker}`)
   startWork(memory, now, out)
 }
 
@@ -105,26 +107,27 @@ const cancelRetryTimers = (worker: string, out: Out): void => {
 /** Whether the bulkhead lets one more worker wait for this node. */
 const hasBulkheadRoom = ({ config, queue }: ServiceMemory, node: NodeId): boolean => {
   const waitsForNode = (task: ServiceTask) =>
-    task.pendingExtras.includes(node) || (task.downstreamResult === null && task.inFlight?.to === node)
+    task.pendingDependencies.includes(node) || (task.downstreamResult === null && task.inFlight?.to === node)
   return config.bulkhead === 0 || Object.values(queue.working).filter(waitsForNode).length < config.bulkhead
 }
 
-// Calls to the extras: the other services that each supply part of a read's answer.
-
-const callExtras = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
+const callDependencies = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
   const { extras, timeoutMs } = memory.config
   const { op, kind, key, input, session } = task.job.call
   if (extras.length === 0 || !isRead({ kind })) return
-  const called = extras.filter(extra => hasBulkheadRoom(memory, extra) && mayCallExtra(memory, extra, now))
-  const skipped = extras.filter(extra => !called.includes(extra))
-  task.pendingExtras = called
-  memory.omittedExtras = []
-  for (const extra of called) out.send(extra, { t: 'call', op, attempt: task.firstAttempt, kind, key, input, session })
+  const called = extras.filter(
+    dependency => hasBulkheadRoom(memory, dependency) && tryPassDependencyBreaker(memory, dependency, now),
+  )
+  const skipped = extras.filter(dependency => !called.includes(dependency))
+  task.pendingDependencies = called
+  memory.omittedDependencies = []
+  for (const dependency of called)
+    out.send(dependency, { t: 'call', op, attempt: task.firstAttemptNumber, kind, key, input, session })
   if (called.length > 0) out.setTimer(`extras:${worker}`, afterMs(timeoutMs))
-  if (skipped.length > 0) giveUpOnExtras(memory, worker, task, skipped, now, out)
+  if (skipped.length > 0) giveUpOnDependencies(memory, worker, task, skipped, now, out)
 }
 
-const receiveExtraReply = (
+const receiveDependencyReply = (
   memory: ServiceMemory,
   from: NodeId,
   { op, attempt }: CallReply,
@@ -132,44 +135,50 @@ const receiveExtraReply = (
   out: Out,
 ): void => {
   for (const [worker, task] of Object.entries(memory.queue.working)) {
-    if (task.job.call.op !== op || task.firstAttempt !== attempt) continue
-    if (task.pendingExtras.includes(from)) recordExtraOutcome(memory, from, 'answered', now, out)
-    task.pendingExtras = task.pendingExtras.filter(extra => extra !== from)
-    if (task.pendingExtras.length === 0) out.cancelTimer(`extras:${worker}`)
+    if (task.job.call.op !== op || task.firstAttemptNumber !== attempt) continue
+    if (task.pendingDependencies.includes(from)) recordDependencyOutcome(memory, from, 'replied', now, out)
+    task.pendingDependencies = task.pendingDependencies.filter(dependency => dependency !== from)
+    if (task.pendingDependencies.length === 0) out.cancelTimer(`extras:${worker}`)
     finishIfComplete(memory, worker, task, now, out)
   }
 }
 
 /**
- * Finishes the task once the downstream result and all extras have arrived. If only extras are missing, it stops the
- * downstream timeout and retries.
+ * Finishes the task once the backend and all dependencies have replied. If only dependencies are missing, it cancels
+ * the timers that would retry the backend.
  */
 const finishIfComplete = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
   if (task.downstreamResult === null) return
-  if (task.pendingExtras.length === 0) finishTask(memory, worker, task, task.downstreamResult, now, out)
+  if (task.pendingDependencies.length === 0) finishTask(memory, worker, task, task.downstreamResult, now, out)
   else cancelRetryTimers(worker, out)
 }
 
-const handleExtrasTimeout = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
-  for (const extra of task.pendingExtras) recordExtraOutcome(memory, extra, 'late', now, out)
-  giveUpOnExtras(memory, worker, task, task.pendingExtras, now, out)
-}
-
-const giveUpOnExtras = (
+const handleDependencyTimeout = (
   memory: ServiceMemory,
   worker: string,
   task: ServiceTask,
-  extras: readonly NodeId[],
+  now: number,
+  out: Out,
+): void => {
+  for (const dependency of task.pendingDependencies) recordDependencyOutcome(memory, dependency, 'timed-out', now, out)
+  giveUpOnDependencies(memory, worker, task, task.pendingDependencies, now, out)
+}
+
+const giveUpOnDependencies = (
+  memory: ServiceMemory,
+  worker: string,
+  task: ServiceTask,
+  dependencies: readonly NodeId[],
   now: number,
   out: Out,
 ): void => {
   const { op } = task.job.call
-  const missing = extras.join(' ')
+  const missing = dependencies.join(' ')
   if (memory.config.partialAnswers) {
     out.note('leaves out', { op, missing })
-    task.omittedExtras = [...task.omittedExtras, ...extras]
-    memory.omittedExtras = [...task.omittedExtras]
-    task.pendingExtras = task.pendingExtras.filter(extra => !extras.includes(extra))
+    task.omittedDependencies = [...task.omittedDependencies, ...dependencies]
+    memory.omittedDependencies = [...task.omittedDependencies]
+    task.pendingDependencies = task.pendingDependencies.filter(dependency => !dependencies.includes(dependency))
     finishIfComplete(memory, worker, task, now, out)
   } else {
     out.note('incomplete', { op, missing })
@@ -177,33 +186,37 @@ const giveUpOnExtras = (
   }
 }
 
-// Calls to the downstream layer.
-
 /**
- * The downstream node for the task's next attempt: with `byKey`, the key's owner and then the next node on the ring for
- * each retry; otherwise the current `target`. Null if there is no backend.
+ * Chooses the backend for a task's next attempt, or null if there is none. With the option `byKey`, the first attempt
+ * goes to the key's owner and each retry to the next node on the ring.
  */
-const chooseTarget = ({ config, target }: ServiceMemory, { job, attempts }: ServiceTask): NodeId | null => {
+const backendForNextAttempt = (
+  { config, currentBackend }: ServiceMemory,
+  { job, downstreamAttemptCount }: ServiceTask,
+): NodeId | null => {
   const { byKey, downstream } = config
-  return byKey ? (ringFrom(downstream, job.call.key)[attempts % downstream.length] ?? null) : target
+  return byKey
+    ? (ringFrom(downstream, job.call.key)[downstreamAttemptCount % downstream.length] ?? null)
+    : currentBackend
 }
 
 /**
- * Sends one attempt downstream. If there is no backend, or the bulkhead or the circuit breaker prevents it, the task
- * ends: refused if it has sent nothing yet, and otherwise with an unknown outcome.
+ * Sends the task's next attempt to a backend. If there is no backend, or the bulkhead or the circuit breaker blocks the
+ * attempt, the task ends at once. It ends as refused if this was to be its first attempt, and otherwise with an unknown
+ * outcome.
  */
 const callDownstream = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
-  const target = chooseTarget(memory, task)
-  if (target === null || !hasBulkheadRoom(memory, target) || !breakerAdmitsCall(memory, now)) {
+  const target = backendForNextAttempt(memory, task)
+  if (target === null || !hasBulkheadRoom(memory, target) || !tryPassBreaker(memory, now)) {
     const reason =
       target === null ? 'nothing behind it' : hasBulkheadRoom(memory, target) ? 'circuit open' : 'bulkhead full'
-    finishTask(memory, worker, task, task.attempts === 0 ? { outcome: 'fail', reason } : null, now, out)
+    finishTask(memory, worker, task, task.downstreamAttemptCount === 0 ? { outcome: 'fail', reason } : null, now, out)
     return
   }
   const { op, kind, key, input, session } = task.job.call
-  const number = task.firstAttempt + task.attempts
-  if (task.attempts > 0) out.note('asks again', { op })
-  task.attempts += 1
+  const number = task.firstAttemptNumber + task.downstreamAttemptCount
+  if (task.downstreamAttemptCount > 0) out.note('asks again', { op })
+  task.downstreamAttemptCount += 1
   memory.callCount += 1
   out.send(target, { t: 'call', op, attempt: number, kind, key, input, session })
   task.inFlight = startAttemptTimer(memory, worker, { number, to: target }, now, out)
@@ -211,8 +224,8 @@ const callDownstream = (memory: ServiceMemory, worker: string, task: ServiceTask
 
 const finishProcessing = (memory: ServiceMemory, worker: string, task: ServiceTask, now: number, out: Out): void => {
   refillRetryBudget(memory)
-  callExtras(memory, worker, task, now, out)
-  // The read may already have been refused, because an extra could not be called.
+  callDependencies(memory, worker, task, now, out)
+  // `callDependencies` may already have failed the task and freed its worker, if a dependency could not be called.
   if (memory.queue.working[worker] === task) callDownstream(memory, worker, task, now, out)
 }
 
@@ -220,14 +233,14 @@ const startWork = (memory: ServiceMemory, now: number, out: Out): void => {
   const { queue, config } = memory
   for (let next = takeNextJob(queue, config, now); next !== undefined; next = takeNextJob(queue, config, now)) {
     const { worker, job } = next
-    const firstAttempt = (job.call.attempt - 1) * (config.retries + 1) + 1
+    const firstAttemptNumber = (job.call.attempt - 1) * (config.retries + 1) + 1
     const task: ServiceTask = {
       job,
-      firstAttempt,
-      attempts: 0,
+      firstAttemptNumber,
+      downstreamAttemptCount: 0,
       inFlight: null,
-      pendingExtras: [],
-      omittedExtras: [],
+      pendingDependencies: [],
+      omittedDependencies: [],
       downstreamResult: null,
     }
     queue.working[worker] = task
@@ -245,7 +258,7 @@ const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
     replyToCall(self, out, job.from, job.call, cached)
     return
   }
-  // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds.
+  // Drop a duplicate made by the network. A failure reply to it would be wrong if the original succeeds.
   if (wasAccepted(queue.attempts, job.call)) {
     out.note('copy ignored', { op })
     return
@@ -267,8 +280,8 @@ const receiveDownstreamReply = (
   out: Out,
 ): void => {
   const found = Object.entries(memory.queue.working).find(
-    ([, { job, firstAttempt, attempts }]) =>
-      job.call.op === op && attempt >= firstAttempt && attempt < firstAttempt + attempts,
+    ([, { job, firstAttemptNumber, downstreamAttemptCount }]) =>
+      job.call.op === op && attempt >= firstAttemptNumber && attempt < firstAttemptNumber + downstreamAttemptCount,
   )
   if (found === undefined) {
     out.note('late answer', { op, attempt })
@@ -281,7 +294,14 @@ const receiveDownstreamReply = (
     task.downstreamResult = result
     finishIfComplete(memory, worker, task, now, out)
   } else if (inFlight?.number === attempt)
-    finishTask(memory, worker, task, result.outcome === 'fail' && task.attempts === 1 ? result : null, now, out)
+    finishTask(
+      memory,
+      worker,
+      task,
+      result.outcome === 'fail' && task.downstreamAttemptCount === 1 ? result : null,
+      now,
+      out,
+    )
 }
 
 const handleTimeout = (
@@ -293,9 +313,9 @@ const handleTimeout = (
   out: Out,
 ): void => {
   recordAttemptTimeout(memory, attempt, now)
-  memory.target = serverAfterTimeout(attempt.to, memory.target, memory.config.downstream)
+  memory.currentBackend = serverAfterTimeout(attempt.to, memory.currentBackend, memory.config.downstream)
   task.inFlight = null
-  const next = scheduleRetry(memory, worker, task.attempts - 1, out)
+  const next = scheduleRetry(memory, worker, task.downstreamAttemptCount - 1, out)
   if (next === 'now') callDownstream(memory, worker, task, now, out)
   else if (next !== 'after a pause') finishTask(memory, worker, task, null, now, out)
 }
@@ -305,7 +325,7 @@ const handleTimer = (memory: ServiceMemory, timer: ServiceTimer, now: number, ou
   const task = memory.queue.working[worker]
   if (task === undefined) return
   if (timer.startsWith('work:')) finishProcessing(memory, worker, task, now, out)
-  else if (timer.startsWith('extras:')) handleExtrasTimeout(memory, worker, task, now, out)
+  else if (timer.startsWith('extras:')) handleDependencyTimeout(memory, worker, task, now, out)
   else if (task.inFlight === null) callDownstream(memory, worker, task, now, out)
   else handleTimeout(memory, worker, task, task.inFlight, now, out)
 }
@@ -319,7 +339,7 @@ const on = (
   switch (event.type) {
     case 'message':
       if (event.message.t === 'answer' && memory.config.extras.includes(event.from))
-        receiveExtraReply(memory, event.from, event.message, now, out)
+        receiveDependencyReply(memory, event.from, event.message, now, out)
       else if (event.message.t === 'answer') receiveDownstreamReply(memory, event.message, now, out)
       else if (event.message.t === 'check') out.send(event.from, { t: 'healthy', round: event.message.round })
       else if (event.message.t === 'call')
@@ -333,8 +353,8 @@ const on = (
       break
     case 'configured':
       memory.config = serviceOptions.withDefaults(event.config)
-      if (memory.target === null || !memory.config.downstream.includes(memory.target))
-        memory.target = memory.config.downstream[0] ?? null
+      if (memory.currentBackend === null || !memory.config.downstream.includes(memory.currentBackend))
+        memory.currentBackend = memory.config.downstream[0] ?? null
       startWork(memory, now, out)
       break
     case 'started':
@@ -351,7 +371,7 @@ const on = (
  * A gateway or service that passes its callers' requests on to backends, with a pool of workers, timeouts and retries.
  * The top of this file has the details.
  */
-export const serviceLayer: Protocol<
+export const middleTierService: Protocol<
   ServiceDisk,
   ServiceMemory,
   ServiceMessage,
@@ -369,12 +389,12 @@ export const serviceLayer: Protocol<
         config,
         queue: emptyWorkQueue(disk?.attempts),
         retry: createRetryState(config),
-        target: config.downstream[0] ?? null,
-        circuits: {},
+        currentBackend: config.downstream[0] ?? null,
+        dependencyBreakers: {},
         callCount: 0,
-        lastSeen: {},
+        lastReadValues: {},
         freshUntilUs: {},
-        omittedExtras: [],
+        omittedDependencies: [],
       },
     }
   },
@@ -384,7 +404,7 @@ export const serviceLayer: Protocol<
   describe: describeServiceMessage,
   noteSentences: {
     ...retryNoteSentences,
-    ...circuitNoteSentences,
+    ...breakerNoteSentences,
     'leaves out': '{node} leaves out the part of {missing}',
   },
 }

@@ -3,10 +3,10 @@ import type { MessageInfo, Outbox, TimerRange } from '../../kernel/protocol.ts'
 import { jsonBytes, messageInfo } from './call-message.ts'
 import { itemDigest, type VersionedItem } from './versioned-item.ts'
 
-// Anti-entropy: two nodes compare their data and exchange the items that differ. This repairs whatever lost messages,
-// crashes and partitions have left inconsistent. Demers et al., "Epidemic Algorithms for Replicated Database
-// Maintenance", PODC 1987. The nodes compare digests instead of full items, as in Dynamo (section 4.7), which arranges
-// them in Merkle trees.
+// This file implements anti-entropy: two nodes compare their data and exchange the items that differ. This repairs
+// whatever lost messages, crashes and partitions have left inconsistent. Demers et al., "Epidemic Algorithms for
+// Replicated Database Maintenance", PODC 1987. As in Dynamo (section 4.7), the nodes compare digests instead of full
+// items. Here there is simply one digest per key, without Dynamo's Merkle trees.
 
 type ItemsByKey = { readonly [key: string]: VersionedItem }
 type DigestsByKey = { readonly [key: string]: string }
@@ -25,7 +25,7 @@ export type ExchangeMessage = { readonly t: 'exchange'; readonly items: KeyedIte
 export const digestsOf = (items: ItemsByKey): DigestsByKey =>
   Object.fromEntries(Object.entries(items).map(([key, item]) => [key, itemDigest(item)]))
 
-/** The items for those of `keys` that have one. */
+/** Looks up the item for each key, skipping keys that have none. */
 export const selectItems = (items: ItemsByKey, keys: readonly string[]): KeyedItems =>
   keys.flatMap(key => {
     const item = Object.hasOwn(items, key) ? items[key] : undefined

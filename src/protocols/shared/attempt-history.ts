@@ -10,7 +10,7 @@ export type AttemptHistory = { readonly accepted: readonly string[]; readonly re
 
 export const emptyAttemptHistory: AttemptHistory = { accepted: [], refused: [] }
 
-/** The length limit of each list. A duplicate that arrives after this many other attempts is not recognised. */
+/** How many accepted and how many refused attempts a history keeps. A duplicate of an older one is not recognised. */
 const MAX_ATTEMPT_IDS = 64
 
 export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
@@ -18,10 +18,10 @@ export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
 const withId = (ids: readonly string[], id: string): readonly string[] =>
   ids.includes(id) ? ids : [...ids, id].slice(-MAX_ATTEMPT_IDS)
 
-/** Whether this attempt of the call is among those recently accepted. A retry is a different attempt. */
+/** Whether the node's history lists this attempt of the call as accepted. A retry is a different attempt. */
 export const wasAccepted = ({ accepted }: AttemptHistory, call: Call): boolean => accepted.includes(attemptIdOf(call))
 
-/** Whether this attempt of the call is among those recently refused. A retry is a different attempt. */
+/** Whether the node's history lists this attempt of the call as refused. A retry is a different attempt. */
 export const wasRefused = ({ refused }: AttemptHistory, call: Call): boolean => refused.includes(attemptIdOf(call))
 
 /** A copy of the history in which this attempt of the call counts as accepted. */

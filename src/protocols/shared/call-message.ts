@@ -57,10 +57,12 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
   message.t === 'call' ? describeCall(message) : describeReply(message)
 
 /**
- * Builds a message's description for the network and the stage. Its size is `payloadBytes` plus the headers, and it
- * costs its receiver no CPU time. `op` is the client operation that it serves, if any, and `word` a short text that the
- * map shows next to it. Nearly every message that a node sends passes through here, and absent fields are set to
- * `undefined` so that all results have the same hidden class in V8, which makes runs a third faster.
+ * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
+ * `RequestVote t3`, and `word` the short form that the map shows beside the message, such as `vote?`. `op` is the
+ * client operation that the message serves, if any.
+ *
+ * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
+ * hidden class in V8, which makes runs a third faster.
  */
 export const messageInfo = (
   label: string,

@@ -15,8 +15,8 @@ export interface Call {
   readonly key: string
   readonly input: Json
   /**
-   * The idempotency key, or null if the client uses none. It is the same for all attempts of an operation. `seq` counts
-   * the client's operations from 1.
+   * The call's place in its client's session: `seq` counts the client's operations from 1. All attempts of an operation
+   * carry the same pair, so it serves as the idempotency key. Null if the client uses no idempotency keys.
    */
   readonly session: { readonly client: NodeId; readonly seq: number } | null
   /** The opaque context from the client's last reply for this key, as in Dynamo's `put` (section 4.3). */
@@ -41,8 +41,8 @@ export const callOf = ({ id, kind, key, input }: ClientRequest): Call => ({
 
 /**
  * The reply to one attempt of a call. `fail` guarantees that the attempt had no effect. `redirect` names the node to
- * try instead, or null if the leader is unknown and any other node may be tried. `context` is for the client to send
- * back with its next write of the key.
+ * try instead, or null if the leader is unknown and any other node may be tried. `context` is the causal context, as in
+ * Dynamo, which the client sends back with its next write of the key.
  */
 export interface CallReply {
   readonly t: 'answer'

@@ -1,19 +1,17 @@
 /**
- * A `Dot` identifies one write, as the `n`-th of its actor. `node` is the actor: the name under which a replica numbers
- * its writes, which changes when its counters may have been lost.
- *
- * A `CausalContext` is the exact set of writes that have been seen: a version vector holds each actor's writes up to
- * the first gap, and a dot cloud holds the individual dots beyond it. Preguiça, Baquero, Almeida, Fonte and Gonçalves,
- * "Dotted Version Vectors: Logical Clocks for Optimistic Replication", 2010; the form with a cloud is from Almeida,
- * Shoker and Baquero, "Delta State Replicated Data Types", 2018, section 4.
- *
- * A plain version vector, as in the Dynamo paper, claims "all up to n" when only the n-th write was seen. It then drops
- * writes that nobody overwrote, or keeps writes that were overwritten. Contexts are replaced, never mutated.
+ * The unique id of a write: the `n`-th write made by `node` (Preguiça, Baquero, Almeida, Fonte and Gonçalves, "Dotted
+ * Version Vectors: Logical Clocks for Optimistic Replication", 2010). A replica that may have lost its counters takes a
+ * new name for `node`, so that no dot is reused.
  */
 export type Dot = { readonly node: string; readonly n: number }
 /**
- * The exact set of writes that have been seen. `vector` holds each writer's writes up to the first gap, and `cloud`
- * those beyond it. Having seen writes 1, 2 and 5 of n1 gives the vector `{n1: 2}` and a cloud with the dot `n1.5`.
+ * The exact set of writes that have been seen. The version `vector` holds each writer's writes up to the first gap, and
+ * the dot `cloud` lists the writes beyond it. Having seen writes 1, 2 and 5 of n1 gives the vector `{n1: 2}` and a
+ * cloud with the dot `n1.5` (Almeida, Shoker and Baquero, "Delta State Replicated Data Types", 2018, section 4).
+ * Contexts are replaced, never mutated.
+ *
+ * A plain version vector, as in the Dynamo paper, claims "all up to n" when only the n-th write was seen. It then drops
+ * writes that nobody overwrote, or keeps writes that were overwritten.
  */
 export type CausalContext = { readonly vector: { readonly [node: string]: number }; readonly cloud: readonly Dot[] }
 
@@ -38,8 +36,8 @@ export const countDotsFrom = (context: CausalContext, node: string): number =>
 const compareDots = (a: Dot, b: Dot): number => (a.node === b.node ? a.n - b.n : a.node < b.node ? -1 : 1)
 
 /**
- * The union of two contexts. Dots that close a gap move into the vector, so that equal sets have the same
- * representation.
+ * Returns the context that has seen the writes of both `a` and `b`. The result is compacted, so that a set of writes
+ * has only one representation: the vector `{n1: 2}` and the dot `n1.3` become the vector `{n1: 3}`.
  */
 export const mergeContexts = (a: CausalContext, b: CausalContext): CausalContext => {
   const vector: { [node: string]: number } = { ...a.vector }

@@ -3,8 +3,8 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 import { replyToCall } from './reply-to-call.ts'
 
-// Handles calls at a server that is not the leader. The server redirects the caller or, with the option `forward`,
-// queues the call until a leader is known, forwards it and relays the reply.
+// This file handles calls that reach a server that is not the leader. The server redirects the caller or, with the
+// option `forward`, queues the call until a leader is known, forwards it and relays the reply.
 
 /**
  * A client's call that a non-leader is to pass on to the leader. `from` is the caller. `sentTo` is null while the call
@@ -25,9 +25,9 @@ type Out = Pick<Outbox<Call | CallReply, never>, 'send' | 'complete'>
 const MAX_FORWARDED_CALLS = 256
 
 /**
- * Redirects the caller to the leader or, with `forward`, passes the call on once a leader is known. A request that was
- * submitted to this server itself is always passed on, because a redirect would reach nobody. `leader` is null if
- * unknown.
+ * Redirects the caller to the leader or, with `forward`, passes the call on once a leader is known. `leader` is null if
+ * unknown. An operation that the lab starts directly on this server (`from` is the server itself) is always passed on,
+ * because there is no client to redirect.
  */
 export const redirectOrForward = (server: Server, leader: NodeId | null, from: NodeId, call: Call, out: Out): void => {
   const { self, peers, config } = server

@@ -27,17 +27,17 @@ export type StoredValue = {
 
 /**
  * The latest responses to one client. Several are kept, because a client may have several operations in flight.
- * `through` is the highest sequence number whose response has been evicted. A command at or below it is neither
- * executed nor answered.
+ * Responses have been evicted up to and including the sequence number `through`. A command at or below that number is
+ * dropped without a reply.
  */
 export type ClientSession = { through: number; responses: Response[] }
 type Response = { readonly seq: number; readonly output: Json }
 
 /**
- * How many responses a session keeps by default. A client with more operations in flight risks that one of them expires
- * unanswered.
+ * How many responses a session keeps, unless the protocol sets another limit. If a client has more operations in
+ * flight, a response may be evicted before a retry asks for it.
  */
-export const MAX_SESSION_RESPONSES = 16
+export const DEFAULT_RESPONSES_PER_SESSION = 16
 
 /** A client's operation as stored in a log. `session` is null if the client uses no idempotency keys. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
@@ -76,8 +76,9 @@ const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | und
 export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
 
 /**
- * Looks a command up in the session table by its idempotency key, `session`. Returns its cached output, `expired` if it
- * is too old to tell, or undefined if it is new or has no such key.
+ * Checks whether a command has been executed before, by its client and sequence number (`session`). Returns the cached
+ * output if so, `expired` if the responses from that far back have been evicted, or undefined if the command is new or
+ * has no session.
  */
 export const findCachedResult = (machine: KvMachineState, session: KvCommand['session']): ApplyResult | undefined => {
   if (session === null) return undefined
@@ -96,7 +97,7 @@ export const cacheResponse = (
   machine: KvMachineState,
   { client, seq }: { client: NodeId; seq: number },
   output: Json,
-  maxResponses = MAX_SESSION_RESPONSES,
+  maxResponses = DEFAULT_RESPONSES_PER_SESSION,
 ): void => {
   let session = sessionOf(machine, client)
   if (session === undefined) {

@@ -60,15 +60,12 @@ const RETRY_COST_MILLITOKENS = 1000
 /** The initial and maximum budget: three retries. */
 const FULL_BUDGET_MILLITOKENS = 3 * RETRY_COST_MILLITOKENS
 
-/**
- * A caller's retry budget (in thousandths of a token, where a retry costs one token), circuit breaker and round-trip
- * estimate.
- */
-export type RetryState = { budget: number; circuit: CircuitState; rtt: RttEstimator }
+/** A caller's retry budget (a retry costs 1000 millitokens), circuit breaker and round-trip estimate. */
+export type RetryState = { budgetMillitokens: number; circuit: CircuitState; rtt: RttEstimator }
 
 /** The state of a caller that has sent nothing yet: a full retry budget and a closed circuit. */
 export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
-  budget: FULL_BUDGET_MILLITOKENS,
+  budgetMillitokens: FULL_BUDGET_MILLITOKENS,
   circuit: { is: 'closed', failures: 0 },
   rtt: createRttEstimator(timeoutMs),
 })
@@ -106,21 +103,21 @@ export type RetryTimer = `timeout:${string}` | `pause:${string}`
 type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
 
 /**
- * Call for each new request, but not for a retry. Adds `retryBudget` tokens to the budget, up to its maximum of three
- * retries.
+ * Call for each new request, but not for a retry. The request earns `retryBudget` retries, such as 0.1, up to a balance
+ * of three.
  */
 export const refillRetryBudget = ({ config, retry }: Caller): void => {
-  retry.budget = Math.min(
+  retry.budgetMillitokens = Math.min(
     FULL_BUDGET_MILLITOKENS,
-    retry.budget + Math.round(config.retryBudget * RETRY_COST_MILLITOKENS),
+    retry.budgetMillitokens + Math.round(config.retryBudget * RETRY_COST_MILLITOKENS),
   )
 }
 
 /**
- * Whether the circuit breaker lets a call through now. It also changes the breaker: the first call after
- * `breakerOpenMs` is the probe, and asking for it turns the circuit half-open, so the caller must then send it.
+ * Asks the circuit breaker to let a call through, and returns whether it does. If so, the call must be sent: the first
+ * call after `breakerOpenMs` turns the circuit half-open, and the breaker waits for that call as its probe.
  */
-export const breakerAdmitsCall = ({ config, retry }: Caller, now: number): boolean => {
+export const tryPassBreaker = ({ config, retry }: Caller, now: number): boolean => {
   const { circuit } = retry
   if (config.breakerFailures === 0 || circuit.is === 'closed') return true
   if (circuit.is === 'half-open' || now < circuit.untilUs) return false
@@ -149,7 +146,7 @@ export const startAttemptTimer = (
  */
 export const countBreakerFailure = ({ config, retry }: Caller, now: number): void => {
   const { circuit } = retry
-  // Ignore the failures of calls that were sent before the circuit opened.
+  // An open circuit lets no calls through, so a failure now is of a call sent before it opened, and is ignored.
   if (config.breakerFailures === 0 || circuit.is === 'open') return
   const failures = circuit.is === 'closed' ? circuit.failures + 1 : config.breakerFailures
   retry.circuit =
@@ -165,10 +162,12 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Records a reply to attempt number `repliedTo` that arrived while `attempt` was in flight. A timely reply shows that
- * the other side is alive, whatever its result. A reply to an earlier attempt is not a success, because that attempt
- * had timed out. If `attempt` was the probe of a half-open circuit, the circuit then reopens, because the caller stops
- * waiting for the probe.
+ * Updates the circuit breaker and the adaptive timeout with a reply to attempt number `repliedTo`, which arrived while
+ * `attempt` was in flight. A reply to `attempt` itself closes the circuit, whatever its result, because the other side
+ * is alive.
+ *
+ * A late reply to an earlier attempt does not close the circuit, but it may complete the operation. The outcome of a
+ * half-open circuit's probe would then never be recorded, so the circuit reopens.
  */
 export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, repliedTo: number, now: number): void => {
   const { config, retry } = caller
@@ -193,8 +192,8 @@ export const scheduleRetry = (
 ): 'now' | 'after a pause' | 'none' | 'budget spent' => {
   if (retries >= config.retries) return 'none'
   if (config.retryBudget > 0) {
-    if (retry.budget < RETRY_COST_MILLITOKENS) return 'budget spent'
-    retry.budget -= RETRY_COST_MILLITOKENS
+    if (retry.budgetMillitokens < RETRY_COST_MILLITOKENS) return 'budget spent'
+    retry.budgetMillitokens -= RETRY_COST_MILLITOKENS
   }
   if (config.backoff === 'none') return 'now'
   // Five doublings already exceed the maximum backoff.
@@ -214,9 +213,9 @@ export const serverAfterTimeout = (
 ): NodeId | null =>
   current === failed ? (servers[(servers.indexOf(failed) + 1) % servers.length] ?? current) : current
 
-/** The adaptive timeout, circuit breaker and retry budget, each if it is enabled, for the caller's card. */
+/** The lines on the caller's card that show its adaptive timeout, circuit breaker and retry budget, where enabled. */
 export const retryFacts = ({ config, retry }: Caller): readonly Fact[] => [
   ...(config.timeout === 'adaptive' ? [numberFact('timeout', Math.round(retry.rtt.rtoUs / 1000), ' ms')] : []),
   ...(config.breakerFailures > 0 ? [{ label: 'circuit', value: retry.circuit.is }] : []),
-  ...(config.retryBudget > 0 ? [decimalFact('retry budget', retry.budget / RETRY_COST_MILLITOKENS, 1)] : []),
+  ...(config.retryBudget > 0 ? [decimalFact('retry budget', retry.budgetMillitokens / RETRY_COST_MILLITOKENS, 1)] : []),
 ]

@@ -3,17 +3,17 @@ import { msToUs } from '../../kernel/time.ts'
 /**
  * A timeout that adapts to measured round-trip times: Jacobson and Karels, "Congestion Avoidance and Control", SIGCOMM
  * 1988, as specified in RFC 6298. It is the smoothed round-trip time plus four times its smoothed deviation. Each
- * expiry doubles it, until the next measurement.
+ * expiry doubles it, until the next measurement. All times are integer microseconds.
  *
- * Replies carry their attempt number, so every timely reply is a valid sample, even for a retry (Karn's rule, which
- * excludes retransmissions, is for ambiguous replies). Many calls may be in flight at once, so it is the expired call's
- * own timeout that is doubled: calls sent with the same timeout double it only once between them. All times are integer
- * microseconds.
+ * Replies carry their attempt number, so every timely reply is a valid sample, even for a retry. Karn's rule, which
+ * excludes retransmissions, is only needed for ambiguous replies.
+ *
+ * Many calls may be in flight at once, so an expiry doubles the timeout that the call was sent with. Ten calls that all
+ * time out after 200 ms raise the timeout to 400 ms, and no further.
  */
 export type RttEstimator = {
   /** The smoothed round-trip time and its smoothed deviation, or null before the first measurement. */
   measured: { srttUs: number; rttvarUs: number } | null
-  /** The current retransmission timeout (RTO). */
   rtoUs: number
 }
 

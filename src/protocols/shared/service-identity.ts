@@ -8,18 +8,18 @@ import type { Signed } from '../../kernel/signature.ts'
 export type IdentityProof = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
- * Why the proof does not identify the expected service, or null if it does (RFC 9525). `keys` lists the nodes whose
- * keys are valid for the service, in place of a certificate authority's signature. If it is null, only the signature
- * and the nonce are checked, and not whose they are.
+ * Checks that a proof identifies the expected service (RFC 9525). Returns the reason if it does not, and otherwise
+ * null. `trustedSigners` lists the nodes that may sign for the service, in place of a certificate authority. If it is
+ * null, any name and signer are accepted, as long as the signature and the nonce are valid.
  */
 export const identityError = (
   proof: Signed<IdentityProof>,
-  expected: { readonly name: string; readonly nonce: number; readonly keys: readonly string[] | null },
+  expected: { readonly name: string; readonly nonce: number; readonly trustedSigners: readonly string[] | null },
   out: Pick<Outbox<never, never>, 'verify'>,
 ): string | null => {
   const { signer, payload } = proof
   if (!out.verify(proof) || payload.nonce !== expected.nonce) return 'the proof of the key does not fit'
-  if (expected.keys === null) return null
+  if (expected.trustedSigners === null) return null
   if (payload.name !== expected.name) return `the certificate is for ${payload.name}`
-  return expected.keys.includes(signer) ? null : `${signer} is not ${expected.name}`
+  return expected.trustedSigners.includes(signer) ? null : `${signer} is not ${expected.name}`
 }

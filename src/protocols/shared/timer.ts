@@ -1,10 +1,14 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 
-/** The range for a timer that fires after exactly `us` microseconds on the node's own clock. */
+/**
+ * A timer delay of exactly `us` microseconds on the node's own clock. Timers take a range, so both bounds are equal.
+ */
 export const afterUs = (us: number): TimerRange => ({ minUs: us, maxUs: us })
 
-/** The range for a timer that fires after exactly `ms` milliseconds on the node's own clock. */
+/**
+ * A timer delay of exactly `ms` milliseconds on the node's own clock. Timers take a range, so both bounds are equal.
+ */
 export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
 
 /**

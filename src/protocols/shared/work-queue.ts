@@ -57,34 +57,37 @@ type QueueConfig = ConfigOf<typeof queueOptions>
 export type Job = { readonly from: NodeId; readonly call: Call; readonly arrivedUs: number }
 
 /**
- * A server's queue and workers. `waiting` holds the queued jobs, `working` the task of each busy worker by its number,
- * and `attempts` the calls that were accepted or refused, so that a duplicate is treated consistently. `Task` is
- * whatever the protocol keeps about a job in progress.
+ * A server's queue and workers. `Task` is whatever the protocol keeps about a job in progress.
+ *
+ * - `waiting`: the jobs that no worker has started.
+ * - `working`: the jobs in progress, keyed by worker number.
+ * - `attempts`: which calls were accepted or refused, so that a duplicate is treated like its original.
  */
 export type WorkQueue<Task> = { waiting: Job[]; working: { [worker: string]: Task }; attempts: AttemptHistory }
 
-/** An empty queue. `attempts` is the history that survived a crash, if any. */
+/** Creates an empty queue. After a crash, `attempts` restores the record of which calls were accepted or refused. */
 export const emptyWorkQueue = <Task>(attempts: AttemptHistory = emptyAttemptHistory): WorkQueue<Task> => ({
   waiting: [],
   working: {},
   attempts,
 })
 
-/** Records an attempt as refused, so that its duplicates are refused too. */
+/** Records that the server has rejected this attempt of a call, for any reason, so that it rejects duplicates too. */
 export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
   queue.attempts = withRefused(queue.attempts, call)
 }
 
 /**
- * Queues a job. If the queue is full and no worker is idle, the job is silently lost or, with `loadShedding`, refused.
- * A duplicate of a refused call is always refused. It is up to the caller to send the refusal.
+ * Queues a job, unless the queue is full and no worker is idle. The job is then dropped without a reply (`lost`) or,
+ * with `loadShedding`, `refused`. All copies of a refused call are refused, and no copy of an accepted call is. This
+ * function sends no reply itself.
  */
 export const enqueueJob = (queue: WorkQueue<unknown>, config: QueueConfig, job: Job): 'queued' | 'lost' | 'refused' => {
   const { attempts, waiting, working } = queue
   if (wasRefused(attempts, job.call)) return 'refused'
   const isFull = config.queueLimit > 0 && waiting.length >= config.queueLimit
   if (isFull && findIdleWorker(working, config.workers) === undefined) {
-    // A duplicate of an accepted call must not be refused, because the original may take effect.
+    // Drop a duplicate of an accepted call silently. A refusal would promise no effect, but the original may have one.
     if (!config.loadShedding || wasAccepted(attempts, job.call)) return 'lost'
     markRefused(queue, job.call)
     return 'refused'
@@ -95,8 +98,8 @@ export const enqueueJob = (queue: WorkQueue<unknown>, config: QueueConfig, job: 
 }
 
 /**
- * The lowest number of an idle worker, as a key of `working`, or undefined if all are busy. `workers` is the size of
- * the pool, or 0 for no limit.
+ * Finds the first worker number that is not a key of `working`, or undefined if all workers are busy. `workers` is the
+ * size of the pool, or 0 for no limit.
  */
 export const findIdleWorker = (
   working: { readonly [worker: string]: unknown },
@@ -108,8 +111,8 @@ export const findIdleWorker = (
 }
 
 /**
- * If a worker is idle, dequeues the next job for it, dropping any that have waited longer than `expireMs`. It is up to
- * the caller to mark the worker as busy in `working`.
+ * Dequeues the next job for an idle worker, if there is one, dropping any jobs that have waited longer than `expireMs`.
+ * It does not mark the worker as busy in `working`.
  */
 export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,
@@ -130,8 +133,8 @@ export const processingRange = ({ processingMs, processingMaxMs }: QueueConfig):
 })
 
 /**
- * The queue's length and the number of busy workers, for the card. Empty if workers are unlimited and `processingMs`
- * is 0.
+ * The lines on a server's card that show its queue length and busy workers. Empty if workers are unlimited and
+ * `processingMs` is 0.
  */
 export const queueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): readonly Fact[] => {
   if (config.workers === 0 && config.processingMs === 0) return []

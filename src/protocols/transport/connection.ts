@@ -72,7 +72,8 @@ type ConnectionDisk = {
   connectionId: number
   /** The messages that have not been acknowledged yet, in order. */
   unacked: AppMessage[]
-  // The messages that the receiver has delivered to its application, in order, by their key.
+  // The messages delivered to the receiving application, in order, grouped by the data key of the operation that sent
+  // them.
   delivered: { [key: string]: { readonly body: Json; readonly op: RequestId }[] }
 }
 type ConnectionMemory = {
@@ -81,7 +82,10 @@ type ConnectionMemory = {
   phase: 'closed' | 'opening' | 'open'
   /** The sequence number of `unacked[0]`. */
   firstSeq: number
-  /** When the receiver last acknowledged something, or when the sender started waiting. `giveUpMs` counts from here. */
+  /**
+   * When the sender last made progress: it opened a connection, got an acknowledgement, or queued a message with none
+   * outstanding. It gives up on the connection `giveUpMs` after this.
+   */
   lastProgressUs: number
   incoming: { [peer: string]: Incoming }
 }

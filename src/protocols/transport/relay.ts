@@ -34,16 +34,19 @@ const DEAD_INTERVAL_US = 110_000
 type LinkState = { readonly number: number; readonly hears: readonly NodeId[] }
 type LinkStates = { readonly [node: string]: LinkState }
 
-/** `hearings` holds every link state that the sender knows, including its own. */
-type Hello = { readonly t: 'relay-hello'; readonly hearings: LinkStates }
+/**
+ * The periodic message of link-state routing, as in OSPF. Its payload is every link state that the sender knows,
+ * including its own.
+ */
+type LinkStateHello = { readonly t: 'relay-hello'; readonly hearings: LinkStates }
 type Relayed<Message> = {
   readonly t: 'relayed'
   readonly origin: NodeId
   readonly target: NodeId
   readonly message: Message
 }
-/** The overlay's own part of a node's memory, independent of the protocol above. */
-type Routing = {
+/** The routing state that `withRelay` keeps on each node, beside the memory of the protocol that it wraps. */
+type RoutingState = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   /** When each node was last heard from directly, by this node's clock. */
@@ -56,16 +59,16 @@ const hears = (linkStates: LinkStates, receiver: NodeId, sender: NodeId): boolea
   linkStates[receiver]?.hears.includes(sender) ?? null
 
 /**
- * The next hop towards `target`. If the direct link is known to be down, it is a peer whose links from this node and to
- * the target are both known to work. Otherwise, or if there is no such peer, it is the target itself.
+ * Chooses the node to which a message for `target` is sent first. That is normally the target itself. If the direct
+ * link is known to be down, a peer with working links from this node and to the target is preferred.
  */
-const firstHop = ({ self, peers, linkStates }: Routing, target: NodeId): NodeId =>
+const firstHop = ({ self, peers, linkStates }: RoutingState, target: NodeId): NodeId =>
   hears(linkStates, target, self) !== false
     ? target
     : (peers.find(via => via !== target && hears(linkStates, via, self) && hears(linkStates, target, via)) ?? target)
 
-/** Recomputes which peers this node hears, under a new sequence number. */
-const updateOwnLinkState = (routing: Routing, now: number): void => {
+/** Recomputes which peers this node hears, and gives its link state the next sequence number. */
+const updateOwnLinkState = (routing: RoutingState, now: number): void => {
   const { self, peers, heardUs, linkStates } = routing
   const heard = peers.filter(peer => {
     const lastUs = heardUs[peer]
@@ -82,9 +85,9 @@ const copyLinkStates = (linkStates: LinkStates): LinkStates =>
   )
 
 const sendHellos = (
-  routing: Routing,
+  routing: RoutingState,
   now: number,
-  out: Pick<Outbox<Hello, 'relay-hello'>, 'send' | 'setTimer'>,
+  out: Pick<Outbox<LinkStateHello, 'relay-hello'>, 'send' | 'setTimer'>,
 ): void => {
   updateOwnLinkState(routing, now)
   for (const peer of routing.peers) out.send(peer, { t: 'relay-hello', hearings: copyLinkStates(routing.linkStates) })
@@ -92,10 +95,10 @@ const sendHellos = (
 }
 
 /**
- * Merges the link states from a hello. Returns whether any link changed, in which case the caller passes the change on
- * without waiting for the next hello.
+ * Merges the link states that a peer has announced. Returns whether any link changed, so that the change can be passed
+ * on at once instead of at the next periodic announcement.
  */
-const mergeLinkStates = (routing: Routing, from: NodeId, received: LinkStates): boolean => {
+const mergeLinkStates = (routing: RoutingState, from: NodeId, received: LinkStates): boolean => {
   const { self, linkStates } = routing
   let changed = false
   for (const [node, { number, hears: heard }] of Object.entries(received)) {
@@ -112,12 +115,13 @@ const mergeLinkStates = (routing: Routing, from: NodeId, received: LinkStates): 
   return changed
 }
 
-const isOverlay = <Message extends object>(
-  message: Message | Hello | Relayed<Message>,
-): message is Hello | Relayed<Message> => 't' in message && (message.t === 'relay-hello' || message.t === 'relayed')
+const isRelayMessage = <Message extends object>(
+  message: Message | LinkStateHello | Relayed<Message>,
+): message is LinkStateHello | Relayed<Message> =>
+  't' in message && (message.t === 'relay-hello' || message.t === 'relayed')
 
 /** Which peers this node reaches through another, as a line for its card: `n3 via n2`. Empty if there are none. */
-const detourFacts = (routing: Routing): readonly Fact[] => {
+const detourFacts = (routing: RoutingState): readonly Fact[] => {
   const detours = routing.peers.flatMap(peer => {
     const hop = firstHop(routing, peer)
     return hop === peer ? [] : [`${peer} via ${hop}`]
@@ -125,15 +129,17 @@ const detourFacts = (routing: Routing): readonly Fact[] => {
   return detours.length === 0 ? [] : [{ label: 'detour', value: detours.join(', ') }]
 }
 
-const describeHello = ({ hearings }: Hello): MessageInfo => {
+const describeHello = ({ hearings }: LinkStateHello): MessageInfo => {
   const rows = Object.values(hearings)
   const bytes = rows.reduce((sum, row) => sum + 8 + 4 * row.hears.length, 0)
   return messageInfo(`hello of ${rows.length}`, 'heartbeat', bytes)
 }
 
-/** The outbox for the protocol above. It relays messages to peers through a third node when the direct link is down. */
+/**
+ * The outbox for the wrapped protocol. It relays messages to peers through a third node when the direct link is down.
+ */
 const relayingOutbox = <Message, Timer extends string>(
-  routing: Routing,
+  routing: RoutingState,
   out: Outbox<Message | Relayed<Message>, Timer>,
 ): Outbox<Message, Timer> => ({
   send: (target, message) => {
@@ -157,9 +163,15 @@ const relayingOutbox = <Message, Timer extends string>(
  */
 export const withRelay = <Disk, Memory, Message extends object, Timer extends string, Config>(
   protocol: Protocol<Disk, Memory, Message, Timer, Config>,
-): Protocol<Disk, Routing & { inner: Memory }, Message | Hello | Relayed<Message>, Timer | 'relay-hello', Config> => {
-  type RelayState = ProtocolState<Disk, Routing & { inner: Memory }>
-  type Out = Outbox<Message | Hello | Relayed<Message>, Timer | 'relay-hello'>
+): Protocol<
+  Disk,
+  RoutingState & { inner: Memory },
+  Message | LinkStateHello | Relayed<Message>,
+  Timer | 'relay-hello',
+  Config
+> => {
+  type RelayState = ProtocolState<Disk, RoutingState & { inner: Memory }>
+  type Out = Outbox<Message | LinkStateHello | Relayed<Message>, Timer | 'relay-hello'>
 
   const delegate = (state: RelayState, event: NodeEvent<Message, Timer, Config>, out: Out): void => {
     const inner: ProtocolState<Disk, Memory> = { disk: state.disk, memory: state.memory.inner }
@@ -181,7 +193,7 @@ export const withRelay = <Disk, Memory, Message extends object, Timer extends st
         case 'message': {
           const { now, from, message } = event
           if (memory.peers.includes(from)) memory.heardUs[from] = now
-          if (!isOverlay(message)) delegate(state, { type: 'message', now, from, message }, out)
+          if (!isRelayMessage(message)) delegate(state, { type: 'message', now, from, message }, out)
           else if (message.t === 'relay-hello') {
             if (mergeLinkStates(memory, from, message.hearings)) sendHellos(memory, now, out)
           } else if (message.target !== memory.self) out.send(message.target, message)
@@ -210,7 +222,7 @@ export const withRelay = <Disk, Memory, Message extends object, Timer extends st
       return { ...innerView, facts: [...detourFacts(memory), ...innerView.facts] }
     },
     describe: message => {
-      if (!isOverlay(message)) return protocol.describe(message)
+      if (!isRelayMessage(message)) return protocol.describe(message)
       if (message.t === 'relay-hello') return describeHello(message)
       const info = protocol.describe(message.message)
       return { ...info, label: `for ${message.target}: ${info.label}`, bytes: info.bytes + 8 }

@@ -66,10 +66,14 @@ type MiddleboxMemory = {
 type MiddleboxTimer = 'sweep'
 type Out = Outbox<Packet, MiddleboxTimer>
 
-/** The next hop towards the server (if `up`) or the client, or null at the end of the path. */
-const nextHop = ({ self }: MiddleboxMemory, { via, client, server }: Packet, up: boolean): NodeId | null => {
+/** The next node on a packet's path in the given direction, or null at the end of the path. */
+const nextHop = (
+  { self }: MiddleboxMemory,
+  { via, client, server }: Packet,
+  isTowardsServer: boolean,
+): NodeId | null => {
   const index = via.indexOf(self)
-  return up ? (via[index + 1] ?? server) : (via[index - 1] ?? client)
+  return isTowardsServer ? (via[index + 1] ?? server) : (via[index - 1] ?? client)
 }
 
 const isExpired = ({ idleTimeoutMs }: MiddleboxConfig, { lastUs }: Flow, now: number): boolean =>
@@ -97,8 +101,8 @@ const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketSegmen
 }
 
 /**
- * Forwards a packet. One that exceeds the link's MTU is still put on the link, which loses it, and its sender gets
- * `too-big`.
+ * Forwards a packet to its next hop. If the packet exceeds the link's MTU, this middlebox also reports `too-big` to the
+ * packet's sender. It still sends the packet, because the simulated link has the same MTU and does the dropping.
  */
 const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
   const { config } = memory
@@ -113,8 +117,9 @@ const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
 }
 
 /**
- * Assigns a packet its server from the flow table, and updates the table. A ping bypasses the table and goes to the
- * first server. Null if the packet is not to be forwarded, as when its flow is unknown.
+ * Looks up the packet's server in the flow table, adding an entry for a new connection. Returns the packet with
+ * `server` filled in, or null if it is not to be forwarded, as when its flow is unknown. A ping belongs to no
+ * connection, so it bypasses the table and simply goes to the first server.
  */
 const routeToServer = (memory: MiddleboxMemory, packet: Packet, now: number, out: Out): Packet | null => {
   const { config, flows } = memory

@@ -13,21 +13,18 @@ export type WebRequest = {
   /** `Content-Type: text/plain; charset=...`, or null if it is absent. */
   readonly charset: TextEncoding | null
   /**
-   * `Accept-Charset`, or null if it is absent (RFC 9110, section 12.5.2, which deprecates it, but it is simple enough
-   * for a lab).
+   * The `Accept-Charset` header (RFC 9110, section 12.5.2), or null if it is absent. The header is deprecated, but
+   * simple enough for a lab.
    */
   readonly accepts: readonly TextEncoding[] | null
   /**
-   * Whether the request has the field that version 2 of the service added. In the lesson, that field asks for gift
-   * wrapping.
+   * Whether the request includes the field that version 2 of the service added, which older servers do not know. The
+   * map shows the field as `+gift`.
    */
   readonly newField: boolean
 }
 
-/**
- * An HTTP response (RFC 9110, section 15). With status 415, `reads` lists the encodings that the server accepts
- * (section 12.5.1).
- */
+/** An HTTP response (RFC 9110, section 15). */
 export type WebResponse = {
   readonly is: 'response'
   readonly op: RequestId
@@ -35,6 +32,7 @@ export type WebResponse = {
   readonly reason: string
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
+  /** With status 415, the encodings that the server can read in a request (RFC 9110, section 12.5.1). */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
   readonly size: number
@@ -76,7 +74,7 @@ export type Packet = {
   readonly client: NodeId
   readonly via: readonly NodeId[]
   readonly server: NodeId | null
-  /** True if the packet travels towards the server. */
+  /** The packet's direction: true for upstream, from the client towards the server. */
   readonly up: boolean
   readonly segment: PacketSegment
 }

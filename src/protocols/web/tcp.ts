@@ -42,14 +42,15 @@ type OutgoingMessage = {
   timeouts: number
 }
 
-/** One end of a TCP connection. `flow`, `client`, `via` and `server` address its packets, as in `Packet`. */
+/** One end of a TCP connection. It carries whole HTTP messages, numbered from 1, instead of a byte stream. */
 export type TcpConnection = {
+  /** The id of the connection, in place of its addresses and ports. */
   readonly flow: string
   readonly client: NodeId
+  /** The middleboxes on the path, from the client to the server. */
   readonly via: readonly NodeId[]
   readonly server: NodeId | null
-  /** True at the client's end. */
-  readonly up: boolean
+  readonly isClientSide: boolean
   /** The largest payload that the peer accepts, in bytes. */
   mss: number
   /** The estimated path MTU, in bytes. */
@@ -59,19 +60,19 @@ export type TcpConnection = {
   sending: OutgoingMessage | null
   // The messages that wait until `sending` is acknowledged, each with its size in bytes.
   sendQueue: { readonly total: number; readonly message: WebMessage }[]
-  /** The number of the message being received, and the offset of its first missing byte. */
+  /** The HTTP message being received: its number `m`, and the offset `next` of its first missing byte. */
   receiving: { m: number; next: number }
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the timers of whoever uses the transport
 type Out = Outbox<Packet, any>
 
-type Endpoint = Pick<TcpConnection, 'flow' | 'client' | 'via' | 'server' | 'up'>
+type Endpoint = Pick<TcpConnection, 'flow' | 'client' | 'via' | 'server' | 'isClientSide'>
 
 /** One end of a new connection. Its MSS and path MTU start from the local link's MTU. */
-export const newTcpConnection = (end: Endpoint, config: TcpConfig): TcpConnection => ({
-  ...end,
-  via: [...end.via],
+export const newTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConnection => ({
+  ...endpoint,
+  via: [...endpoint.via],
   mss: config.mtu - PACKET_HEADER_BYTES,
   pathMtu: config.mtu,
   messageCount: 0,
@@ -81,71 +82,75 @@ export const newTcpConnection = (end: Endpoint, config: TcpConfig): TcpConnectio
 })
 
 /**
- * Sends a segment in a packet to the nearest middlebox on the way to the other end. Without middleboxes, a server sends
- * straight to the client, and a client sends nothing.
+ * Sends a segment in a packet to the next node on the way to the other end. A client needs at least one middlebox in
+ * `via`, because the last middlebox chooses the server. Without one, its packets go nowhere.
  */
-export const sendSegment = ({ flow, client, via, server, up }: Endpoint, segment: PacketSegment, out: Out): void => {
-  const to = up ? via[0] : (via.at(-1) ?? client)
-  if (to !== undefined) out.send(to, { t: 'packet', flow, client, via: [...via], server, up, segment })
+export const sendSegment = (
+  { flow, client, via, server, isClientSide }: Endpoint,
+  segment: PacketSegment,
+  out: Out,
+): void => {
+  const to = isClientSide ? via[0] : (via.at(-1) ?? client)
+  if (to !== undefined) out.send(to, { t: 'packet', flow, client, via: [...via], server, up: isClientSide, segment })
 }
 
 /** The largest payload that this end sends in one packet, in bytes. */
 export const maxPayloadBytes = ({ mss, pathMtu }: TcpConnection): number => Math.min(mss, pathMtu - PACKET_HEADER_BYTES)
 
 /** Sends or resends the SYN that opens a connection, and sets the `rto:` timer for resending it. */
-export const sendSyn = (end: Endpoint, { mtu }: TcpConfig, out: Out): void => {
-  sendSegment(end, { k: 'syn', mss: mtu - PACKET_HEADER_BYTES }, out)
-  out.setTimer(`rto:${end.flow}`, afterMs(INITIAL_RTO_MS))
+export const sendSyn = (endpoint: Endpoint, { mtu }: TcpConfig, out: Out): void => {
+  sendSegment(endpoint, { k: 'syn', mss: mtu - PACKET_HEADER_BYTES }, out)
+  out.setTimer(`rto:${endpoint.flow}`, afterMs(INITIAL_RTO_MS))
 }
 
 const armRetransmitTimer = ({ flow, sending }: TcpConnection, out: Out): void =>
   out.setTimer(`rto:${flow}`, afterMs(INITIAL_RTO_MS * (1 << (sending?.timeouts ?? 0))))
 
 /** Sends the unacknowledged part of the current message: all of it, or only the first segment. */
-const sendUnacked = (end: TcpConnection, segments: 'all' | 'first', out: Out): void => {
-  const { sending } = end
+const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: Out): void => {
+  const { sending } = connection
   if (sending === null) return
   const { m, total, message } = sending
-  const segmentBytes = maxPayloadBytes(end)
+  const segmentBytes = maxPayloadBytes(connection)
   for (let from = sending.acked; from < total; from += segmentBytes) {
     sendSegment(
-      end,
+      connection,
       { k: 'data', m, from, length: Math.min(segmentBytes, total - from), total, message: { ...message } },
       out,
     )
     if (segments === 'first') break
   }
-  armRetransmitTimer(end, out)
+  armRetransmitTimer(connection, out)
 }
 
-const startNext = (end: TcpConnection, out: Out): void => {
-  const [next, ...rest] = end.sendQueue
-  if (end.sending !== null || next === undefined) return
-  end.sendQueue = rest
-  end.messageCount += 1
-  end.sending = { m: end.messageCount, total: next.total, message: next.message, acked: 0, timeouts: 0 }
-  sendUnacked(end, 'all', out)
+const startNext = (connection: TcpConnection, out: Out): void => {
+  const [next, ...rest] = connection.sendQueue
+  if (connection.sending !== null || next === undefined) return
+  connection.sendQueue = rest
+  connection.messageCount += 1
+  connection.sending = { m: connection.messageCount, total: next.total, message: next.message, acked: 0, timeouts: 0 }
+  sendUnacked(connection, 'all', out)
 }
 
 /** Sends a message of `total` bytes, or queues it until the earlier ones are acknowledged. */
-export const sendWebMessage = (end: TcpConnection, message: WebMessage, total: number, out: Out): void => {
-  end.sendQueue.push({ total, message })
-  startNext(end, out)
+export const sendWebMessage = (connection: TcpConnection, message: WebMessage, total: number, out: Out): void => {
+  connection.sendQueue.push({ total, message })
+  startNext(connection, out)
 }
 
 /** Handles an acknowledgement. If it follows a timeout, the segments after the lost one are resent too. */
-const receiveAck = (end: TcpConnection, m: number, next: number, out: Out): void => {
-  const { sending, flow } = end
+const receiveAck = (connection: TcpConnection, m: number, next: number, out: Out): void => {
+  const { sending, flow } = connection
   if (sending === null || m !== sending.m || next <= sending.acked) return
   const hadTimedOut = sending.timeouts > 0
   sending.acked = next
   sending.timeouts = 0
   if (next >= sending.total) {
-    end.sending = null
+    connection.sending = null
     out.cancelTimer(`rto:${flow}`)
-    startNext(end, out)
-  } else if (hadTimedOut) sendUnacked(end, 'all', out)
-  else armRetransmitTimer(end, out)
+    startNext(connection, out)
+  } else if (hadTimedOut) sendUnacked(connection, 'all', out)
+  else armRetransmitTimer(connection, out)
 }
 
 /**
@@ -153,57 +158,58 @@ const receiveAck = (end: TcpConnection, m: number, next: number, out: Out): void
  * this segment completes it, and otherwise null.
  */
 const receiveData = (
-  end: TcpConnection,
+  connection: TcpConnection,
   segment: Extract<PacketSegment, { k: 'data' }>,
   out: Out,
 ): WebMessage | null => {
   const { m, from, length, total, message } = segment
   // The peer starts a message only after the previous one is acknowledged, so the previous one is complete.
-  if (m === end.receiving.m + 1) end.receiving = { m, next: 0 }
-  const { receiving } = end
+  if (m === connection.receiving.m + 1) connection.receiving = { m, next: 0 }
+  const { receiving } = connection
   if (m > receiving.m) return null
   if (m < receiving.m) {
-    sendSegment(end, { k: 'ack', m, next: total }, out)
+    sendSegment(connection, { k: 'ack', m, next: total }, out)
     return null
   }
   const previousNext = receiving.next
   if (from <= receiving.next) receiving.next = Math.max(receiving.next, from + length)
-  sendSegment(end, { k: 'ack', m, next: receiving.next }, out)
+  sendSegment(connection, { k: 'ack', m, next: receiving.next }, out)
   return previousNext < total && receiving.next >= total ? message : null
 }
 
 /**
- * Handles an ICMP "packet too big". These messages never raise the path MTU, or lower it below 100 bytes, the smallest
- * value that the options `mtu` and `linkMtu` allow.
+ * Handles an ICMP "packet too big" by lowering the path MTU and resending. An MTU below 100 bytes is ignored, because
+ * the options `mtu` and `linkMtu` allow none that small.
  */
-const receiveTooBig = (end: TcpConnection, mtu: number, out: Out): void => {
-  if (mtu >= end.pathMtu || mtu < 100) return
-  end.pathMtu = mtu
+const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void => {
+  if (mtu >= connection.pathMtu || mtu < 100) return
+  connection.pathMtu = mtu
   out.note('path takes less', { mtu })
-  sendUnacked(end, 'all', out)
+  sendUnacked(connection, 'all', out)
 }
 
 /**
- * Handles `data`, `ack` and `too-big` segments, and ignores the other kinds. Returns a message when its last missing
- * byte arrives, and otherwise null.
+ * Handles data, an acknowledgement or an ICMP "packet too big", and ignores other kinds of segment. Returns an HTTP
+ * message when its last missing byte arrives, and otherwise null.
  */
-export const receiveSegment = (end: TcpConnection, segment: PacketSegment, out: Out): WebMessage | null => {
-  if (segment.k === 'data') return receiveData(end, segment, out)
-  if (segment.k === 'ack') receiveAck(end, segment.m, segment.next, out)
-  else if (segment.k === 'too-big') receiveTooBig(end, segment.mtu, out)
+export const receiveSegment = (connection: TcpConnection, segment: PacketSegment, out: Out): WebMessage | null => {
+  if (segment.k === 'data') return receiveData(connection, segment, out)
+  if (segment.k === 'ack') receiveAck(connection, segment.m, segment.next, out)
+  else if (segment.k === 'too-big') receiveTooBig(connection, segment.mtu, out)
   return null
 }
 
 /**
- * Call when the `rto:` timer fires. Resends the first unacknowledged segment, if any, and doubles the timeout. Returns
- * false once `MAX_RETRANSMISSIONS` resends have timed out, and the caller should then abandon the connection.
+ * Call when the `rto:` timer fires. Resends the first unacknowledged segment, if any, and counts the timeout, which
+ * doubles the next one (`armRetransmitTimer`). Returns false once `MAX_RETRANSMISSIONS` resends have timed out, and the
+ * caller should then abandon the connection.
  */
-export const handleRetransmitTimeout = (end: TcpConnection, out: Out): boolean => {
-  const { sending } = end
+export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): boolean => {
+  const { sending } = connection
   if (sending === null) return true
   if (sending.timeouts >= MAX_RETRANSMISSIONS) return false
   sending.timeouts += 1
-  sendUnacked(end, 'first', out)
+  sendUnacked(connection, 'first', out)
   return true
 }
 

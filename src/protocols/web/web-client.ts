@@ -14,7 +14,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
-import { dataFact, numberFact } from '../../kernel/facts.ts'
+import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { ClientRequest, Completion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -131,7 +131,7 @@ const openConnection = (state: WebClientState, op: RequestId, out: Out): void =>
   disk.flows += 1
   out.sync()
   const flow = `${self}:${disk.flows}`
-  const end = newTcpConnection({ flow, client: self, via: config.via, server: null, up: true }, config)
+  const end = newTcpConnection({ flow, client: self, via: config.via, server: null, isClientSide: true }, config)
   memory.connections[flow] = { ...end, phase: 'opening', op, uses: 0, idleSinceUs: 0 }
   sendSyn(end, config, out)
 }
@@ -163,8 +163,8 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   pending[id] = newRequest
   out.setTimer(`timeout:${id}`, afterMs(config.timeoutMs))
   if (kind === 'read' && key === 'ping') {
-    const end = { flow: `${self}:ping`, client: self, via: config.via, server: null, up: true }
-    sendSegment(end, { k: 'echo', op: id }, out)
+    const endpoint = { flow: `${self}:ping`, client: self, via: config.via, server: null, isClientSide: true }
+    sendSegment(endpoint, { k: 'echo', op: id }, out)
   } else if (kind === 'put' && !canEncode(String(input ?? ''), charset))
     completeRequest(state, id, { outcome: 'fail', reason: `${charset} lacks a letter` }, out)
   else startRequest(state, newRequest, now, out)
@@ -318,7 +318,7 @@ const view = ({ disk, memory }: WebClientState): NodeView => {
       connections[0] === undefined
         ? { label: 'payload', value: '-' }
         : numberFact('payload', maxPayloadBytes(connections[0])),
-      ...(memory.serviceReads === null ? [] : [dataFact('service reads', memory.serviceReads.join(', '))]),
+      ...(memory.serviceReads === null ? [] : [textFact('service reads', memory.serviceReads.join(', '))]),
     ],
   }
 }

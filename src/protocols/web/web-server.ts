@@ -1,14 +1,14 @@
 /**
- * A web server that stores texts by key. It has a version, can read certain encodings, and responds over the TCP of
- * `tcp.ts`.
+ * A web server that stores texts by key, and responds over the TCP of `tcp.ts`. It shows two ways in which a client and
+ * a server can be incompatible.
  *
- * Version 2 adds a field to PUT. A version 1 server either rejects the unknown field or ignores it as a tolerant reader
- * (Fowler, "TolerantReader", 2011; Postel's principle in RFC 761). RFC 9413 describes the cost: what is ignored is
- * silently lost.
+ * **API versions.** Version 2 of the server's API adds a gift-wrapping field to PUT. A version 1 server either rejects
+ * the unknown field or ignores it as a tolerant reader (Fowler, "TolerantReader", 2011; Postel's principle in RFC 761).
+ * RFC 9413 describes the cost: what is ignored is silently lost.
  *
- * If a client does not declare its encoding, the server assumes its own, which garbles text without any error. It
- * rejects an encoding that it cannot read with 415, and lists those that it can (RFC 9110, sections 15.5.16 and
- * 12.5.1).
+ * **Text encodings.** If a client does not declare its encoding, the server assumes its own, which garbles text without
+ * any error. The server rejects an encoding that it cannot read with 415, and lists the encodings that it can read (RFC
+ * 9110, sections 15.5.16 and 12.5.1).
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -65,21 +65,22 @@ type WebServerConfig = ConfigOf<typeof webServerOptions>
  */
 type StoredText = { readonly text: string; readonly op: RequestId; readonly n: number }
 
-/** `gifts` counts the PUTs whose new field was honoured. In the lesson, that field asks for gift wrapping. */
+/**
+ * `gifts` counts the PUTs whose gift-wrapping field was honoured. Only version 2 of the server's API knows that field.
+ */
 type WebServerDisk = { texts: { [key: string]: StoredText }; puts: number; gifts: number }
 type WebServerMemory = {
   readonly self: NodeId
   config: WebServerConfig
   connections: { [flow: string]: TcpConnection }
   refused: number
-  /** The maximum payload per packet on the most recently used connection, in bytes. */
+  /** The effective maximum segment size (MSS) of the most recently used connection, in bytes. */
   payload: number
 }
 type WebServerTimer = `rto:${string}`
 type WebServerState = ProtocolState<WebServerDisk, WebServerMemory>
 type Out = Outbox<Packet, WebServerTimer>
 
-/** The size of a response's headers. */
 const RESPONSE_HEADER_BYTES = 200
 
 const okResponse = (op: RequestId): WebResponse => ({
@@ -150,7 +151,7 @@ const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): Tc
   const { flow, client, via, segment } = packet
   const known = memory.connections[flow]
   if (known !== undefined) return known
-  const end = newTcpConnection({ flow, client, via, server: memory.self, up: false }, memory.config)
+  const end = newTcpConnection({ flow, client, via, server: memory.self, isClientSide: false }, memory.config)
   if (segment.k === 'syn') {
     memory.connections[flow] = end
     return end
@@ -163,7 +164,11 @@ const receive = (state: WebServerState, packet: Packet, out: Out): void => {
   const { memory } = state
   const { segment, flow, client, via } = packet
   if (segment.k === 'echo') {
-    sendSegment({ flow, client, via, server: memory.self, up: false }, { k: 'echo-reply', op: segment.op }, out)
+    sendSegment(
+      { flow, client, via, server: memory.self, isClientSide: false },
+      { k: 'echo-reply', op: segment.op },
+      out,
+    )
     return
   }
   const end = connectionFor(state, packet, out)
@@ -243,7 +248,10 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
   }
 }
 
-/** An HTTP server that stores texts by key. `webServerOptions` has the details. */
+/**
+ * An HTTP server that stores texts by key, and counts the PUTs that ask for gift wrapping. `webServerOptions` has the
+ * details.
+ */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServerTimer, Partial<WebServerConfig>> = {
   name: 'web-server',
   revision: 1,

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { AtlasSystemScreen } from '../atlas/system-screen.tsx'
-import { EarlierFileScreen } from '../earlier-file/earlier-file-screen.tsx'
+import { ExistingSolutionScreen } from '../earlier-file/existing-solution-screen.tsx'
 import { ExerciseScreen } from '../exercise/exercise-screen.tsx'
 import { HelpTextScreen } from '../home/help-text-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
@@ -10,13 +10,13 @@ import { IncidentScreen } from '../incident/incident-screen.tsx'
 import { LessonScreen } from '../lesson/lesson-screen.tsx'
 import { StyledText, ThemeContext } from '../prose/styled-text.tsx'
 import { QuizScreen } from '../quiz/quiz-screen.tsx'
-import { LookBackScreen } from '../review/look-back-screen.tsx'
+import { TrackRecapScreen } from '../review/track-recap-screen.tsx'
 import { RouteOverviewScreen } from '../route/route-overview-screen.tsx'
 import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
 import { isTooSmall, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
 import { ShareScreen } from '../share/share-screen.tsx'
+import { BannerScreen } from '../workshop/banner-screen.tsx'
 import { GoToScreen } from '../workshop/go-to-screen.tsx'
-import { SignScreen } from '../workshop/sign-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import type { AppMessage } from './app-message.ts'
 import { type AppModel, currentScreen, underlyingScreenOf } from './model.ts'
@@ -37,16 +37,16 @@ const TooSmall = ({ size }: Pick<AppModel, 'size'>): ReactNode => (
 const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   const screen = currentScreen(model)
   if (isTooSmall(model.size)) return <TooSmall size={model.size} />
-  if (model.runCode !== null) return <ShareScreen context={model} state={model.runCode} />
+  if (model.shareDialogueCode !== null) return <ShareScreen context={model} state={model.shareDialogueCode} />
   switch (screen.kind) {
     case 'lesson':
-      if (model.workshop.sign !== null || requiredUnlockCode(screen.state, model.workshop) !== null)
-        return <SignScreen context={model} state={screen.state} />
+      if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null)
+        return <BannerScreen context={model} state={screen.state} />
       return <LessonScreen context={model} state={screen.state} />
     case 'exercise':
       return <ExerciseScreen context={model} state={screen.state} />
     case 'earlier-file':
-      return <EarlierFileScreen context={model} state={screen.state} />
+      return <ExistingSolutionScreen context={model} state={screen.state} />
     case 'incident':
       return <IncidentScreen context={model} state={screen.state} />
     case 'sandbox':
@@ -54,7 +54,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
     case 'go-to':
       return <GoToScreen context={model} state={screen.state} />
     case 'look-back':
-      return <LookBackScreen context={model} state={screen.state} />
+      return <TrackRecapScreen context={model} state={screen.state} />
     case 'overview':
       return <RouteOverviewScreen context={model} state={screen.state} />
     case 'system':
@@ -65,12 +65,11 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       return <QuizScreen context={model} state={screen.state} />
   }
   const covered = underlyingScreenOf(model)
-  if (screen.kind === 'more' && screen.reads !== null && covered.lesson !== null)
-    return <HelpTextScreen context={model} state={covered.lesson} reading={screen} />
+  if (screen.kind === 'help' && screen.openText !== null && covered.lesson !== null)
+    return <HelpTextScreen context={model} state={covered.lesson} helpMenu={screen} />
   return <MenuScreen context={model} state={screen} underlying={covered} lastLesson={model.lastLesson} send={send} />
 }
 
-/** The root component. */
 export const App = ({ model, send }: AppProps): ReactNode => (
   <ThemeContext value={model.theme}>
     <CurrentScreen model={model} send={send} />

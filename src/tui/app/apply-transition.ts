@@ -13,13 +13,16 @@ export const applyTransition = <Kind extends keyof StateByScreen>(
   kind: Kind,
   transition: Transition<StateByScreen[Kind], AppScreen>,
 ): UpdateResult => {
-  const { state, notice = model.notice, focus = model.focus, events = [], copies, opens, leaves } = transition
-  // `copies` is a run code for the clipboard. It is shown as well, because not every terminal has a clipboard.
-  let next = replaceScreen({ ...model, notice, focus, runCode: copies ?? model.runCode }, { kind, state } as AppScreen)
+  const { state, notice = model.notice, focus = model.focus, events = [], runCodeToShare, opens, leaves } = transition
+  // A run code that is copied to the clipboard is shown as well, because not every terminal has a clipboard.
+  let next = replaceScreen({ ...model, notice, focus, shareDialogueCode: runCodeToShare ?? model.shareDialogueCode }, {
+    kind,
+    state,
+  } as AppScreen)
   if (leaves !== undefined) next = leaves === 'back' ? goBack(next) : { ...next, screens: [next.screens[0]] }
   if (opens !== undefined) next = pushScreen(next, opens)
   const effects = [...(transition.effects ?? [])]
   if (events.length > 0) effects.unshift({ type: 'record', events })
-  if (copies !== undefined) effects.push({ type: 'copy', text: copies })
+  if (runCodeToShare !== undefined) effects.push({ type: 'copy', text: runCodeToShare })
   return [next, effects]
 }

@@ -10,8 +10,6 @@ import { RUN_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
 import type { AppMessageOf, UpdateResult } from './app-message.ts'
 import { type AppModel, type AppScreen, currentScreen, pushScreen, replaceScreen, type StateByScreen } from './model.ts'
 
-// Handlers for the messages that can concern any open screen, including those below the current one.
-
 /** Updates the state of the screen of this kind, if one is open. */
 const updateScreen = <Kind extends keyof StateByScreen>(
   model: AppModel,
@@ -37,11 +35,12 @@ export const onEventsRecorded = (model: AppModel, { events, progress, notice }: 
 }
 
 /** Gives the open quiz the question that has been loaded or generated for it. */
-export const onQuestionPosed = (model: AppModel, { source, item }: AppMessageOf<'question-posed'>): AppModel =>
+export const onQuizQuestionLoaded = (model: AppModel, { source, item }: AppMessageOf<'question-loaded'>): AppModel =>
   updateScreen(model, 'quiz', state => onQuestionLoaded(state, source, item, model.progress))
 
 /**
- * Gives the sandbox the results so far of its sweep (its run repeated with many seeds), unless it has left that mode.
+ * Updates the results of the sandbox's sweep, which repeats a run with many seeds. They are ignored if the learner has
+ * closed the sweep.
  */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
   updateScreen(model, 'sandbox', state =>
@@ -93,8 +92,9 @@ export const onCourseChanged = (
 }
 
 /**
- * Handles the messages about an exercise: it opens its screen, or gives that screen a verdict or a replay. A verdict
- * may also be saved as progress.
+ * Handles the messages about an exercise. They open the exercise's screen, update its verdict or replay, or ask the
+ * learner which file to use if they have worked on the exercise in another folder. A verdict may also be saved as
+ * progress.
  */
 export const onExerciseMessage = (
   model: AppModel,
@@ -105,9 +105,9 @@ export const onExerciseMessage = (
   if (message.type === 'exercise-opened') {
     const notice = message.notice || model.notice
     const { id, continues } = message.assignment.exercise
-    const isNewStage = continues !== undefined && !message.isNamed && !model.progress.exercises.has(id)
-    const screen = { kind: 'exercise', state: startExercise(message.assignment, isNewStage) } as const
-    // The next stage of an exercise replaces the screen of the previous stage.
+    const isNewProjectStage = continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
+    const screen = { kind: 'exercise', state: startExercise(message.assignment, isNewProjectStage) } as const
+    // The next part of a multi-part exercise replaces the screen of the previous part.
     const show = currentScreen(model).kind === 'exercise' ? replaceScreen : pushScreen
     return [show({ ...model, notice }, screen), []]
   }

@@ -12,11 +12,12 @@ const isQuestionKey = (quiz: QuizState | null, id: string): boolean =>
   CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.question.form === 'number')
 
 /**
- * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may take
- * it for another key. It is always false on a page that waits for a workshop's unlock code, which consists of digits.
+ * Whether the keymap or the current screen has a use for this letter or symbol. An unbound key may be reinterpreted as
+ * one typed with caps lock or another keyboard layout (see `resolveIntendedKey`).
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
+  // A page that waits for a workshop's unlock code takes only digits.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')

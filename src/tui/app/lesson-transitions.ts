@@ -7,9 +7,9 @@ import { runAfterEarlierGoals } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
-import { positionEventOf } from '../lesson/turn-page.ts'
+import { bookmarkEventOf } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
-import { trackEndedBy } from '../review/look-back.ts'
+import { trackEndedBy } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { withSavedVotes } from '../workshop/vote.ts'
 import type { AppMessageOf, UpdateResult } from './app-message.ts'
@@ -40,10 +40,11 @@ export const applyLessonTransition = (model: AppModel, transition: LessonTransit
 const navigateOutOfLesson = (
   model: AppModel,
   state: LessonState,
-  { finishes, backsOut }: LessonTransition,
+  { finishes, goesBackFromFirstPage }: LessonTransition,
 ): UpdateResult => {
   const route = findRoute(model.course, state.lesson.route)
-  if (route !== undefined && (finishes || backsOut)) return leaveRouteStop(model, route, state, finishes ? 1 : -1)
+  if (route !== undefined && (finishes || goesBackFromFirstPage))
+    return leaveRouteStop(model, route, state, finishes ? 1 : -1)
   return finishes ? afterLastPage(model, state) : [model, []]
 }
 
@@ -56,25 +57,25 @@ const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
   const lesson = state.lesson.id
   if (currentPageOf(state).optional || goingDeeperPages(model, lesson).length === 0)
     return advanceAfterLesson(model, lesson)
-  return [pushScreen(model, { kind: 'deeper', lesson, at: MOVE_ON_ENTRY }), []]
+  return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: MOVE_ON_ENTRY }), []]
 }
 
 /**
- * Like `applyTransition`, but if the course is a workshop's selection of lessons and exercises (`CourseIndex.isPlan`),
- * finishing the exercise advances to the next of them.
+ * Like `applyTransition`, but in a workshop, finishing the exercise advances to the next lesson or exercise in the
+ * workshop's plan.
  */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): UpdateResult => {
   const { id } = transition.state.assignment.exercise
-  const lesson = transition.finishes ? lessonBeforeExercise(model, id) : undefined
+  const lesson = transition.movesOn ? lessonBeforeExercise(model, id) : undefined
   return lesson === undefined
     ? applyTransition(model, 'exercise', transition)
     : advanceAfterLesson(popScreen(model), lesson, id)
 }
 
 /**
- * Advances from the end of a lesson to the next lesson, to the look-back screen at the end of a track, or back if
- * nothing follows. If the course is a workshop's selection (`CourseIndex.isPlan`), the lesson's exercises come first,
- * and `finishedExercise` is the id of the one that has just ended.
+ * Advances from the end of a lesson: to the track recap if the lesson ends a track, otherwise to the next lesson, or
+ * back if nothing follows. In a workshop, the lesson's planned exercises come first. `finishedExercise` is the id of
+ * the exercise that has just ended, if any.
  */
 export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): UpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
@@ -98,11 +99,11 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 }
 
 /**
- * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If it was loaded only
- * for the home screen's preview, it just becomes `lastLesson`.
+ * Opens a lesson that has been loaded, at the requested page or else where the learner left off. A lesson that was
+ * loaded only for the home screen's preview just becomes `lastLesson`.
  */
-export const onLessonOpened = (model: AppModel, message: AppMessageOf<'lesson-opened'>): UpdateResult => {
-  const { lab, shows, route } = message
+export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): UpdateResult => {
+  const { lab, shouldOpen, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
@@ -121,10 +122,10 @@ export const onLessonOpened = (model: AppModel, message: AppMessageOf<'lesson-op
     ),
     model,
   )
-  if (!shows) return [{ ...model, lastLesson: state }, []]
+  if (!shouldOpen) return [{ ...model, lastLesson: state }, []]
   const alreadyOpen = model.screens.find(
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )
   if (alreadyOpen !== undefined && page === undefined) return [pushScreen(model, alreadyOpen), []]
-  return [pushScreen(model, { kind: 'lesson', state }), [{ type: 'record', events: [positionEventOf(state)] }]]
+  return [pushScreen(model, { kind: 'lesson', state }), [{ type: 'record', events: [bookmarkEventOf(state)] }]]
 }

@@ -8,22 +8,22 @@ import { MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import { puzzleEntries } from '../home/puzzles.ts'
 import { pressLessonLetter } from '../lesson/lesson-keys.ts'
-import { pressSandboxLetter } from '../sandbox/sandbox-keys.ts'
+import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import type { UpdateResult } from './app-message.ts'
 import { advanceAfterLesson, applyLessonTransition } from './lesson-transitions.ts'
 import { type AppModel, type AppScreenOf, currentScreen, popScreen, pushScreen, replaceScreen } from './model.ts'
 import { openAtlasSystem, openGoToScreen, openIncident, openQuiz } from './open.ts'
 import { onRouteEndChoice, openRoute } from './route-transitions.ts'
 
-/** Stores the entry under the menu's cursor as the screen's `at`. Only menus have that field. */
+/** Remembers which entry of the current menu is highlighted. Does nothing if the current screen is not a menu. */
 export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
   const screen = currentScreen(model)
-  return 'at' in screen ? replaceScreen(model, { ...screen, at: value }) : model
+  return 'highlighted' in screen ? replaceScreen(model, { ...screen, highlighted: value }) : model
 }
 
 /**
- * Acts on the chosen entry of the current menu. `value` is an id, a fixed word, or a kind and an id separated by a
- * space.
+ * Acts on the entry that was chosen in the current menu. `value` identifies the entry. In most menus it is an id. Menus
+ * that mix entries of several kinds put the kind first, as in `route <id>`.
  */
 export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
   const screen = currentScreen(model)
@@ -38,7 +38,7 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
       const lesson = allLessons(model.course).find(({ id }) => id === value)
       return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.pages }]]
     }
-    case 'deeper':
+    case 'optional-pages':
       if (value === MOVE_ON_ENTRY) return advanceAfterLesson(popScreen(model), screen.lesson)
       return [popScreen(model), [{ type: 'open-lesson', id: screen.lesson, page: Number(value) }]]
     case 'route-end':
@@ -65,9 +65,9 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
       if (kind === 'page') return [popScreen(model), [{ type: 'open-lesson', id, page: Number(page) }]]
       if (kind === 'lesson') return [popScreen(model), [{ type: 'open-lesson', id }]]
       if (kind === 'system') return [openAtlasSystem(popScreen(model), id), []]
-      return kind === 'entry' ? [pushScreen(popScreen(model), { kind: 'glossary', at: id }), []] : [model, []]
+      return kind === 'entry' ? [pushScreen(popScreen(model), { kind: 'glossary', highlighted: id }), []] : [model, []]
     }
-    case 'more':
+    case 'help':
       return onHelpChoice(model, screen, value)
     default:
       return [model, []]
@@ -77,7 +77,14 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
 const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): UpdateResult => {
   const [kind, name = ''] = value.split(' ')
   if (kind === 'track')
-    return [replaceScreen(model, { ...screen, at: value, track: screen.track === name ? null : name }), []]
+    return [
+      replaceScreen(model, {
+        ...screen,
+        highlighted: value,
+        expandedTrack: screen.expandedTrack === name ? null : name,
+      }),
+      [],
+    ]
   if (kind === 'route') return openRoute(model, name)
   if (kind === 'exercise') return [model, [{ type: 'open-exercise', id: name }]]
   const track = model.course.tracks.find(({ id }) => id === name)
@@ -85,13 +92,16 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
     return [model, [{ type: 'look-back', track, progress: model.progress, next: null }]]
   if (value === 'review') return [model, [{ type: 'schedule-review', progress: model.progress, starts: true }]]
   if (value === 'today') return [openIncident(model, localDateOf(model.nowMs)), []]
-  if (value === 'sandbox') return [pushScreen(model, { kind: 'labs', at: model.labs[0]?.name ?? '' }), []]
-  if (value === 'puzzles') return [pushScreen(model, { kind: 'puzzles', at: puzzleEntries(model)[0]?.value ?? '' }), []]
-  if (value === 'exercises') return [pushScreen(model, { kind: 'exercises', at: nextExerciseId(model) }), []]
-  if (value === 'gallery') return [pushScreen(model, { kind: 'gallery', at: model.course.gallery[0]?.id ?? '' }), []]
-  if (value === 'systems') return [pushScreen(model, { kind: 'systems', at: '' }), [{ type: 'open-atlas' }]]
-  if (value === 'quiz') return [pushScreen(model, { kind: 'topics', at: 'runs' }), []]
-  if (value === 'glossary') return [pushScreen(model, { kind: 'glossary', at: '' }), [{ type: 'open-glossary' }]]
+  if (value === 'sandbox') return [pushScreen(model, { kind: 'labs', highlighted: model.labs[0]?.name ?? '' }), []]
+  if (value === 'puzzles')
+    return [pushScreen(model, { kind: 'puzzles', highlighted: puzzleEntries(model)[0]?.value ?? '' }), []]
+  if (value === 'exercises') return [pushScreen(model, { kind: 'exercises', highlighted: nextExerciseId(model) }), []]
+  if (value === 'gallery')
+    return [pushScreen(model, { kind: 'gallery', highlighted: model.course.gallery[0]?.id ?? '' }), []]
+  if (value === 'systems') return [pushScreen(model, { kind: 'systems', highlighted: '' }), [{ type: 'open-atlas' }]]
+  if (value === 'quiz') return [pushScreen(model, { kind: 'topics', highlighted: 'runs' }), []]
+  if (value === 'glossary')
+    return [pushScreen(model, { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
   const route = value === 'continue' ? routeToContinue(model.course, model.progress) : undefined
   if (route !== undefined) return openRoute(model, route.id)
   const id = value === 'continue' ? lessonToContinue(model.course, model.progress)?.id : value
@@ -101,12 +111,15 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   return [model, [{ type: 'open-lesson', id }]]
 }
 
-/** Handles a choice on the help screen (`?`). It applies to the screen below. */
-const onHelpChoice = (model: AppModel, screen: AppScreenOf<'more'>, value: string): UpdateResult => {
+/**
+ * Handles a choice in the help menu (`?`). A lab key that is chosen there is pressed on the screen from which help was
+ * opened.
+ */
+const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): UpdateResult => {
   if (value === 'about' || value === 'sources')
-    return [replaceScreen(model, { ...screen, reads: value, scrolled: 0 }), []]
+    return [replaceScreen(model, { ...screen, openText: value, scrolled: 0 }), []]
   if (value === 'glossary')
-    return [pushScreen(popScreen(model), { kind: 'glossary', at: '' }), [{ type: 'open-glossary' }]]
+    return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
   const back = popScreen(model)
   if (value === 'go-to') return [openGoToScreen(back), []]
   const below = currentScreen(back)
@@ -115,6 +128,6 @@ const onHelpChoice = (model: AppModel, screen: AppScreenOf<'more'>, value: strin
   if (kind === 'letter' && below.kind === 'lesson')
     return applyLessonTransition(back, pressLessonLetter(below.state, name))
   if (kind === 'letter' && below.kind === 'sandbox')
-    return [replaceScreen(back, { kind: 'sandbox', state: pressSandboxLetter(below.state, name).state }), []]
+    return [replaceScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, name).state }), []]
   return [model, []]
 }

@@ -1,7 +1,7 @@
-import type { Assignment } from '../../exercise/assignment.ts'
+import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
-import type { AtlasSystemState, ComparisonState } from '../atlas/atlas-state.ts'
-import type { EarlierFileState } from '../earlier-file/earlier-file.ts'
+import type { AtlasSystemScreenState, ComparisonState } from '../atlas/atlas-state.ts'
+import type { ExistingSolutionState } from '../earlier-file/existing-solution.ts'
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExercisePlaying } from '../exercise/exercise-state.ts'
 import type { MenuState, UnderlyingScreen } from '../home/menus.ts'
@@ -9,7 +9,7 @@ import type { IncidentState } from '../incident/incident-state.ts'
 import type { KeyScope } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { TopicQuiz } from '../quiz/topic-quiz.ts'
-import type { LookBackState } from '../review/look-back.ts'
+import type { TrackRecapState } from '../review/track-recap.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
 import type { FindingSearchTask } from '../sandbox/finding-search.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
@@ -24,14 +24,17 @@ export interface StateByScreen {
   readonly sandbox: SandboxState
   readonly incident: IncidentState
   readonly exercise: ExerciseState
-  /** Asks whether to continue an exercise with its file from another folder. */
-  readonly 'earlier-file': EarlierFileState
+  /** Asks whether to continue with a solution that the learner started in another folder. */
+  readonly 'earlier-file': ExistingSolutionState
   /** A real system in the atlas. */
-  readonly system: AtlasSystemState
+  readonly system: AtlasSystemScreenState
   readonly comparison: ComparisonState
   readonly quiz: TopicQuiz
-  readonly 'look-back': LookBackState
-  /** A route's list of stops before it begins, or of remedies after it ends. */
+  readonly 'look-back': TrackRecapState
+  /**
+   * The overview of a route: what it covers, before its first page, or a summary of the fixes that it taught, after its
+   * last.
+   */
   readonly overview: RouteOverviewState
   /** The text typed so far on the screen that jumps to a lesson and page. */
   readonly 'go-to': string
@@ -50,16 +53,19 @@ export interface AppModel extends ScreenContext {
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, by name, kept so that they can be resumed. */
   readonly sandboxes: { readonly [name: string]: SandboxState }
-  /** The incidents that the learner has left, by id, kept so that they can be resumed. */
-  readonly leftIncidents: { readonly [id: string]: IncidentState }
-  /** The run code that was just copied. While it is set, the share dialogue covers the screen and takes the keys. */
-  readonly runCode: string | null
+  /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
+  readonly suspendedIncidents: { readonly [id: string]: IncidentState }
+  /**
+   * The run code in the share dialogue, or null if the dialogue is closed. The dialogue covers the screen and captures
+   * key presses.
+   */
+  readonly shareDialogueCode: string | null
 }
 
 export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { readonly kind: Kind }>
 
 /** The home screen with the cursor on "Continue", and no track expanded. */
-export const HOME_SCREEN: AppScreen = { kind: 'home', at: 'continue', track: null }
+export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue', expandedTrack: null }
 
 /**
  * The model at the start: on the home screen, outside any workshop, and with the glossary, atlas and review schedule
@@ -71,10 +77,10 @@ export const createAppModel = (
     | 'screens'
     | 'lastLesson'
     | 'sandboxes'
-    | 'leftIncidents'
+    | 'suspendedIncidents'
     | 'glossary'
     | 'atlas'
-    | 'runCode'
+    | 'shareDialogueCode'
     | 'focus'
     | 'schedule'
     | 'workshop'
@@ -86,16 +92,15 @@ export const createAppModel = (
   schedule: [],
   lastLesson: null,
   sandboxes: {},
-  leftIncidents: {},
-  runCode: null,
+  suspendedIncidents: {},
+  shareDialogueCode: null,
   focus: 'prose',
-  workshop: { role: 'alone', sign: null, enteredCodes: [], typed: '', votedAtMs: 0 },
+  workshop: { role: 'alone', banner: null, acceptedUnlockCodes: [], typedUnlockDigits: '', firstVoteAtMs: 0 },
   screens: [HOME_SCREEN],
 })
 
 export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1) ?? model.screens[0]
 
-/** Replaces the current screen. */
 export const replaceScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [first, ...others] = model.screens
   return { ...model, screens: others.length === 0 ? [screen] : [first, ...others.slice(0, -1), screen] }
@@ -121,11 +126,11 @@ export const withWorkshopChanges = (model: AppModel, change: Partial<WorkshopSta
   workshop: { ...model.workshop, ...change },
 })
 
-/** Sets the user's role in a workshop. The leader's screen is taken to be on a projector. */
+/** Sets the user's role in a workshop. The instructor's screen is assumed to be on a projector. */
 export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel =>
   editState(model, ({ workshop, size }) => {
     workshop.role = role
-    size.isProjected = role === 'leader'
+    size.isProjected = role === 'instructor'
   })
 
 /** The key scopes that are active on a screen. A page of questions has no running lab. */
@@ -152,11 +157,15 @@ export const runningLabOf = (screen: AppScreen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
 /**
- * Long-running work that continues for as long as a screen asks for it: judging an exercise on each save, repeating a
- * run with many seeds, or searching for a run with a finding. It restarts when `task` is a different object.
+ * Long-running work that continues for as long as a screen needs it:
+ * - `judge` judges an exercise on each save.
+ * - `sweep` repeats a run with many seeds.
+ * - `search` looks for a run that shows a given finding, such as a stale read.
+ *
+ * The work restarts whenever an update replaces the `task` object (compared with `===`).
  */
 export type BackgroundWork =
-  | { readonly kind: 'judge'; readonly task: Assignment }
+  | { readonly kind: 'judge'; readonly task: JudgingSetup }
   | { readonly kind: 'sweep'; readonly task: SeedSweep }
   | { readonly kind: 'search'; readonly task: FindingSearchTask }
 
@@ -165,16 +174,19 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
   return screen.kind === 'sandbox' && 'task' in screen.state.mode ? [screen.state.mode] : []
 }
 
-/** The work of the topmost screen that has any, even while another screen covers it. */
+/**
+ * The judging, seed sweep or search that should be running now. It belongs to the topmost screen that has such work,
+ * even if another screen covers that one.
+ */
 export const backgroundWork = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
 /**
- * Whether something on the screen is playing, and so needs ticks. Nothing plays while the window is too small, or a run
- * code or a workshop sign covers it.
+ * Whether something on the screen is playing, and so needs ticks. Nothing plays while the window is too small, or while
+ * the share dialogue or a workshop's full-screen banner is open.
  */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (isTooSmall(model.size) || model.runCode !== null || model.workshop.sign !== null) return false
+  if (isTooSmall(model.size) || model.shareDialogueCode !== null || model.workshop.banner !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.outage.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.running.playing ?? false
   if (screen.kind === 'exercise') return isExercisePlaying(screen.state)

@@ -1,5 +1,5 @@
-import { exerciseTabStop } from '../exercise/exercise-stage.ts'
-import { lessonTabStop } from '../lesson/lesson-footer.ts'
+import { nextExerciseTabStop } from '../exercise/exercise-stage.ts'
+import { nextLessonTabStop } from '../lesson/lesson-footer.ts'
 import { sandboxTabStop } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { type AppModel, type AppScreen, replaceScreen } from './model.ts'
@@ -10,7 +10,7 @@ import { type AppModel, type AppScreen, replaceScreen } from './model.ts'
  */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {
   if (screen.kind === 'lesson') {
-    const stop = lessonTabStop(screen.state, model)
+    const stop = nextLessonTabStop(screen.state, model)
     if (stop !== null)
       return replaceScreen({ ...model, focus: stop.focus }, { ...screen, state: { ...screen.state, view: stop.view } })
   }
@@ -22,7 +22,7 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
     }
   }
   if (screen.kind === 'exercise') {
-    const stop = exerciseTabStop(screen.state, model)
+    const stop = nextExerciseTabStop(screen.state, model)
     if (stop !== null)
       return replaceScreen({ ...model, focus: stop.focus }, { ...screen, state: { ...screen.state, view: stop.view } })
   }

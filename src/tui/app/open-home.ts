@@ -17,5 +17,5 @@ export const openHome = (home: AppModel): UpdateResult => {
   }
   const next = lessonToContinue(course, progress)
   const isNew = progress.lessons.size + progress.exercises.size === 0
-  return [home, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shows: isNew }]]
+  return [home, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shouldShow: isNew }]]
 }

@@ -1,6 +1,6 @@
 import type { QuestionSource, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, pickReviewQuestions } from '../../course/review/due.ts'
-import { runPresetTrial } from '../atlas/atlas-state.ts'
+import { runPresetExperiments } from '../atlas/atlas-state.ts'
 import { isIncidentSolved, startIncident } from '../incident/incident-state.ts'
 import { requestQuestion, resumeFullQuiz, resumeTopicQuiz, startTopicQuiz, type TopicQuiz } from '../quiz/topic-quiz.ts'
 import { REVIEW_TOPIC } from '../review/review.ts'
@@ -10,7 +10,7 @@ import { pushScreen, withWorkshopChanges } from './model.ts'
 
 /** Opens an incident, resuming it if it was left unsolved. */
 export const openIncident = (model: AppModel, id: string): AppModel => {
-  const saved = model.leftIncidents[id]
+  const saved = model.suspendedIncidents[id]
   return pushScreen(model, {
     kind: 'incident',
     state: saved === undefined || isIncidentSolved(saved) ? startIncident(id) : saved,
@@ -23,22 +23,27 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
  */
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
-  return system ? pushScreen(model, { kind: 'system', state: { trial: runPresetTrial(system, 0), page: 0 } }) : model
+  return system
+    ? pushScreen(model, { kind: 'system', state: { experiments: runPresetExperiments(system, 0), page: 0 } })
+    : model
 }
 
 /**
- * Opens the screen on which the user types a lesson and page to jump to. It also closes any workshop sign, and clears a
- * half-typed unlock code.
+ * Opens the screen on which the user types a lesson and page to jump to. In a workshop, this also closes any
+ * full-screen banner, and clears the digits typed so far to unlock a page.
  */
 export const openGoToScreen = (model: AppModel): AppModel =>
-  pushScreen(withWorkshopChanges(model, { sign: null, typed: '' }), { kind: 'go-to', state: '' })
+  pushScreen(withWorkshopChanges(model, { banner: null, typedUnlockDigits: '' }), { kind: 'go-to', state: '' })
 
 const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
-  const notice = state.at > 0 ? 'The quiz continues where you left it.' : model.notice
+  const notice = state.questionIndex > 0 ? 'The quiz continues where you left it.' : model.notice
   return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), requestQuestion(state)]
 }
 
-/** Opens a new quiz with the questions from `sources`, or without them starts or resumes the topic's usual quiz. */
+/**
+ * Opens a quiz on the topic. Given `sources`, it starts a new quiz of those questions. Otherwise the topic supplies the
+ * questions, and an unfinished quiz is resumed.
+ */
 export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionSource[]): UpdateResult =>
   showQuiz(
     model,

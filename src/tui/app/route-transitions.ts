@@ -4,29 +4,29 @@ import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { routeEndEntries } from '../route/route-entries.ts'
-import { hasRemedies, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
+import { hasRouteSummary, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { UpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
 /**
- * The effect that opens a page of a route. `shows` is false to load it only for the preview beside "Continue" on the
- * home screen.
+ * The effect that loads a page of a route and opens it. If `shouldOpen` is false, the page is only previewed beside
+ * "Continue" on the home screen.
  */
-export const openRoutePageEffect = ({ id }: Route, { lesson, page }: RoutePage, shows = true): AppEffect => ({
+export const openRoutePageEffect = ({ id }: Route, { lesson, page }: RoutePage, shouldOpen = true): AppEffect => ({
   type: 'open-lesson',
   id: lesson,
   route: { id, page },
-  shows,
+  shouldShow: shouldOpen,
 })
 
 /** Opens the menu of where to go next, with the route's quiz on top of it unless that is finished. */
 const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
-  const at = routeEndEntries(model, route.id)[0]?.value ?? ''
+  const highlighted = routeEndEntries(model, route.id)[0]?.value ?? ''
   const end = pushScreen(
     { ...model, lastLesson: null, screens: [HOME_SCREEN] },
-    { kind: 'route-end', route: route.id, at },
+    { kind: 'route-end', route: route.id, highlighted },
   )
   return routeStatus(route, model.progress) === 'finished' ? [end, []] : openQuiz(end, routeTopic(route, model.course))
 }
@@ -37,37 +37,38 @@ const openOverview = (model: AppModel, route: Route, shows: RouteOverviewState['
 ]
 
 /**
- * Opens a route at the page `from`. By default it opens at the list of its stops if it is new, at its end if all its
- * pages are read, and otherwise where it was left.
+ * Opens a route at `startPage`. Without one, a new route opens at its overview, a started route where the learner left
+ * off, and a fully read route at its end.
  */
-export const openRoute = (model: AppModel, id: string, from?: RoutePage): UpdateResult => {
+export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): UpdateResult => {
   const route = findRoute(model.course, id)
   if (route === undefined) return [model, []]
-  if (from === undefined && model.lastLesson?.lesson.route === id)
+  if (startPage === undefined && model.lastLesson?.lesson.route === id)
     return [pushScreen(model, { kind: 'lesson', state: model.lastLesson }), []]
-  if (from === undefined && routeStatus(route, model.progress) === 'new') return openOverview(model, route, 'stops')
-  const page = from ?? pageToResume(route, model.progress)
+  if (startPage === undefined && routeStatus(route, model.progress) === 'new')
+    return openOverview(model, route, 'introduction')
+  const page = startPage ?? pageToResume(route, model.progress)
   return page === null ? openRouteEnd(model, route) : [model, [openRoutePageEffect(route, page)]]
 }
 
 /**
- * Moves from the last page of a route's stop (its excerpt of one lesson) to the next stop, or with `direction` -1 from
- * its first page to the previous stop. After the last stop comes the summary of the remedies that the stops teach, if
- * there are any, and then the route's end.
+ * Moves from one stop of a route (an excerpt of a lesson) to the next, or to the previous one if `direction` is -1. The
+ * last stop leads to the route's end, by way of a summary if the stops name fixes (`remedy`) for the problems that they
+ * show.
  */
 export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState, direction: 1 | -1): UpdateResult => {
   const page =
     routePages(route)[routePageIndex(route, { lesson: state.lesson.id, page: currentPageOf(state).id }) + direction]
   if (page !== undefined) return [model, [openRoutePageEffect(route, page)]]
   if (direction === -1) return [model, []]
-  return hasRemedies(route)
-    ? openOverview({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, route, 'remedies')
+  return hasRouteSummary(route)
+    ? openOverview({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, route, 'summary')
     : openRouteEnd(model, route)
 }
 
 /**
- * Handles a key on a route's list of stops (before its first page) or of remedies (after its last). Enter goes on,
- * backspace returns from the remedies to the last page, and other keys may scroll.
+ * Handles a key on a route's overview, which is either its table of contents (`stops`) or its closing summary of fixes
+ * (`remedies`). Enter moves on, and backspace returns from the summary to the last page.
  */
 export const onRouteOverviewKey = (
   model: AppModel,
@@ -76,25 +77,27 @@ export const onRouteOverviewKey = (
 ): UpdateResult => {
   const { route, shows } = state
   if (action === 'next')
-    return shows === 'stops' ? openRoute(popScreen(model), route.id, routePages(route)[0]) : openRouteEnd(model, route)
-  if (id === 'backspace' && shows === 'remedies') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
+    return shows === 'introduction'
+      ? openRoute(popScreen(model), route.id, routePages(route)[0])
+      : openRouteEnd(model, route)
+  if (id === 'backspace' && shows === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
   const scrolled = routeOverviewWindow(state, model).topAfter(id)
   return [replaceScreen(model, { kind: 'overview', state: { ...state, scrolled } }), []]
 }
 
 /**
- * Opens the entry of `routeEndEntries` that was chosen at the end of a route. `id` is the route's, and `value` is the
- * entry's.
+ * Acts on the entry that was chosen in the menu at the end of a route (see `routeEndEntries`). `value` is a kind of
+ * destination and its id, if it needs one: `quiz` or `lesson <id>`, for example.
  */
-export const onRouteEndChoice = (model: AppModel, id: string, value: string): UpdateResult => {
-  const route = findRoute(model.course, id)
+export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): UpdateResult => {
+  const route = findRoute(model.course, routeId)
   const [kind, name = ''] = value.split(' ')
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }
   if (route === undefined || kind === 'home') return [home, []]
   if (kind === 'quiz') return openQuiz(model, routeTopic(route, model.course))
-  if (kind === 'again') return openRoute(home, id, routePages(route)[0])
+  if (kind === 'again') return openRoute(home, routeId, routePages(route)[0])
   if (kind === 'route') return openRoute(home, name)
-  if (kind === 'track') return [{ ...model, screens: [{ kind: 'home', at: value, track: name }] }, []]
+  if (kind === 'track') return [{ ...model, screens: [{ kind: 'home', highlighted: value, expandedTrack: name }] }, []]
   return kind === 'lesson'
     ? [home, [{ type: 'open-lesson', id: name }]]
     : [model, [{ type: 'open-exercise', id: name }]]

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import type { Assignment, ExerciseAttempt } from '../../exercise/assignment.ts'
+import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { LabRunResults, SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import type { Settings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
@@ -14,12 +14,12 @@ import type { Key } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
-import { InputGate } from './input-gate.ts'
 import { type AppModel, type BackgroundWork, backgroundWork, currentScreen, isScreenPlaying } from './model.ts'
+import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { isMenuVisible, update } from './update.ts'
 
 /**
- * The app's interface to the outside world. If `record`, `saveSettings`, `share` or `perform` throws, the error's
+ * The app's interface to the outside world. If `record`, `saveSettings`, `exportRun` or `perform` throws, the error's
  * message is shown as a notice.
  */
 export interface AppPorts {
@@ -28,24 +28,26 @@ export interface AppPorts {
   saveSettings(settings: Settings): Promise<void>
   /** Copies text to the clipboard, and returns whether that is known to have worked. */
   copy(text: string): Promise<boolean>
-  /** Saves a run, and returns a sentence that says where. */
-  share(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
+  /** Writes a run to a file in the effect's format, and returns a notice that names the file. */
+  exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
   sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<LabRunResults>
   /**
-   * Searches for a run with the task's finding, and repeatedly yields its progress. "Nearest" means that it tries the
-   * run on the screen with other seeds before all other runs of the lab.
+   * Searches for a run that shows the task's finding, and repeatedly yields its progress. It starts with the run on the
+   * screen under other seeds, and then tries other runs of the lab.
    */
-  findNearest(task: FindingSearchTask, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
-  /** Judges the learner's file after every save. */
-  judge(task: Assignment, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
-  /** Performs any other effect, and returns the resulting message. */
+  searchForFinding(task: FindingSearchTask, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
+  /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
+  judge(assignment: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
+  /**
+   * Performs an effect that has no method of its own here, such as loading a lesson, and returns the resulting message.
+   */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'share' | 'quit' }>,
   ): Promise<AppMessage>
 }
 
-/** The handle through which the terminal and the tutor send input to the running app. */
+/** The handle through which outside code sends terminal input and messages to the running app. */
 export interface RunningApp {
   key(key: Key): void
   paste(text: string): void
@@ -63,7 +65,7 @@ const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-exercise' ||
   effect.type === 'open-lab' ||
   (effect.type === 'schedule-review' && effect.starts) ||
-  (effect.type === 'open-lesson' && effect.shows !== false)
+  (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
 /**
  * Whether an effect bypasses the queue. Quitting must not wait for a lesson to load, and nothing should wait for the
@@ -89,17 +91,17 @@ export const runApp = (
   let lastTickMs = 0
   let work: { task?: BackgroundWork['task'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let queue = Promise.resolve()
-  const gate = new InputGate()
+  const gate = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
   const perform = async (effect: AppEffect): Promise<void> => {
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
       const sentence = noticeAfterCopy(await ports.copy(effect.text))
-      // A slow clipboard must not overwrite the notice of a later key.
+      // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // The first frame does not wait for the code that schedules reviews to load.
+    // Scheduling reviews loads more code. Unless the learner is waiting for a review, draw the first frame before that.
     if (effect.type === 'schedule-review' && !effect.starts) await gate.firstFrame.then(() => nextTurn())
     try {
       if (effect.type === 'record') {
@@ -112,7 +114,7 @@ export const runApp = (
         await ports.saveSettings(effect.settings)
       } else if (effect.type === 'share') {
         await nextTurn()
-        dispatch({ type: 'notice', sentence: await ports.share(effect) })
+        dispatch({ type: 'notice', sentence: await ports.exportRun(effect) })
       } else dispatch(await ports.perform(effect))
     } catch (error) {
       if (!(error instanceof Error)) throw error
@@ -135,11 +137,11 @@ export const runApp = (
     syncTickTimer()
     syncBackgroundWork().catch(crash)
     // Only the sandbox uses the mouse. Reporting is off while a run code is shown, so that the user can select it.
-    terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.runCode === null)
+    terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.shareDialogueCode === null)
     enqueue(effects)
   }
   const draw = (isNewPage: boolean): void =>
-    void gate.show(() => renderer.render(<App model={model} send={dispatch} />), isNewPage).catch(crash)
+    void gate.drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage).catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWork(model)
     if (wanted?.task === work.task) return
@@ -151,7 +153,7 @@ export const runApp = (
     if (kind === 'judge')
       return ports.judge(task, signal, attempt => dispatch({ type: 'exercise-judged', assignment: task, attempt }))
     if (kind === 'search') {
-      for await (const soFar of ports.findNearest(task, signal))
+      for await (const soFar of ports.searchForFinding(task, signal))
         if (!signal.aborted) dispatch({ type: 'search-progress', soFar })
     } else
       for await (const runs of ports.sweep(task, signal))

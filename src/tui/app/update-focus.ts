@@ -4,23 +4,23 @@ import { type AppModel, currentScreen, isScreenPlaying, runningLabOf } from './m
 const PUZZLE_EXPLANATION_ID = 'the reasons of a puzzle'
 
 /**
- * A string that identifies the prose on display. When it changes, the focus returns to the prose. Reaching a goal
- * changes it even on the same page.
+ * Identifies the content of the text pane, so that `updateFocus` can tell when there is something new to read. The id
+ * changes with the page, and within a page with each question or reached goal.
  */
 const proseIdOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
   if (kind === 'quiz')
-    return `${kind} ${screen.state.at} ${screen.state.source === null} ${!screen.state.predictionPage}`
+    return `${kind} ${screen.state.questionIndex} ${screen.state.source === null} ${!screen.state.predictionPage}`
   if (kind === 'exercise')
     return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tip} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // On a projector the stage stays visible when the goal is reached.
+  // On a projector, reaching a goal must not move the focus off the stage, so the id ignores the reached goals.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isExplained && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
-  const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.at : ''
+  const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
   return `${model.screens.length} ${kind} ${page} ${step}`
 }
 
@@ -30,12 +30,12 @@ const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /**
- * A small screen shows either the prose or the stage. This moves the focus to the prose when there is new prose to
- * read, and otherwise to the stage when the learner changes the run, plays it or starts a sweep. Playing a puzzle's run
- * again from its explanation does not count as new prose. `isTick` means that only time has passed, which never moves
- * the focus to the stage.
+ * Chooses the pane that a small screen shows after an update. New prose gets the focus first. Otherwise the stage gets
+ * it if the learner has changed the run, played it or started a seed sweep. `isTick` means that only time has passed,
+ * which never moves the focus to the stage.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
+  // Replaying a puzzle's run from its explanation changes the prose, but the learner wants to see the run.
   const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
   if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
   const actsOnRun =

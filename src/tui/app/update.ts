@@ -1,18 +1,18 @@
 import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
-import { onEarlierFileKey } from '../earlier-file/earlier-file.ts'
+import { onExistingSolutionKey } from '../earlier-file/existing-solution.ts'
 import { onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
 import { helpTextScrollAfterKey } from '../home/help-text-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffers } from '../lesson/exercise-offer.ts'
+import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, isSameJsonInKeyOrder } from '../lesson/lesson-state.ts'
-import { onTakeawayKey } from '../lesson/takeaway.ts'
 import { tickQuizRun } from '../quiz/prediction-run.ts'
 import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
-import { onLookBackKey } from '../review/look-back.ts'
 import { rescheduleReview } from '../review/review.ts'
+import { onTrackRecapKey } from '../review/track-recap.ts'
 import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
@@ -29,13 +29,13 @@ import {
   onCourseChanged,
   onEventsRecorded,
   onExerciseMessage,
-  onQuestionPosed,
+  onQuizQuestionLoaded,
   onSearchProgress,
   onSweepProgress,
 } from './every-screen.ts'
 import { goBack, handlesEscape } from './go-back.ts'
 import { isKeyBound } from './is-key-bound.ts'
-import { applyExerciseTransition, applyLessonTransition, onLessonOpened } from './lesson-transitions.ts'
+import { applyExerciseTransition, applyLessonTransition, onLessonLoaded } from './lesson-transitions.ts'
 import { onMenuChosen, onMenuHighlighted } from './menu-choices.ts'
 import {
   type AppModel,
@@ -63,8 +63,8 @@ export const update = (model: AppModel, message: AppMessage): UpdateResult => {
   const [next, effects] = onMessage(model, message)
   // A tall screen shows the glossary entries for a page below its prose.
   const needsGlossary =
-    (message.type === 'lesson-opened' || message.type === 'resize') &&
-    layoutOf(next.size).tall &&
+    (message.type === 'lesson-loaded' || message.type === 'resize') &&
+    layoutOf(next.size).isTall &&
     next.glossary.length === 0
   return [
     next === model ? model : updateFocus(model, next, message.type === 'tick'),
@@ -95,12 +95,12 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
     }
     case 'review-scheduled': {
       const next = { ...model, schedule: message.schedule }
-      return message.starts ? openReview(next) : [next, []]
+      return message.startsReview ? openReview(next) : [next, []]
     }
-    case 'looked-back':
+    case 'track-recap-ready':
       return [pushScreen({ ...model, screens: [model.screens[0]] }, { kind: 'look-back', state: message.state }), []]
-    case 'lesson-opened':
-      return onLessonOpened(model, message)
+    case 'lesson-loaded':
+      return onLessonLoaded(model, message)
     case 'lab-opened': {
       const saved = model.sandboxes[message.lab.id]
       // The lab's file may have changed since the sandbox was left.
@@ -118,8 +118,8 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
       return [{ ...model, atlas: message.atlas }, []]
     case 'glossary-opened':
       return [{ ...model, glossary: message.entries }, []]
-    case 'question-posed':
-      return [onQuestionPosed(model, message), []]
+    case 'question-loaded':
+      return [onQuizQuestionLoaded(model, message), []]
     case 'search-progress':
       return [onSearchProgress(model, message), []]
     case 'sweep-progress':
@@ -142,25 +142,25 @@ const onTypedKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResult => 
   if (isTyping) return [onSearchInput(model, screen, key), []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
   if ('id' in intended) return onKey(model, screen, intended)
-  // The key would only get a hint about the keyboard layout. It still goes through if a workshop sign or a run code
-  // covers the screen, so that it closes that.
-  const isCovered = model.runCode !== null || model.workshop.sign !== null
+  // The key seems to come from another keyboard layout, so show a hint instead of handling it. An open share dialogue
+  // or workshop banner still gets the key press, so that it can close.
+  const isCovered = model.shareDialogueCode !== null || model.workshop.banner !== null
   return isCovered ? onKey(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
 const onKey = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
   const action = keyActionOf(key.id, keyScopesOf(screen))
-  const closesSign = key.id === 'q' && model.workshop.sign !== null && !isTooSmall(model.size)
+  const closesSign = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
   if (action === 'quit' && !closesSign) return [model, [{ type: 'quit' }]]
   if (isTooSmall(model.size)) return [model, []]
-  if (model.runCode !== null) {
+  if (model.shareDialogueCode !== null) {
     const views = screen.kind === 'lesson' ? currentPageOf(screen.state).views : []
     const {
-      state: runCode,
+      state: shareDialogueCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.runCode, key.id, runningLabOf(screen)?.session.lab, views)
-    return [{ ...model, runCode, notice }, effects]
+    } = onShareKey(model.shareDialogueCode, key.id, runningLabOf(screen)?.session.lab, views)
+    return [{ ...model, shareDialogueCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
   const inWorkshop = screen.kind === 'lesson' ? onWorkshopKey(screen.state, { ...key, action }, model) : null
@@ -171,12 +171,12 @@ const onAction = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateRe
   const { action } = key
   if (action === 'help')
     return [
-      screen.kind === 'more' ? popScreen(model) : pushScreen(model, { kind: 'more', at: '', reads: null }),
+      screen.kind === 'help' ? popScreen(model) : pushScreen(model, { kind: 'help', highlighted: '', openText: null }),
       [{ type: 'open-glossary' }, { type: 'open-atlas' }],
     ]
   if (action === 'search')
     return [
-      pushScreen(model, { kind: 'search', query: '', at: '' }),
+      pushScreen(model, { kind: 'search', query: '', highlighted: '' }),
       [{ type: 'open-glossary' }, { type: 'open-atlas' }],
     ]
   const tabbed = action === 'view' ? onTabKey(model, screen) : null
@@ -194,12 +194,12 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
     case 'lesson':
       return applyLessonTransition(
         model,
-        onTakeawayKey(screen.state, key, model) ?? onLessonKey(screen.state, key, model.progress),
+        onFullWidthPageKey(screen.state, key, model) ?? onLessonKey(screen.state, key, model.progress),
       )
     case 'exercise':
       return applyExerciseTransition(model, onExerciseKey(screen.state, key, model))
     case 'earlier-file':
-      return applyTransition(model, screen.kind, onEarlierFileKey(screen.state, key))
+      return applyTransition(model, screen.kind, onExistingSolutionKey(screen.state, key))
     case 'incident':
       return applyTransition(model, screen.kind, onIncidentKey(screen.state, key, model))
     case 'sandbox':
@@ -207,7 +207,7 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
     case 'go-to':
       return applyTransition(model, screen.kind, onGoToKey(screen.state, key, model))
     case 'look-back':
-      return applyTransition(model, screen.kind, onLookBackKey(screen.state, key))
+      return applyTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
     case 'overview':
       return onRouteOverviewKey(model, screen.state, key)
     case 'system':
@@ -216,13 +216,13 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
       return applyTransition(model, screen.kind, onComparisonKey(screen.state, key))
     case 'quiz':
       return applyTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
-    case 'more': {
+    case 'help': {
       const scrolled = helpTextScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
       return [replaceScreen({ ...model, focus: 'prose' }, { ...screen, scrolled }), []]
     }
     default:
-      // Ink moves a menu's cursor and reports its position in a message. On a small screen, any other key brings the
-      // menu back into view.
+      // The remaining screens are menus, and Ink handles their cursor keys. Any key that gets here brings the menu back
+      // into view on a small screen.
       return [{ ...model, focus: 'prose' }, []]
   }
 }
@@ -232,7 +232,7 @@ const MAX_QUERY_LENGTH = 60
 const onSearchInput = (model: AppModel, screen: AppScreenOf<'search'>, { text }: AppMessageOf<'key'>): AppModel => {
   const query =
     text === undefined ? [...screen.query].slice(0, -1).join('') : (screen.query + text).slice(0, MAX_QUERY_LENGTH)
-  return replaceScreen(model, { ...screen, query, at: '' })
+  return replaceScreen(model, { ...screen, query, highlighted: '' })
 }
 
 /** Pasted text goes only to text inputs, and is never interpreted as commands. */
@@ -250,7 +250,7 @@ const onPaste = (model: AppModel, text: string): UpdateResult => {
 const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppModel => {
   const screen = currentScreen(model)
   const layout = layoutOf(model.size)
-  if (model.runCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
+  if (model.shareDialogueCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
     return model
   const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - paneStartRow(model))
   return replaceScreen(model, { kind: 'sandbox', state })
@@ -270,11 +270,11 @@ const onTick = (model: AppModel, realMs: number): UpdateResult => {
 }
 
 /**
- * Whether a menu is visible, in which case Ink handles its cursor keys. Only menus have `at`. The help menu may be
- * covered by a text that it has opened (`reads`), and on a small screen any menu by the stage.
+ * Whether a menu is visible, in which case Ink handles its cursor keys. The help menu is hidden while a text that was
+ * opened from it is shown. On a small screen, any menu is hidden while the stage has the focus.
  */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (!('at' in screen) || (screen.kind === 'more' && screen.reads !== null)) return false
+  if (!('highlighted' in screen) || (screen.kind === 'help' && screen.openText !== null)) return false
   return model.focus === 'prose' || layoutOf(model.size).isSideBySide
 }

@@ -2,8 +2,8 @@ import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { openDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
-import type { AtlasSystemState, CompareWithMenu, ComparisonState } from './atlas-state.ts'
-import { type PresetTrial, runNextPresetTrial, runPresetTrial, systemPagesOf } from './atlas-state.ts'
+import type { AtlasSystemScreenState, CompareWithMenu, ComparisonState } from './atlas-state.ts'
+import { type PresetExperiments, runNextPresetExperiments, runPresetExperiments, systemPagesOf } from './atlas-state.ts'
 
 const STEP_BY_ACTION: { readonly [action: string]: number } = {
   next: 1,
@@ -15,14 +15,14 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
 }
 
 /**
- * The index among `count` pages or rows after this key, wrapping around at both ends. The key is looked up in the `lab`
- * scope too, because that is where the arrows are bound.
+ * Moves an index among `count` pages or rows one step in the direction of the pressed key, wrapping around at both
+ * ends. The keymap binds the arrow keys only in its `lab` scope, so that scope is searched too.
  */
 const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
   (from + count + (STEP_BY_ACTION[keyActionOf(id, ['everywhere', 'lab']) ?? ''] ?? 0)) % count
 
-/** Opens a sandbox that plays the run from which the table of results was made. */
-const openExperiment = ({ preset, partitioned: { session } }: PresetTrial): SandboxState =>
+/** Opens a sandbox that replays the preset's partition experiment. */
+const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
   openDemo(
     {
       title: 'The experiment',
@@ -40,25 +40,33 @@ type OpenedScreen = CompareWithMenu | { readonly kind: 'sandbox'; readonly state
  * backspace and the arrows turn the pages.
  */
 export const onAtlasSystemKey = (
-  state: AtlasSystemState,
+  state: AtlasSystemScreenState,
   key: PressedKey,
   { atlas }: ScreenContext,
-): Transition<AtlasSystemState, OpenedScreen> => {
-  const { trial, page } = state
-  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(trial) } }
-  if (key.id === 'c') return { state, opens: { kind: 'compare-with', first: trial, at: atlas[0]?.id ?? '' } }
+): Transition<AtlasSystemScreenState, OpenedScreen> => {
+  const { experiments, page } = state
+  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(experiments) } }
+  if (key.id === 'c')
+    return { state, opens: { kind: 'compare-with', first: experiments, highlighted: atlas[0]?.id ?? '' } }
   const index = Number(key.id) - 1
-  if (index in trial.system.presets)
-    return { state: { page, trial: runPresetTrial(trial.system, index) }, focus: 'stage' }
-  return { state: { trial, page: moveIndex(page, systemPagesOf(trial.system).length, key) }, focus: 'prose' }
+  if (index in experiments.system.presets)
+    return { state: { page, experiments: runPresetExperiments(experiments.system, index) }, focus: 'stage' }
+  return {
+    state: { experiments, page: moveIndex(page, systemPagesOf(experiments.system).length, key) },
+    focus: 'prose',
+  }
 }
 
 /**
- * `1` and `2` move the left and the right system to its next preset. Enter, backspace and the arrows choose the row.
+ * `1` and `2` switch the left and the right system to its next preset (configuration). Enter, backspace and the arrows
+ * choose the row.
  */
-export const onComparisonKey = ({ sides, row }: ComparisonState, key: PressedKey): Transition<ComparisonState> => {
-  const [left, right] = sides
-  if (key.id === '1') return { state: { row, sides: [runNextPresetTrial(left), right] } }
-  if (key.id === '2') return { state: { row, sides: [left, runNextPresetTrial(right)] } }
-  return { state: { sides, row: moveIndex(row, left.partitioned.results.length, key) } }
+export const onComparisonKey = (
+  { leftAndRight, row }: ComparisonState,
+  key: PressedKey,
+): Transition<ComparisonState> => {
+  const [left, right] = leftAndRight
+  if (key.id === '1') return { state: { row, leftAndRight: [runNextPresetExperiments(left), right] } }
+  if (key.id === '2') return { state: { row, leftAndRight: [left, runNextPresetExperiments(right)] } }
+  return { state: { leftAndRight, row: moveIndex(row, left.partitioned.results.length, key) } }
 }

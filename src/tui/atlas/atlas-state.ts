@@ -2,25 +2,30 @@ import { type AtlasExperiment, runFaultFreeExperiment, runPartitionExperiment } 
 import type { AtlasPreset, AtlasSystem } from '../../course/atlas/system.ts'
 
 /**
- * A real system from the atlas with one of its presets (a configuration), and the results of the two experiments on it:
- * with a partition, and without faults.
+ * The two experiments that the atlas runs on one preset (configuration) of a real system: one with a partition, and one
+ * without faults.
  */
-export interface PresetTrial {
+export interface PresetExperiments {
   readonly system: AtlasSystem
   readonly preset: AtlasPreset
   readonly partitioned: AtlasExperiment
   readonly faultFree: AtlasExperiment
 }
 
-/** Runs both experiments on the preset with this index, which wraps around. */
-export const runPresetTrial = (system: AtlasSystem, index: number): PresetTrial => {
+/**
+ * Runs the partition experiment and the fault-free experiment on the system's preset at `index`, which wraps around.
+ */
+export const runPresetExperiments = (system: AtlasSystem, index: number): PresetExperiments => {
   const preset = system.presets[index % system.presets.length] as AtlasPreset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
-/** Runs both experiments on the same system's next preset, or on its first after the last. */
-export const runNextPresetTrial = ({ system, preset }: PresetTrial): PresetTrial =>
-  runPresetTrial(system, system.presets.indexOf(preset) + 1)
+/**
+ * Runs the partition experiment and the fault-free experiment on the system's next preset. The first preset follows the
+ * last.
+ */
+export const runNextPresetExperiments = ({ system, preset }: PresetExperiments): PresetExperiments =>
+  runPresetExperiments(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
 /** A page of the screen about a real system, named after the field of `AtlasSystem` that holds its text. */
@@ -31,16 +36,32 @@ export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPage[] =
   PAGES.filter(page => system[page] !== null)
 
 /** The state of the screen about one real system. `page` is an index into `systemPagesOf`. */
-export type AtlasSystemState = { readonly trial: PresetTrial; readonly page: number }
+export type AtlasSystemScreenState = { readonly experiments: PresetExperiments; readonly page: number }
 
-/** Two systems side by side. The maps show the moment of the request in `row`, an index into the table of results. */
-export type ComparisonState = { readonly sides: readonly [PresetTrial, PresetTrial]; readonly row: number }
+/**
+ * The state of the screen that compares two systems. `row` is the selected row in the table of results, and the maps
+ * show the moment of that row's request.
+ */
+export type ComparisonState = {
+  readonly leftAndRight: readonly [PresetExperiments, PresetExperiments]
+  readonly row: number
+}
 
-/** The menu from which the second system of a comparison is chosen. `at` is the id of the highlighted system. */
-export type CompareWithMenu = { readonly kind: 'compare-with'; readonly first: PresetTrial; readonly at: string }
+/** The menu from which the second system of a comparison is chosen. `highlighted` is a system's id. */
+export type CompareWithMenu = {
+  readonly kind: 'compare-with'
+  readonly first: PresetExperiments
+  readonly highlighted: string
+}
 
-/** Starts a comparison. If a system is compared with itself, the second side uses its next preset. */
-export const startComparison = (first: PresetTrial, system: AtlasSystem): ComparisonState => ({
-  sides: [first, system.id === first.system.id ? runNextPresetTrial(first) : runPresetTrial(system, 0)],
+/**
+ * Starts comparing `first` with another system. If that is the same system, the right side uses the preset after the
+ * one in `first`.
+ */
+export const startComparison = (first: PresetExperiments, system: AtlasSystem): ComparisonState => ({
+  leftAndRight: [
+    first,
+    system.id === first.system.id ? runNextPresetExperiments(first) : runPresetExperiments(system, 0),
+  ],
   row: 0,
 })

@@ -6,7 +6,7 @@ import type { ScreenContext, ViewProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
-import type { ComparisonState, PresetTrial } from './atlas-state.ts'
+import type { ComparisonState, PresetExperiments } from './atlas-state.ts'
 import { drawExperimentMap, experimentRequestCell, experimentResultCell, REQUEST_CELL_COLUMNS } from './results.ts'
 
 const centreLine = (text: Line, width: number): Line => [
@@ -14,51 +14,53 @@ const centreLine = (text: Line, width: number): Line => [
   ...text,
 ]
 
-const resultAt = ({ partitioned }: PresetTrial, row: number): ExperimentResult =>
+const resultAt = ({ partitioned }: PresetExperiments, row: number): ExperimentResult =>
   partitioned.results[row] as ExperimentResult
 
-const describeComparison = ({ sides }: ComparisonState): readonly Line[] =>
-  sides[0].partitioned.results.map(({ phase, request }, row) => {
-    const answers = sides.map(side => `${side.preset.lab.title}: ${formatExperimentResult(resultAt(side, row))}.`)
+const describeComparison = ({ leftAndRight }: ComparisonState): readonly Line[] =>
+  leftAndRight[0].partitioned.results.map(({ phase, request }, row) => {
+    const answers = leftAndRight.map(
+      side => `${side.preset.lab.title}: ${formatExperimentResult(resultAt(side, row))}.`,
+    )
     return line(`${phase}, ${request}. ${answers.join(' ')}`)
   })
 
 const GAP_COLUMNS = 4
 
 /**
- * Each system gets one half of the screen, with the requests in a column between their results. A small screen has no
- * room for the maps.
+ * Draws one system in each half of the screen. The table below lists the experiment's requests in the middle, with each
+ * system's result to the left or right. A small screen has no room for the maps.
  */
-const drawComparison = ({ sides, row }: ComparisonState, { size, theme }: ScreenContext): readonly Line[] => {
+const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }: ScreenContext): readonly Line[] => {
   const layout = layoutOf(size)
   const width = size.columns - 2
   const half = Math.floor((width - GAP_COLUMNS) / 2)
-  const halves = (draw: (side: PresetTrial) => readonly Line[]): readonly Line[] =>
+  const halves = (draw: (side: PresetExperiments) => readonly Line[]): readonly Line[] =>
     joinColumns(
-      sides.map(side => ({ lines: draw(side), width: half })),
+      leftAndRight.map(side => ({ lines: draw(side), width: half })),
       theme,
       GAP_COLUMNS,
     )
   const answerColumns = Math.floor((width - REQUEST_CELL_COLUMNS - 2) / 2)
-  const answer = (side: PresetTrial, index: number): Line =>
+  const answer = (side: PresetExperiments, index: number): Line =>
     fitToWidth(centreLine([experimentResultCell(resultAt(side, index))], answerColumns), answerColumns, theme)
-  const table = sides[0].partitioned.results.map(
+  const table = leftAndRight[0].partitioned.results.map(
     (result, index, all): Line => [
-      ...answer(sides[0], index),
+      ...answer(leftAndRight[0], index),
       { text: index === row && layout.isSideBySide ? `${theme.glyph.now} ` : '  ', style: 'accent' },
       ...experimentRequestCell(result, all[index - 1], theme),
-      ...answer(sides[1], index),
+      ...answer(leftAndRight[1], index),
     ],
   )
   return [
     ...halves(({ system, preset, partitioned }) => [
       centreLine(line(system.name, 'title'), half),
       centreLine(line(preset.setting), half),
-      ...(layout.isSideBySide ? drawExperimentMap(partitioned, row, half, layout.wide ? 13 : 8, theme) : []),
+      ...(layout.isSideBySide ? drawExperimentMap(partitioned, row, half, layout.isWide ? 13 : 8, theme) : []),
     ]),
     blankLine,
     ...table,
-    ...(layout.wide ? [blankLine, ...halves(({ preset }) => wrapText(preset.says, half))] : []),
+    ...(layout.isWide ? [blankLine, ...halves(({ preset }) => wrapText(preset.says, half))] : []),
   ]
 }
 
@@ -67,9 +69,9 @@ export const ComparisonScreen = ({ context, state }: ViewProps<ComparisonState>)
   <Screen
     context={context}
     title="The same cut"
-    indicator={<StyledText style="old">The price is $200. Alice and n1 are cut off.</StyledText>}
+    indicator={<StyledText style="dim">The price is $200. Alice and n1 are cut off.</StyledText>}
     fullWidth={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
-    keys={state.sides.flatMap(({ system }, index) =>
+    keys={state.leftAndRight.flatMap(({ system }, index) =>
       system.presets.length > 1
         ? [{ key: `${index + 1}`, label: `next setting on the ${index === 0 ? 'left' : 'right'}` }]
         : [],

@@ -5,19 +5,19 @@ import { mapOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
 const PHASE_COLUMNS = 7
-/** The width of `experimentRequestCell`, including the phase. */
+/** The width of `experimentRequestCell`: the experiment's phase, such as `healed`, followed by the request. */
 export const REQUEST_CELL_COLUMNS = 25
 
 /**
- * The table cell for a request of an atlas experiment. Its phase, such as `cut` or `healed`, appears only in the first
- * row of that phase, except for a screen reader.
+ * The table cell that names a request of an atlas experiment, and the phase of the experiment (such as `cut` or
+ * `healed`) in which it was made. A repeated phase is left blank, except for a screen reader.
  */
 export const experimentRequestCell = (
   { phase, request }: ExperimentResult,
   previous: ExperimentResult | undefined,
   { screenReader }: Theme,
 ): Line => [
-  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_COLUMNS), style: 'old' },
+  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_COLUMNS), style: 'dim' },
   { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_COLUMNS) },
 ]
 
@@ -27,17 +27,20 @@ export const experimentResultCell = (result: ExperimentResult): Span => ({
   style: result.tone,
 })
 
-/** Draws the map, without messages, at the moment of the result whose index is `row`. */
+/** Draws the map of an experiment, without messages, at the time of one of its results. */
 export const drawExperimentMap = (
   { session, results }: AtlasExperiment,
-  row: number,
+  resultIndex: number,
   width: number,
   height: number,
   theme: Theme,
 ): Line[] => {
-  const sessionAtResult = session.seek({ us: results[row]?.atUs ?? session.nowUs })
+  const sessionAtResult = session.seek({ us: results[resultIndex]?.atUs ?? session.nowUs })
   return drawMap(
-    { ...mapOfRun({ session: sessionAtResult, playing: false, chatter: false, story: [], fromUs: 0 }), messages: [] },
+    {
+      ...mapOfRun({ session: sessionAtResult, playing: false, showsBackgroundTraffic: false, story: [], fromUs: 0 }),
+      messages: [],
+    },
     width,
     height,
     theme,

@@ -20,8 +20,8 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
-import type { AtlasSystemState } from './atlas-state.ts'
-import { type AtlasSystemPage, type PresetTrial, systemPagesOf } from './atlas-state.ts'
+import type { AtlasSystemScreenState } from './atlas-state.ts'
+import { type AtlasSystemPage, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
 import { drawExperimentMap, experimentRequestCell, experimentResultCell } from './results.ts'
 
 const paragraph = (...text: readonly Inline[]): Block => ({ kind: 'paragraph', text })
@@ -46,7 +46,7 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] =
  * one's classification, such as its PACELC class, and is set only on the page that explains those terms.
  */
 const presetRows = (
-  { system, preset }: PresetTrial,
+  { system, preset }: PresetExperiments,
   { stageColumns, isSideBySide }: Layout,
   theme: Theme,
   withLabels = false,
@@ -58,20 +58,20 @@ const presetRows = (
       { text: option.setting, style: isChosen ? 'strong' : 'plain' },
     ]
     return isChosen || isSideBySide
-      ? [alignLeftAndRight(name, line(withLabels ? option.label : '', 'old'), stageColumns - 1, theme)]
+      ? [alignLeftAndRight(name, line(withLabels ? option.label : '', 'dim'), stageColumns - 1, theme)]
       : []
   })
 
 const MAP_ROWS = 9
 
 const experimentPanels = (
-  trial: PresetTrial,
+  experiments: PresetExperiments,
   isPartitioned: boolean,
   layout: Layout,
   theme: Theme,
 ): readonly Panel[] => {
   const width = layout.stageColumns - 1
-  const experiment = isPartitioned ? trial.partitioned : trial.faultFree
+  const experiment = isPartitioned ? experiments.partitioned : experiments.faultFree
   const { results } = experiment
   const setUp = isPartitioned
     ? 'The price is $200. Alice and n1 are cut off.'
@@ -89,38 +89,44 @@ const experimentPanels = (
     describe: () => [],
   }
   return [
-    rowsPanel(presetRows(trial, layout, theme)),
+    rowsPanel(presetRows(experiments, layout, theme)),
     rowsPanel([...wrapText(line(setUp, 'strong'), width), ...table]),
-    ...(isPartitioned ? [rowsPanel(wrapText(trial.preset.says, width))] : []),
+    ...(isPartitioned ? [rowsPanel(wrapText(experiments.preset.says, width))] : []),
     map,
   ]
 }
 
-const panelsOf = (trial: PresetTrial, page: AtlasSystemPage, layout: Layout, theme: Theme): readonly Panel[] => {
+const panelsOf = (
+  experiments: PresetExperiments,
+  page: AtlasSystemPage,
+  layout: Layout,
+  theme: Theme,
+): readonly Panel[] => {
   const paragraphs = (...texts: readonly string[]): readonly Panel[] =>
     texts.map(text => rowsPanel(wrapText(text, layout.stageColumns - 1)))
   const section = (title: string, ...texts: readonly string[]): readonly Panel[] => [
     rowsPanel([line(title, 'title')]),
     ...paragraphs(...texts),
   ]
-  const { failure, sources } = trial.system
+  const { failure, sources } = experiments.system
   if (page === 'settings')
     return [
-      rowsPanel(presetRows(trial, layout, theme, true)),
-      ...paragraphs(trial.preset.says, explainPresetLabels([trial.preset])),
+      rowsPanel(presetRows(experiments, layout, theme, true)),
+      ...paragraphs(experiments.preset.says, explainPresetLabels([experiments.preset])),
     ]
   if (page === 'comparedWith') return section('How it was compared', COMPARISON_METHOD_NOTE)
   if (page === 'leftOut') return section('In every model', MODEL_ASSUMPTIONS_NOTE, OVERLAPPING_REQUESTS_NOTE)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]
-  return experimentPanels(trial, page !== 'withoutPartition', layout, theme)
+  return experimentPanels(experiments, page !== 'withoutPartition', layout, theme)
 }
 
 /**
- * The atlas screen for a real system: what its documentation says on the left, and what its model does on the right.
+ * The atlas screen for a real system: what its documentation says on the left, and how it behaves in simulation on the
+ * right.
  */
-export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemState>): ReactNode => {
-  const { system, preset } = state.trial
+export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemScreenState>): ReactNode => {
+  const { system, preset } = state.experiments
   const pages = systemPagesOf(system)
   const page = pages[state.page] ?? 'duringPartition'
   const layout = layoutOf(context.size)
@@ -129,10 +135,10 @@ export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemState
     <Screen
       context={context}
       title={preset.lab.title}
-      indicator={<StyledText style="old">{`page ${state.page + 1} of ${pages.length}`}</StyledText>}
+      indicator={<StyledText style="dim">{`page ${state.page + 1} of ${pages.length}`}</StyledText>}
       prose={<Prose blocks={proseOf(system, page)} />}
       stage={drawStack(
-        panelsOf(state.trial, page, layout, context.theme),
+        panelsOf(state.experiments, page, layout, context.theme),
         layout.stageColumns,
         layout.rows,
         context.theme,

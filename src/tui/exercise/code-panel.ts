@@ -5,8 +5,8 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 /**
- * A line of code is cut to this many characters before it is drawn. That is more than the stage can show, but a
- * minified file may be a single line of 1 MB.
+ * A line of code is truncated to this many characters before it is drawn, because a minified file may be a single line
+ * of 1 MB. The stage cannot show this many anyway.
  */
 const MAX_LINE_LENGTH = 10_000
 
@@ -31,7 +31,7 @@ const drawCode = (text: string, lineNumber: number, width: number, height: numbe
   )
 
   const others = rows.map((row, index) =>
-    truncateLine(line(margin(' ', first + index) + row.slice(indent), 'old'), width, theme),
+    truncateLine(line(margin(' ', first + index) + row.slice(indent), 'dim'), width, theme),
   )
   const spare = Math.max(0, height - current.length)
   const above = others.slice(Math.max(0, lineNumber - first - Math.floor(spare / 2)), lineNumber - first)
@@ -57,7 +57,8 @@ export const codePanel = (
   },
   draw: (width, height) => {
     const lines = drawCode(text, lineNumber, width, Math.min(height, rows.default), theme)
-    // Without its neighbours the line loses its indentation, and may need one row fewer.
+    // If the code is too tall, draw the current line alone. `drawCode` then strips all of its indentation, which may
+    // save a row.
     return (lines.length > height ? drawCode(text, lineNumber, width, 1, theme) : lines).slice(0, height)
   },
   describe: () => [

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
-import { nextExerciseStage } from '../../course/exercises/exercise.ts'
-import { withKeyFault } from '../../exercise/run/run-plan.ts'
+import { nextProjectStage } from '../../course/exercises/exercise.ts'
+import { withKeyPressFault } from '../../exercise/run/scenario.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -12,10 +12,10 @@ import { isAtReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from '
 
 export interface ExerciseTransition extends Transition<ExerciseState> {
   /**
-   * Whether the learner moves on from the exercise. If the course is a workshop's selection of lessons and exercises
-   * (`CourseIndex.isPlan`), this opens whatever is next in it; otherwise it has no effect.
+   * Whether the learner moves on from the exercise. In a workshop plan, this opens the next lesson or exercise.
+   * Elsewhere it has no effect.
    */
-  readonly finishes?: boolean
+  readonly movesOn?: boolean
 }
 
 const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTransition => ({
@@ -23,9 +23,9 @@ const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTr
   focus: 'prose',
 })
 
-/** Opens the next exercise of a project, which continues in the same file. Undefined if there is none. */
-const toNextStage = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
-  const next = nextExerciseStage(course.exercises, state.assignment.exercise.id)
+/** Opens the next part of a multi-part exercise, which continues in the same file. Undefined if there is none. */
+const toNextProjectStage = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
+  const next = nextProjectStage(course.exercises, state.assignment.exercise.id)
   return next && { state, effects: [{ type: 'open-exercise', id: next.id, folder: dirname(state.assignment.file) }] }
 }
 
@@ -48,7 +48,9 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
   if (state.view === 'step' && action === 'details') return leave
   if (action !== 'next' && action !== 'run') return { state }
   if (state.scroll < maxScroll) return scrollBy(rows - 2)
-  return state.view === 'solution' ? (toNextStage(state, context) ?? { state, leaves: 'back', finishes: true }) : leave
+  return state.view === 'solution'
+    ? (toNextProjectStage(state, context) ?? { state, leaves: 'back', movesOn: true })
+    : leave
 }
 
 /**
@@ -68,7 +70,7 @@ const onRunKey = (
   if (action === 'next') return watch(playReplayFrom(playback.replay, Infinity, playback.isFolded))
   const moved = applyPlaybackAction(replayDriver, playback, action)
   if (moved !== null) return watch(moved)
-  if (action === 'chatter') return watch({ ...playback, isFolded: !playback.isFolded })
+  if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
   if (action === 'details') return showView({ ...state, playback: stopPlayback(replayDriver, playback) }, 'step')
   if (action === 'another')
     return { state: withReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
@@ -76,11 +78,12 @@ const onRunKey = (
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
   const key = assignment.exercise.keys.find(candidate => candidate.key === id)
   if (key === undefined) return { state }
-  // At the end of the run there is nothing left to disturb, so the fault is injected at the start.
-  const plan = withKeyFault(playback.replay.plan, key, isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000)
+  // Rerun the scenario with the fault added at the current time. At the end of the run there is nothing left to
+  // disturb, so the fault is added at time 0 instead.
+  const scenario = withKeyPressFault(playback.replay.scenario, key, isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000)
   return {
     ...watch(stopPlayback(replayDriver, playback)),
-    effects: [{ type: 'replay-exercise', assignment, text: attempt.text, plan }],
+    effects: [{ type: 'replay-exercise', assignment, text: attempt.text, scenario }],
   }
 }
 
@@ -104,7 +107,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
       if (before.isResetting) return { state, effects: [{ type: 'reset-exercise', assignment }] }
       return { state: { ...state, isResetting: true }, notice: resetNotice(state) }
     case 'stage':
-      return toNextStage(state, context) ?? { state, finishes: true }
+      return toNextProjectStage(state, context) ?? { state, movesOn: true }
   }
   if (isTextView(state)) return onTextViewKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return showView(state, 'solution')

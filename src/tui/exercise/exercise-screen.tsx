@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { nextExerciseStage } from '../../course/exercises/exercise.ts'
-import { labelOfWhatFollowsLesson } from '../home/going-deeper.ts'
+import { nextProjectStage } from '../../course/exercises/exercise.ts'
+import { nextStepLabel } from '../home/going-deeper.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext, ViewProps } from '../screen/context.ts'
@@ -8,7 +8,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortNextLabel } from '../workshop/plan-order.ts'
-import { drawExerciseStage, exerciseTabStop } from './exercise-stage.ts'
+import { drawExerciseStage, nextExerciseTabStop } from './exercise-stage.ts'
 import { type ExerciseState, hasPassedExercise, isTextView } from './exercise-state.ts'
 import { textViewLines } from './reading.ts'
 import { VerdictProse } from './verdict-prose.tsx'
@@ -21,12 +21,12 @@ const withPriority = (key: KeyHint): KeyHint => ({ ...key, priority: 1 })
 const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 
 /**
- * The label of the key that leads on from this exercise when the course is a workshop's selection
- * (`CourseIndex.isPlan`). Null in any other course, and at the end of the selection.
+ * The footer label for moving on to the next lesson or exercise of a workshop plan. Null at the end of the plan, or if
+ * there is no plan.
  */
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
-  const following = lesson === undefined ? null : labelOfWhatFollowsLesson(context, lesson, exercise)
+  const following = lesson === undefined ? null : nextStepLabel(context, lesson, exercise)
   return following === null ? null : shortNextLabel(context, following)
 }
 
@@ -35,20 +35,20 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   const { assignment, attempt, playback, view, scroll, undoStack } = state
   const { id, title, keys } = assignment.exercise
   const { exercises } = context.course
-  const { rows, wide } = layoutOf(context.size)
+  const { rows, isWide } = layoutOf(context.size)
   const common = {
     context,
     title: sanitizeLine(view === 'solution' ? `${title}: our solution` : title),
     indicator: (
-      <StyledText style="old">{`exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}</StyledText>
+      <StyledText style="dim">{`exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}</StyledText>
     ),
   }
-  const hasNextStage = nextExerciseStage(exercises, id) !== undefined
-  const nextLabel = hasNextStage ? 'next stage' : nextInPlanLabel(context, id)
-  // The next stage is offered once this one is passed. What follows in a workshop plan is offered even if the exercise
-  // is unsolved, because a group moves on together.
-  const canAdvance = hasNextStage ? hasPassedExercise(state, context.progress) : nextLabel !== null
-  const nextStage = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
+  const hasNextProjectStage = nextProjectStage(exercises, id) !== undefined
+  const nextLabel = hasNextProjectStage ? 'next stage' : nextInPlanLabel(context, id)
+  // The next part of a multi-part exercise is offered only once this part is passed. The next item of a workshop plan
+  // is always offered, because a group moves on together.
+  const canAdvance = hasNextProjectStage ? hasPassedExercise(state, context.progress) : nextLabel !== null
+  const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (isTextView(state)) {
     const lines = textViewLines(state, context)
     const next =
@@ -63,7 +63,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
       <Screen
         {...common}
         fullWidth={lines.slice(scroll, scroll + rows)}
-        keys={[...hint('enter', next), ...hint('e', 'edit'), ...nextStage]}
+        keys={[...hint('enter', next), ...hint('e', 'edit'), ...advanceHints]}
         fixedKeys={[
           ...hint('← →', 'step', view === 'step'),
           ...hint('↑ ↓', 'scroll', lines.length > rows),
@@ -74,18 +74,18 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   }
   const stage = drawExerciseStage(state, context)
   const hasRun = playback !== null
-  const tab = exerciseTabStop(state, context)
+  const tab = nextExerciseTabStop(state, context)
   return (
     <Screen
       {...common}
       {...(view === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
       readsFullStage
-      prose={<VerdictProse state={state} isRoomy={wide} />}
+      prose={<VerdictProse state={state} isRoomy={isWide} />}
       keys={[
         ...hint('e', 'edit'),
         ...hint('r', 'task'),
         ...(hasPassedExercise(state, context.progress) ? hint('s', 'our solution') : hint('t', 'tip')),
-        ...nextStage,
+        ...advanceHints,
         ...hint('n', 'another run', attempt.verdict.replays.length > 1),
         ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
       ]}

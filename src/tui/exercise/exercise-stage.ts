@@ -7,7 +7,7 @@ import { drawMap } from '../stage/map.ts'
 import { mapPanel } from '../stage/map-panel.ts'
 import type { MapView } from '../stage/map-view.ts'
 import type { Panel } from '../stage/panel.ts'
-import { cardTextWidth, placeCards } from '../stage/place-cards.ts'
+import { cardTextWidth, layOutMap } from '../stage/place-cards.ts'
 import type { Playback } from '../stage/playback.ts'
 import { drawStack, stackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
@@ -20,15 +20,15 @@ import { lanesOfReplay, mapOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
-/** A stage of this height has room for two pictures (see `viewsOf`), the story and the code. */
-const ROWS_FOR_ALL = 30
+/** A stage of this height has room for two state panels, as well as the story and the code. */
+const MIN_ROWS_FOR_TWO_STATE_PANELS = 30
 
 /**
  * Draws the map with each card's lines truncated to its width. `drawMap` would omit a line that is too long, but
  * learners should see at least the start of what their code shows.
  */
 const drawFittedMap = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
-  const boxes = placeCards(view, { width, height }).cards
+  const boxes = layOutMap(view, { width, height }).cards
   const cards = view.cards.map(card => ({
     ...card,
     lines: card.lines.map(text => plainText(truncateLine(line(text), cardTextWidth(boxes.get(card.id)!), theme))),
@@ -37,13 +37,14 @@ const drawFittedMap = (view: MapView, width: number, height: number, theme: Them
 }
 
 /**
- * The map panel, with a fixed height of at most half the stage. Its `rank` gives it rows after the story and the code,
- * so it is dropped if a long line of code needs the room.
+ * The map panel, with a fixed height of at most half the stage. It has a lower priority (`rank`) than the story and the
+ * code, so it is dropped if a long line of code needs the room.
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
-  const levels = (items: MapView['cards' | 'people']): number => new Set(items.map(({ spot }) => spot.y)).size
-  // A heuristic: three rows for each level of cards, and more if the people stand on several levels.
-  const needed = Math.max(5, 3 * levels(view.cards) + 1, levels(view.people) > 1 ? 7 : 0)
+  const countLevels = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
+  // Estimate the height from the number of distinct vertical positions (levels) on the map. Each level of server cards
+  // takes three rows, and clients (`people`) on several levels need a taller map.
+  const needed = Math.max(5, 3 * countLevels(view.cards) + 1, countLevels(view.clients) > 1 ? 7 : 0)
   const height = Math.min(isRoomy ? needed + 4 : needed, Math.ceil(rows / 2))
   return {
     ...mapPanel(view, height),
@@ -53,63 +54,77 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
   }
 }
 
-/** `panel` is the exercise's own panel, which shows an inspected list such as a log. */
-type Picture = 'panel' | 'map' | 'variables'
+/**
+ * The panels that can show the cluster's state above the story. `list` shows a list that each machine keeps, such as
+ * its log.
+ */
+type StatePanelKind = 'list' | 'map' | 'variables'
 
 /**
- * The views that `tab` cycles through, each as a list of pictures. A small stage shows one picture at a time, and a
- * large one two. A replay without variables or disk contents has only the map.
+ * The groups of state panels that `tab` cycles through. A group has one panel on a small stage, and two on a large one.
+ * A replay without variables or disk contents has only the map.
  */
-const viewsOf = ({ panel }: Exercise, replay: Replay, { rows }: Layout): readonly (readonly Picture[])[] => {
+const statePanelGroupsOf = (
+  { panel }: Exercise,
+  replay: Replay,
+  { rows }: Layout,
+): readonly (readonly StatePanelKind[])[] => {
   if (!hasStateToShow(replay)) return [['map']]
-  const others: readonly Picture[] = ['variables', 'map']
-  if (rows >= ROWS_FOR_ALL) return panel ? others.map(other => ['panel', other]) : [['map', 'variables']]
-  return (panel ? (['panel', ...others] as const) : others).map(picture => [picture])
+  const others: readonly StatePanelKind[] = ['variables', 'map']
+  if (rows >= MIN_ROWS_FOR_TWO_STATE_PANELS)
+    return panel ? others.map(other => ['list', other]) : [['map', 'variables']]
+  return (panel ? (['list', ...others] as const) : others).map(kind => [kind])
 }
 
-const VIEWS = ['run', 'second', 'third'] as const
+const RUN_VIEWS = ['run', 'run-2', 'run-3'] as const
 
 const viewIndexOf = ({ view }: ExerciseState, count: number): number =>
-  Math.max(0, Math.min(count - 1, VIEWS.indexOf(view as (typeof VIEWS)[number])))
+  Math.max(0, Math.min(count - 1, RUN_VIEWS.indexOf(view as (typeof RUN_VIEWS)[number])))
 
 /**
- * Where `tab` leads next, with its label and the pane that gets the focus. It cycles through the pictures and then the
- * timeline. Null if no run is on display.
+ * The view that the next press of `tab` leads to, with its footer label and the pane that gets the focus. `tab` cycles
+ * through the groups of state panels, and then the timeline (a space-time diagram). Null if no run is on display.
  */
-export const exerciseTabStop = (state: ExerciseState, { size, focus }: Pick<ScreenContext, 'size' | 'focus'>) => {
+export const nextExerciseTabStop = (state: ExerciseState, { size, focus }: Pick<ScreenContext, 'size' | 'focus'>) => {
   if (state.playback === null || isTextView(state)) return null
   const { exercise } = state.assignment
   const layout = layoutOf(size)
-  const views = viewsOf(exercise, state.playback.replay, layout)
+  const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
   const stop = (view: ExerciseState['view'], label: string, side: Pane = 'stage') => ({ view, label, focus: side })
-  const stopAt = (index: number, picture: Picture | undefined) =>
-    stop(VIEWS[index]!, picture === 'panel' ? exercise.panel!.title : `${picture}`)
+  const stopAt = (index: number, kind: StatePanelKind | undefined) =>
+    stop(RUN_VIEWS[index]!, kind === 'list' ? exercise.panel!.title : `${kind}`)
   if (!layout.isSideBySide && focus === 'prose') return stop('run', 'picture')
-  if (state.view === 'timeline') return layout.isSideBySide ? stopAt(0, views[0]?.[0]) : stop('run', 'words', 'prose')
-  const next = viewIndexOf(state, views.length) + 1
-  return next < views.length ? stopAt(next, views[next]?.at(-1)) : stop('timeline', 'timeline')
+  if (state.view === 'timeline') return layout.isSideBySide ? stopAt(0, groups[0]?.[0]) : stop('run', 'words', 'prose')
+  const next = viewIndexOf(state, groups.length) + 1
+  return next < groups.length ? stopAt(next, groups[next]?.at(-1)) : stop('timeline', 'timeline')
 }
 
-/** The panels of a run: the pictures, the story, and the learner's code around the line that ran most recently. */
+/**
+ * The panels of a run, from the top: the cluster's state, the story, and the learner's code around the line that ran
+ * most recently.
+ */
 const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layout: Layout, theme: Theme): Panel[] => {
   const { exercise } = state.assignment
-  const { rows, stageColumns: width, wide } = layout
-  const views = viewsOf(exercise, playback.replay, layout)
-  // A screen reader gets the variables and the code only once the run has stopped.
+  const { rows, stageColumns: width, isWide } = layout
+  const groups = statePanelGroupsOf(exercise, playback.replay, layout)
+  // While the run is playing, a screen reader gets only the map and the story. The variables and the code follow once
+  // it stops.
   const isMapOnly = theme.screenReader && playback.playing
-  const visible: readonly Picture[] = isMapOnly ? ['map'] : views[viewIndexOf(state, views.length)]!
-  const pictures = visible.map((picture): Panel => {
-    if (picture === 'map') return replayMap(mapOfReplay(exercise, playback), layout, wide && visible.length === 1)
-    if (picture === 'panel') return { ...inspectedListPanel(exercise, exercise.panel!, playback), rank: 1 }
+  const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : groups[viewIndexOf(state, groups.length)]!
+  const statePanels = visible.map((kind): Panel => {
+    if (kind === 'map') return replayMap(mapOfReplay(exercise, playback), layout, isWide && visible.length === 1)
+    if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), rank: 1 }
     return { ...machineStatePanel(exercise, playback, Math.min(10, Math.floor(0.45 * rows))), rank: 1 }
   })
-  const free = rows - stackHeightRange(pictures, width).min
+  const rowsForStoryAndCode = rows - stackHeightRange(statePanels, width).min
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line
-  const codeRows = { default: wide ? 7 : 3, max: rows - MIN_STORY_ROWS }
+  const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
-  // A long story takes rows from the lines of code around the current one.
-  const max = free - Math.max(wide ? 3 + pictures.length + 1 : 1, stackHeightRange(code, width).min)
-  return [...pictures, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max }), ...code]
+  // A long story may take all the rows that the code does not need. A wide screen also keeps three lines of code, and a
+  // blank row between panels.
+  const maxStoryRows =
+    rowsForStoryAndCode - Math.max(isWide ? 3 + statePanels.length + 1 : 1, stackHeightRange(code, width).min)
+  return [...statePanels, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }), ...code]
 }
 
 const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly Panel[] => {

@@ -1,25 +1,28 @@
 import { CODE_ERROR_RULE, exerciseTipsFor } from '../../course/exercises/exercise.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import type { Assignment, ExerciseAttempt } from '../../exercise/assignment.ts'
 import { NO_VERDICT, type Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
 import { playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 
-/** The state of the screen of an exercise. */
 export interface ExerciseState {
-  readonly assignment: Assignment
+  readonly assignment: JudgingSetup
   readonly attempt: ExerciseAttempt
   /**
-   * `run`, `second` and `third` show the run with the pictures that `tab` cycles through. `step` shows the details of
-   * the current step.
+   * What the screen shows:
+   * - `task` and `solution`: the exercise's instructions, and the reference solution.
+   * - `run`, `run-2` and `run-3`: the replay, each with different panels (such as the map or the variables) above its
+   *   story.
+   * - `timeline`: the replay as a space-time diagram.
+   * - `step`: the details of the replay's current step.
    */
-  readonly view: 'task' | 'run' | 'second' | 'third' | 'timeline' | 'step' | 'solution'
-  /** The first visible row of the task, the step's details or the solution. */
+  readonly view: 'task' | 'run' | 'run-2' | 'run-3' | 'timeline' | 'step' | 'solution'
+  /** The first visible row, in the views that show a full-width text (see `isTextView`). */
   readonly scroll: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
-  /** The index of the verdict's replay that is on the stage. */
+  /** The index into `attempt.verdict.replays` of the replay that is on the stage. */
   readonly replayIndex: number
   /** The playback as it was before each fault that the learner has added. */
   readonly undoStack: readonly Playback<ReplayCursor>[]
@@ -28,15 +31,15 @@ export interface ExerciseState {
   /** Whether the reset key has been pressed once, and awaits confirmation. */
   readonly isResetting: boolean
   /**
-   * Whether this is a later stage of a project (an exercise that continues the previous one's file) for which no
-   * progress is recorded yet. Its file is not a starter, but its task is new to the learner. False if they opened it by
-   * naming their file, since they then want its verdict.
+   * Whether the learner is starting a later part of a multi-part exercise. Its file carries on from the previous part,
+   * so it is not a starter, but its task is new to them. False if they gave the file's path on the command line, since
+   * they then want its verdict.
    */
-  readonly isNewStage: boolean
+  readonly isNewProjectStage: boolean
 }
 
-/** The state of an exercise that has just opened. It shows the task, with an empty attempt until the judge reports. */
-export const startExercise = (assignment: Assignment, isNewStage: boolean): ExerciseState => ({
+/** The state of an exercise that has just opened. It shows the task, and has no verdict until the judge reports one. */
+export const startExercise = (assignment: JudgingSetup, isNewProjectStage: boolean): ExerciseState => ({
   assignment,
   attempt: { version: 0, text: '', isStarter: true, verdict: NO_VERDICT },
   view: 'task',
@@ -46,17 +49,22 @@ export const startExercise = (assignment: Assignment, isNewStage: boolean): Exer
   undoStack: [],
   tip: 0,
   isResetting: false,
-  isNewStage,
+  isNewProjectStage,
 })
 
 /**
- * The tips for the rule that the replay on the stage breaks. They are the general tips if it breaks none, or if the
- * file is still the starter or a new stage's first version.
+ * The tips for the rule that the current replay breaks. They are the general tips if it breaks none, or if the learner
+ * has not yet edited the file for this exercise.
  */
-export const currentExerciseTips = ({ assignment, attempt, playback, isNewStage }: ExerciseState): readonly string[] =>
+export const currentExerciseTips = ({
+  assignment,
+  attempt,
+  playback,
+  isNewProjectStage,
+}: ExerciseState): readonly string[] =>
   exerciseTipsFor(
     assignment.exercise,
-    attempt.isStarter || (isNewStage && attempt.version === 1) ? null : playback?.replay.rule,
+    attempt.isStarter || (isNewProjectStage && attempt.version === 1) ? null : playback?.replay.rule,
   )
 
 /** Whether the screen shows full-width text (the task, a step's details or the solution) instead of the run. */
@@ -70,7 +78,7 @@ export const isExercisePlaying = (state: ExerciseState): boolean =>
  * Whether the learner's code is judged in at least as many runs as the exercise asks for, which `--runs` can lower. A
  * pass in fewer runs may have missed every run that breaks the code.
  */
-export const hasEnoughRuns = ({ exercise, runs }: Assignment): boolean => runs >= exercise.runs
+export const hasEnoughRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /** Whether the file on the screen passes in enough runs, or the learner has passed the exercise before. */
 export const hasPassedExercise = ({ assignment, attempt }: ExerciseState, { exercises }: Progress): boolean =>
@@ -84,8 +92,8 @@ export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseS
 })
 
 /**
- * Plays one of the verdict's replays with its story folded, and discards the faults that the learner has added. A run
- * with a code error opens at its end, where the error happens.
+ * Plays one of the verdict's replays with its condensed story, and discards the faults that the learner has added. If
+ * the learner's code failed with an error, the replay opens at its end, where the error happens.
  */
 export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseState => {
   const replay = state.attempt.verdict.replays[replayIndex]
@@ -98,15 +106,16 @@ export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseS
 }
 
 /**
- * Takes in a newly saved version of the file, or a later verdict on the current one. A new version switches to the run,
- * except that the untouched starter and a new stage's first version keep showing their task.
+ * Applies a report from the judge, on either a newly saved version of the file or the current one. A new version
+ * switches the screen to the run, unless the learner has not yet edited the file for this exercise.
  */
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
-  const staysOnTask = attempt.isStarter || (state.isNewStage && attempt.version === 1)
+  const staysOnTask = attempt.isStarter || (state.isNewProjectStage && attempt.version === 1)
   const view = isNew && (!staysOnTask || state.view === 'step') ? 'run' : state.view
   const next = { ...state, attempt, view, tip: isNew ? 0 : state.tip }
-  // The judge can find a code error after it has reported a broken rule. The replay on the stage is then replaced.
+  // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
+  // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null
   return isNew || hasNewError || state.playback === null ? withReplay(next, 0) : next
 }
@@ -117,7 +126,7 @@ export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): Exe
  */
 export const withLearnerFault = (state: ExerciseState, text: string, replay: Replay): ExerciseState => {
   if (text !== state.attempt.text || state.playback === null) return state
-  const faultUs = (replay.plan.faults.at(-1)?.atMs ?? 0) * 1000
+  const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
   const playback = playReplayFrom(
     replay,
     replay.steps.findLastIndex(({ atUs }) => atUs < faultUs),
@@ -127,12 +136,12 @@ export const withLearnerFault = (state: ExerciseState, text: string, replay: Rep
 }
 
 /**
- * The progress event to record for a verdict, if any. There is none while judging, for the untouched starter, for a
- * file that could not be judged, for a pass in too few runs, if the same rule is broken as last time, or once a pass is
- * recorded.
+ * The progress event to record for a verdict, if it tells anything new. That is either the first pass with enough runs,
+ * or a failure that breaks a different rule from last time. Verdicts on the untouched starter, and all verdicts after a
+ * recorded pass, are ignored.
  */
 export const progressEventsOfAttempt = (
-  assignment: Assignment,
+  assignment: JudgingSetup,
   { verdict, isStarter }: ExerciseAttempt,
   progress: Progress,
 ): readonly NewProgressEvent[] => {

@@ -2,7 +2,7 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import { abbreviateSnapshot } from '../../exercise/replay/format-snapshot.ts'
 import { type InspectedVariables, isSnapshotContainer, snapshotEntriesOf } from '../../exercise/replay/snapshot.ts'
 import { type ClusterState, EMPTY_MACHINE_STATE } from '../../exercise/run/recording.ts'
-import { HUES } from '../../lab/panels/label.ts'
+import { NEUTRAL_COLOURS } from '../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
@@ -16,7 +16,9 @@ const MAX_TEXT_LENGTH = 9
 /** The most items of a list that are laid out. It is more than the widest screen shows. */
 const MAX_LIST_ITEMS = 30
 
-/** Finds the field with this name at any depth, because the learner chooses the shape of an item. */
+/**
+ * Finds the field with this name at any depth of a value, because the learner's code decides how its data is nested.
+ */
 const findField = (value: unknown, name: string): unknown => {
   if (!isSnapshotContainer(value)) return undefined
   const pairs = snapshotEntriesOf(value)
@@ -43,14 +45,17 @@ const fillTemplate = (template: string, value: unknown): string =>
 export const exerciseCardLines = ({ card }: Exercise, variables: InspectedVariables): readonly string[] =>
   Object.keys(variables).length === 0 ? [] : card.map(template => fillTemplate(template, variables))
 
-const itemsOf = (spec: PanelSpec, { states }: ClusterState, id: string): readonly unknown[] => {
-  const items = states[id]?.variables[spec.list]
+const itemsOf = (spec: PanelSpec, { machineStates }: ClusterState, id: string): readonly unknown[] => {
+  const items = machineStates[id]?.variables[spec.list]
   return Array.isArray(items) ? items : []
 }
 
-/** The head of a machine's row: its id, the first two lines of its card, and any fault. */
-const headOf = (exercise: Exercise, { states, statuses, cuts }: ClusterState, id: string): GridCell => {
-  const [first = '', second = ''] = exerciseCardLines(exercise, (states[id] ?? EMPTY_MACHINE_STATE).variables)
+/**
+ * The first cell of a machine's row: its id, a summary of its variables (the first two lines of its card on the map),
+ * and any fault.
+ */
+const rowHeaderOf = (exercise: Exercise, { machineStates, statuses, cuts }: ClusterState, id: string): GridCell => {
+  const [first = '', second = ''] = exerciseCardLines(exercise, (machineStates[id] ?? EMPTY_MACHINE_STATE).variables)
   const status = statuses[id] ?? 'up'
   const isCutOff = solutionMachines(exercise).every(
     other => other === id || cuts.some(({ from, to }) => from === id && to === other),
@@ -60,7 +65,7 @@ const headOf = (exercise: Exercise, { states, statuses, cuts }: ClusterState, id
   return {
     text: `${id} ${first}`,
     tint: 'strong',
-    detail: { text: [second, fault].filter(Boolean).join(', '), tint: fault ? 'bad' : 'old' },
+    detail: { text: [second, fault].filter(Boolean).join(', '), tint: fault ? 'bad' : 'dim' },
   }
 }
 
@@ -68,34 +73,37 @@ interface GridContext {
   readonly exercise: Exercise
   readonly spec: PanelSpec
   readonly clusterState: ClusterState
-  /** The values by which items are coloured, in the order of their first appearance in the run. */
-  readonly colours: readonly unknown[]
+  /**
+   * The distinct values of the items' `colourBy` field, in order of first appearance in the run. A value's index
+   * selects its colour.
+   */
+  readonly colourByValues: readonly unknown[]
   /** The 1-based position of the item that the broken rule is about. */
   readonly marked: number | undefined
 }
 
 const rowOf = (
-  { exercise, spec, clusterState, colours, marked }: GridContext,
+  { exercise, spec, clusterState, colourByValues, marked }: GridContext,
   id: string,
   numbers: readonly number[],
 ): GridRow => {
-  const { variables, isWiped } = clusterState.states[id] ?? EMPTY_MACHINE_STATE
+  const { variables, hasLostVariables } = clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
   const items = itemsOf(spec, clusterState, id)
   const solidUpTo = spec.solidUpTo === undefined ? Infinity : Number(variables[spec.solidUpTo])
   const cellOf = (number: number): GridCell | undefined => {
     if (number > items.length) return number === marked ? { text: 'none', tint: 'bad' } : undefined
     const item = items[number - 1]
     const [text = '', detail] = spec.item.map(template => fillTemplate(template, item))
-    const hue = HUES[colours.indexOf(findField(item, spec.colourBy ?? '')) % HUES.length]
+    const hue = NEUTRAL_COLOURS[colourByValues.indexOf(findField(item, spec.colourBy ?? '')) % NEUTRAL_COLOURS.length]
     return {
       text,
       detail: detail === undefined ? undefined : { text: detail },
       filled: true,
       tentative: number > solidUpTo,
-      tint: isWiped ? 'old' : hue,
+      tint: hasLostVariables ? 'dim' : hue,
     }
   }
-  return { head: headOf(exercise, clusterState, id), cells: numbers.map(cellOf) }
+  return { head: rowHeaderOf(exercise, clusterState, id), cells: numbers.map(cellOf) }
 }
 
 const gridOf = (context: GridContext): GridShape => {
@@ -108,30 +116,38 @@ const gridOf = (context: GridContext): GridShape => {
   return {
     kind: 'grid',
     headWidth: 'term 1, cut off'.length,
-    columns: numbers.map(number => ({ text: `${number}`, tint: number === marked ? 'lit' : undefined })),
+    columns: numbers.map(number => ({ text: `${number}`, tint: number === marked ? 'highlight' : undefined })),
     rows: machines.map(id => rowOf(context, id, numbers)),
     sequence: { focus: focus - first, earlier: first - 1, later: end - first + 1 - numbers.length },
   }
 }
 
-const coloursOf = memoizeLast((spec: PanelSpec, clusterStates: readonly ClusterState[]): readonly unknown[] => {
+const colourByValuesOf = memoizeLast((spec: PanelSpec, clusterStates: readonly ClusterState[]): readonly unknown[] => {
   const lists = new Set(
-    clusterStates.flatMap(clusterState => Object.keys(clusterState.states).map(id => itemsOf(spec, clusterState, id))),
+    clusterStates.flatMap(clusterState =>
+      Object.keys(clusterState.machineStates).map(id => itemsOf(spec, clusterState, id)),
+    ),
   )
   return [...new Set([...new Set([...lists].flat())].map(item => findField(item, spec.colourBy ?? '')))]
 })
 
 /**
- * A panel that shows a list that `machine.inspect` exposes, such as a log, with one row for each machine that runs the
- * learner's code and the items aligned by position.
+ * A panel that compares one list variable, such as a log, across the machines that run the learner's code. Each machine
+ * gets a row, and the items are aligned by position. The learner's code exposes the variable with `machine.inspect`.
  */
 export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: ReplayCursor): Panel => {
   const { replay, step, nowUs } = cursor
   const clusterState = clusterStateAt(replay, step, nowUs)
   const marked = isAtReplayEnd(cursor) ? replay.markedItem : undefined
-  const grid = gridOf({ exercise, spec, clusterState, colours: coloursOf(spec, replay.clusterStates), marked })
+  const grid = gridOf({
+    exercise,
+    spec,
+    clusterState,
+    colourByValues: colourByValuesOf(spec, replay.clusterStates),
+    marked,
+  })
   const panel = picturePanel({ title: spec.title, aside: spec.legend, shapes: [grid] })
-  // The height stays the same at every step: a title, the numbers, and two rows for each machine.
+  // The height stays the same at every step: a title, a row of list positions, and two rows for each machine.
   const height = 2 + 2 * grid.rows.length
   return { ...panel, heightRange: () => ({ min: height, max: height }) }
 }

@@ -1,5 +1,5 @@
 import { protectCodeSpaces, restoreCodeSpaces, splitInlineCode } from '../../course/exercises/code-marks.ts'
-import { type Exercise, type ExerciseSummary, nextExerciseStage } from '../../course/exercises/exercise.ts'
+import { type Exercise, type ExerciseSummary, nextProjectStage } from '../../course/exercises/exercise.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -38,7 +38,7 @@ const codeLines = (code: string, columns: number): Line[] =>
     .split('\n')
     .flatMap(sourceLine => {
       const indent = ' '.repeat(Math.min(20, sourceLine.length - sourceLine.trimStart().length))
-      const style = /^\s*(\/\/|\/?\*)/.test(sourceLine) ? 'old' : 'accent'
+      const style = /^\s*(\/\/|\/?\*)/.test(sourceLine) ? 'dim' : 'accent'
       return wrapWithIndent(
         indent,
         sourceLine.length > columns ? `${indent}    ` : indent,
@@ -48,13 +48,13 @@ const codeLines = (code: string, columns: number): Line[] =>
     })
 
 /**
- * The sentences that tell a learner who is stuck in a project how to start from our solution, to the previous stage or
- * to this one. Empty outside a project.
+ * The sentences that tell a learner who is stuck in a multi-part exercise how to continue from the reference solution
+ * to the previous part, or to this one. Empty for a stand-alone exercise.
  */
 const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
     continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
-    nextExerciseStage(exercises, id) &&
+    nextProjectStage(exercises, id) &&
       ' If you are stuck here, press > for the next stage, which can start from our solution to this one.',
   ].join('')
 

@@ -11,25 +11,31 @@ export interface ReplayCursor {
    */
   readonly step: number
   readonly nowUs: number
-  /** Whether the story is folded: it then leaves out some steps, and one sentence may stand for many. */
+  /** Whether the story is folded (condensed): minor steps are hidden, and one sentence may sum up many steps. */
   readonly isFolded: boolean
-  /** Whether the cursor got here by stepping backwards. A screen reader is then told which step it is on. */
+  /**
+   * Whether the cursor got here by stepping backwards. That adds no story line for a screen reader to read out, so the
+   * current step is announced separately.
+   */
   readonly hasSteppedBack: boolean
 }
 
 /** Playback skips the middle of a long stretch without steps, and plays only this much at each end. */
 const IDLE_EDGE_US = 1e6
 
-/** The indexes of the steps that are shown, which are where the cursor can stop. */
+/**
+ * The indexes of the steps that the story shows, which are where the cursor can stop. The folded (condensed) story
+ * shows only the steps that have a `foldedText`.
+ */
 export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean): readonly number[] =>
-  steps.flatMap(({ folded }, index) => (isFolded && folded === null ? [] : index)),
+  steps.flatMap(({ foldedText }, index) => (isFolded && foldedText === null ? [] : index)),
 )
 
 /** The cursor's position as an index into `visibleStepsOf`. */
 export const cursorPositionOf = ({ replay, isFolded, step }: ReplayCursor): number =>
   visibleStepsOf(replay, isFolded).findLastIndex(stop => stop <= step)
 
-/** The latest visible step up to the cursor that passes the test. */
+/** The latest step up to the cursor that passes `test`, ignoring the steps that the folded (condensed) story hides. */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
@@ -40,12 +46,11 @@ export const latestVisibleStep = (
   ]
 }
 
-/** Whether the cursor is on the last step of the recording. */
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
 /**
- * The messages that are on their way at the cursor's time. Lost ones are left out, and so is background traffic while
- * the story is folded.
+ * The messages that are on their way at the cursor's time, without the lost ones. The folded (condensed) story also
+ * leaves out background traffic.
  */
 export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedEnvelope[] =>
   replay.envelopes.filter(
@@ -53,11 +58,11 @@ export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): re
   )
 
 /**
- * The latest recorded state of the cluster that is neither after `nowUs` (default: the time of `step`) nor after the
- * next step has happened. The state can also change between steps.
+ * The state of the cluster at `nowUs`, which defaults to the time of `step`. The time matters because the state can
+ * also change between steps. The effects of later steps are excluded, even if they happen at the same time.
  */
 export const clusterStateAt = (replay: Replay, step: number, nowUs = replay.steps[step]?.atUs ?? 0): ClusterState =>
-  replay.clusterStates.findLast(({ atUs, steps }) => atUs <= nowUs && steps <= step + 1)!
+  replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
 
 const cursorAt = (replay: Replay, isFolded: boolean, position: number, hasSteppedBack = false): ReplayCursor => {
   const stops = visibleStepsOf(replay, isFolded)
@@ -70,10 +75,16 @@ const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
 
 /** Lets the shared playback code play and step through an exercise's recorded run. */
 export const replayDriver: PlaybackDriver<ReplayCursor> = {
-  runOf: ({ replay, step, nowUs, isFolded, hasSteppedBack }) => ({ replay, step, nowUs, isFolded, hasSteppedBack }),
-  sentenceCount: cursor => cursorPositionOf(cursor) + 1,
-  showsChatter: () => false,
-  fixedPace: () => 0,
+  withoutPlaybackState: ({ replay, step, nowUs, isFolded, hasSteppedBack }) => ({
+    replay,
+    step,
+    nowUs,
+    isFolded,
+    hasSteppedBack,
+  }),
+  storyLineCount: cursor => cursorPositionOf(cursor) + 1,
+  showsBackgroundTraffic: () => false,
+  fixedPaceUsPerS: () => 0,
   latenciesUs: cursor => envelopesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, { us, speedup }) => {
     const { replay, nowUs, isFolded } = cursor
@@ -81,8 +92,8 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
     const at = (offset: number): ReplayCursor => cursorAt(replay, isFolded, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
-    // Each step points at its own line of code, so a tick passes at most `speedup` visible steps: one at the initial
-    // speed.
+    // Limit the visible steps per tick, so that the learner can see each step's line of code. The limit is one step at
+    // first, and grows as playback speeds up.
     const limit = at(Math.floor(speedup))
     const run =
       limit.nowUs <= targetUs
@@ -91,8 +102,8 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
     return { run, isAtVisibleEvent: cursorPositionOf(run) > position }
   },
   isDone: isAtReplayEnd,
-  toEvent: toStep,
-  toSentence: toStep,
+  stepEvent: toStep,
+  stepStoryLine: toStep,
 }
 
 /** Plays from `step`, or from the last visible step before it. `Infinity` gives the end, where playback is stopped. */

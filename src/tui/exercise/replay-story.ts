@@ -24,19 +24,22 @@ const MAX_SENTENCE_ROWS = 3
 const RESERVED_COLUMNS = 16
 
 /**
- * A screen reader gets the story in blocks of this many lines, two at most. A window that slid line by line would be
- * read out again.
+ * A screen reader gets the story's current block of this many lines, and the block before it. A window that slid line
+ * by line would be read out again on every step.
  */
 const SCREEN_READER_BLOCK_LINES = 50
 
 /**
- * The timeline's arrow for a recorded message. `index` is that of its step; the purpose, size and cost are
- * placeholders.
+ * The arrow that shows a recorded message in the space-time diagram. A recording does not have the message's purpose,
+ * size or cost, so those are placeholders.
  */
-const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedEnvelope, index: number): StoryArrow => {
+const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedEnvelope, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
-  return createStoryArrow({ id: messageId(from, to, index), from, to, info, sentUs, sentAt: index }, arrivesUs === null)
+  return createStoryArrow(
+    { id: messageId(from, to, stepIndex), from, to, info, sentUs, sentAt: stepIndex },
+    arrivesUs === null,
+  )
 }
 
 const faultsOf = memoizeLast(
@@ -55,33 +58,36 @@ const STORY_KIND_BY_STEP_KIND = {
 } as const
 
 /**
- * The story lines of a replay. A line's `index` is that of its step; an aside, which marks a gap in the folded story,
- * has no step and takes the index of the next one. `isNumbered` adds the line number in the learner's code.
+ * The story lines of a replay. Each line has the `index` of its step. A line that only marks a gap in the folded
+ * (condensed) story takes the index of the next step.
  */
-const storyLinesOf = memoizeLast((replay: Replay, isFolded: boolean, isNumbered: boolean): readonly StoryLine[] => {
-  const narrated: readonly FoldedLine[] = isFolded
-    ? foldedStoryOf(replay)
-    : replay.steps.map((entry, step) => ({ ...entry, step }))
-  return narrated.map((entry, position) => {
-    const step = replay.steps[entry.step ?? -1]
-    const index = entry.step ?? narrated[position + 1]!.step!
-    // In the unfolded story, the message that causes a change has its own step and arrow.
-    const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
-    return {
-      atUs: entry.atUs,
-      index,
-      kind: STORY_KIND_BY_STEP_KIND[step?.kind ?? 'gap'],
-      good: replay.rule === null,
-      text: isNumbered ? formatReplayStep(entry) : entry.text,
-      arrows: envelope ? [arrowOf(envelope, index)] : [],
-      ...faultsOf(clusterStateAt(replay, entry.step ?? Math.max(0, index - 1))),
-    }
-  })
-})
+const storyLinesOf = memoizeLast(
+  (replay: Replay, isFolded: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
+    const narrated: readonly FoldedLine[] = isFolded
+      ? foldedStoryOf(replay)
+      : replay.steps.map((entry, step) => ({ ...entry, step }))
+    return narrated.map((entry, position) => {
+      const step = replay.steps[entry.step ?? -1]
+      const index = entry.step ?? narrated[position + 1]!.step!
+      // The full story has a separate step for the message that caused a state change. Leave the arrow to that step, so
+      // that it is not drawn twice.
+      const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
+      return {
+        atUs: entry.atUs,
+        index,
+        kind: STORY_KIND_BY_STEP_KIND[step?.kind ?? 'gap'],
+        good: replay.rule === null,
+        text: showsCodeLineNumbers ? formatReplayStep(entry) : entry.text,
+        arrows: envelope ? [arrowOf(envelope, index)] : [],
+        ...faultsOf(clusterStateAt(replay, entry.step ?? Math.max(0, index - 1))),
+      }
+    })
+  },
+)
 
 /**
- * Shortens overlong lines, because the story panel drops a sentence that does not fit. A long finding is replaced by
- * `verdict`, which names the broken rule, since the prose pane shows the finding in full.
+ * Shortens overlong lines, because the story panel drops a sentence that does not fit. If the line that explains the
+ * failure (`finding`) is too long, the short `verdict` replaces it. The prose pane shows that explanation in full.
  */
 const shortenLines = memoizeLast(
   (lines: readonly StoryLine[], maxLength: number, verdict: string): readonly StoryLine[] =>
@@ -100,9 +106,9 @@ const countRows = (lines: readonly StoryLine[], width: number): number => {
 }
 
 /**
- * Fits a story that is too long into `rows`: keeps its last lines and, above them in up to a third of the rows, the
- * latest faults, which are usually the cause. The story is returned whole if that would keep no earlier fault or hide
- * only one step.
+ * Fits a long story into `rows` without losing the faults, which usually caused the failure. It keeps the last lines,
+ * and gives up to a third of the rows to the latest faults before them. The story is returned unchanged if there are no
+ * such faults to keep, or if only one step would be hidden.
  */
 const withCauseInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
@@ -128,13 +134,14 @@ const withCauseInView = memoizeLast((lines: readonly StoryLine[], width: number,
 
 const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCursor): string => {
   if (undoStack.length > 0) return 'the run with your faults'
-  if (replay.rule === null) return replay.plan.faults.length > 0 ? 'a bad day that it survives' : 'a run that it passes'
+  if (replay.rule === null)
+    return replay.scenario.faults.length > 0 ? 'a bad day that it survives' : 'a run that it passes'
   return replayIndex === 0 ? 'the smallest run that breaks it' : 'another run that breaks it'
 }
 
 /**
- * The panel with the story of a replay, drawn as a timeline if there are lanes. Its minimum height is what the story
- * needs, clamped to `rows`.
+ * The panel with the story of a replay. Given `lanes` (one for each machine), it is drawn as a space-time diagram. Its
+ * minimum height is what the story needs, clamped to `rows`.
  */
 export const replayStoryPanel = (
   state: ExerciseState,
@@ -165,11 +172,12 @@ export const replayStoryPanel = (
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // An exercise's `outline` folds the story to faults, requests, notes and the steps that explain the broken rule.
-      // The cause is then among the last lines, so earlier faults need not be kept in view.
-      const isOutline = state.assignment.exercise.outline !== undefined
-      const isSummary = !isOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
-      const view = viewOf(isSummary ? withCauseInView(lines, width, height - 1) : lines)
+      // If the exercise sets `outline`, its folded story is already cut down to the key events. The cause of a failure
+      // is then among the last lines, so earlier faults need not be kept in view.
+      const hasOutline = state.assignment.exercise.outline !== undefined
+      const keepsFaultsInView =
+        !hasOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
+      const view = viewOf(keepsFaultsInView ? withCauseInView(lines, width, height - 1) : lines)
       return storyPanel(view, lanes).draw(width, height, theme)
     },
     // A screen reader only reads out new lines, so after a step back an extra line names the current step.

@@ -1,5 +1,5 @@
-import { formatName } from '../../check/format.ts'
-import { type Exercise, RUNS_SOLUTION } from '../../course/exercises/exercise.ts'
+import { toDisplayName } from '../../check/format.ts'
+import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
@@ -9,8 +9,8 @@ import { formatLinkDelay } from '../stage/network-of-run.ts'
 import { exerciseCardLines } from './list-panel.ts'
 import { clusterStateAt, envelopesInFlight, latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 
-/** On the map of a replay, nothing can be selected or picked by a letter. */
-const UNMARKED = { selected: false, letter: null }
+/** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
+const NOT_SELECTABLE = { selected: false, letter: null }
 
 /** The machines of a run, without the clients that send and receive nothing. */
 const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Replay) => {
@@ -19,27 +19,37 @@ const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Re
   )
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
-    .map(([id, machine]) => ({ ...machine, id, name: machine.client ? formatName(id) : id, spot: exercise.spots[id]! }))
+    .map(([id, machine]) => ({
+      ...machine,
+      id,
+      name: machine.client ? toDisplayName(id) : id,
+      spot: exercise.mapPositions[id]!,
+    }))
 })
 
 const connects = ({ from, to }: MapCut, a: string, b: string): boolean =>
   (from === a && to === b) || (from === b && to === a)
 
-/** The map's wires: one for each pair of machines between which the run sends a message. */
-const wiresOf = memoizeLast(({ machines, links, latencyMs }: Exercise, { envelopes }: Replay): MapView['wires'] => {
-  // Clients come first, because a wire starts at the caller.
-  const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
-  return ids.flatMap((from, index) =>
-    ids.slice(index + 1).flatMap(to => {
-      const [min, max] =
-        links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
-      const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
-      return envelopes.some(envelope => connects(envelope, from, to)) ? { from, to, delay } : []
-    }),
-  )
-})
+/** The lines (`wires`) to draw on the map: one for each pair of machines that exchange a message in the run. */
+const wiresOf = memoizeLast(
+  ({ machines, links, latencyMs }: Exercise, { envelopes }: Replay): MapView['workingLinks'] => {
+    // Clients come first, because the map draws a client's line from the client to the server.
+    const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
+    return ids.flatMap((from, index) =>
+      ids.slice(index + 1).flatMap(to => {
+        const [min, max] =
+          links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
+        const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
+        return envelopes.some(envelope => connects(envelope, from, to)) ? { from, to, delay } : []
+      }),
+    )
+  },
+)
 
-/** The lanes of a replay's timeline: one for each machine that takes part, in their left-to-right order on the map. */
+/**
+ * The lanes (process lines) of a replay's space-time diagram: one for each machine that takes part, in their
+ * left-to-right order on the map.
+ */
 export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): LanesView => {
   const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
   const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
@@ -56,24 +66,26 @@ const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): 
       id: `${index}`,
       from: displayIdOf(from),
       to: displayIdOf(to),
-      word: label,
-      part: arrivesUs === null ? 0.5 : (nowUs - sentUs) / (arrivesUs - sentUs),
+      label,
+      progress: arrivesUs === null ? 0.5 : (nowUs - sentUs) / (arrivesUs - sentUs),
       state: arrivesUs === null ? 'lost' : 'in-flight',
-      ...UNMARKED,
+      ...NOT_SELECTABLE,
     }),
   )
 }
 
 /**
- * The map of a replay at the cursor. Servers become cards and clients become people, and clients that the exercise
- * places at the same position are drawn as one.
+ * The map of a replay at the cursor. Servers are drawn as boxes (`cards`), and clients as names. Clients that the
+ * exercise places at the same position are drawn as one.
  */
 export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
-  const { cards, statuses, cuts, states } = clusterStateAt(replay, cursor.step, cursor.nowUs)
+  const { cards, statuses, cuts, machineStates } = clusterStateAt(replay, cursor.step, cursor.nowUs)
   const participants = participantsOf(exercise, replay)
   const machinesAtSameSpot = (id: string) =>
-    participants.filter(({ spot }) => spot.x === exercise.spots[id]?.x && spot.y === exercise.spots[id]?.y)
+    participants.filter(
+      ({ spot }) => spot.x === exercise.mapPositions[id]?.x && spot.y === exercise.mapPositions[id]?.y,
+    )
   const displayIdOf = (id: string): string => machinesAtSameSpot(id)[0]?.id ?? id
   const isCard = (id: string): boolean => exercise.machines[id]?.client === false
   return {
@@ -81,8 +93,8 @@ export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView =
       .filter(({ client }) => !client)
       .map(({ id, name, spot, runs }) => {
         const status = statuses[id] ?? 'up'
-        const defaultLine = status === 'down' ? 'down' : runs === RUNS_SOLUTION ? 'yours' : ''
-        const inspected = status === 'down' ? [] : exerciseCardLines(exercise, states[id]?.variables ?? {})
+        const defaultLine = status === 'down' ? 'down' : runs === LEARNER_PROGRAM ? 'yours' : ''
+        const inspected = status === 'down' ? [] : exerciseCardLines(exercise, machineStates[id]?.variables ?? {})
         const lines = [cards[id], inspected].find(candidate => candidate?.length) ?? [defaultLine]
         return {
           id,
@@ -91,27 +103,27 @@ export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView =
           lines,
           isLeader: false,
           fault: status === 'up' ? null : status,
-          fresh: false,
-          ...UNMARKED,
+          hasJustChanged: false,
+          ...NOT_SELECTABLE,
         }
       }),
-    people: participants
+    clients: participants
       .filter(({ id, client }) => client && displayIdOf(id) === id)
       .map(({ id, name, spot, at = null }) => ({
         id,
         name: machinesAtSameSpot(id).length > 1 ? `${machinesAtSameSpot(id).length} users` : name,
         spot,
-        beside: at,
-        says: statuses[id] === 'paused' ? 'frozen' : takeColumns(cards[id]?.[0] ?? '', 10),
+        homeServer: at,
+        statusText: statuses[id] === 'paused' ? 'frozen' : takeColumns(cards[id]?.[0] ?? '', 10),
         style: 'plain',
-        ...UNMARKED,
+        ...NOT_SELECTABLE,
       })),
     messages: messagesOf(cursor, displayIdOf),
     cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
-    wires: wiresOf(exercise, replay)
+    workingLinks: wiresOf(exercise, replay)
       .filter(wire => !cuts.some(cut => connects(cut, wire.from, wire.to)))
       .map(wire => ({ ...wire, from: displayIdOf(wire.from), to: displayIdOf(wire.to) })),
-    links: [],
-    titles: [],
+    selectableLinks: [],
+    placeNames: [],
   }
 }

@@ -1,5 +1,5 @@
-import { formatName } from '../../check/format.ts'
-import { type Exercise, RUNS_SOLUTION } from '../../course/exercises/exercise.ts'
+import { toDisplayName } from '../../check/format.ts'
+import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { abbreviateSnapshot, formatSnapshot } from '../../exercise/replay/format-snapshot.ts'
 import type { ClusterState } from '../../exercise/run/recording.ts'
@@ -19,7 +19,7 @@ import {
 } from './replay-cursor.ts'
 import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCellLabels } from './state-rows.ts'
 
-type States = ClusterState['states']
+type States = ClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
 /**
@@ -27,26 +27,29 @@ const MAX_HEADER_COLUMNS = 16
  * ones.
  */
 const CELL_WIDTH = { min: 9, ample: 18 }
-/** How many rows one value may take. The first of these limits at which the panel fits is used. */
+/** The candidate limits on the rows that one value may take. The panel uses the largest limit at which it fits. */
 const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
-/** How many snapshots of a replay are sampled to choose its layout. */
+/**
+ * How many of a replay's states are measured to choose the panel's layout. More samples take longer, but are less
+ * likely to miss the largest state.
+ */
 const LAYOUT_SAMPLES = 12
 const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
 /** The ids of the machines that run the learner's code. */
 export const solutionMachines = ({ machines }: Exercise): readonly string[] =>
-  Object.keys(machines).filter(id => machines[id]?.runs === RUNS_SOLUTION)
+  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_PROGRAM)
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
-  machines[id]?.client ? formatName(id) : id
+  machines[id]?.client ? toDisplayName(id) : id
 
 /** The machines' states at the cursor, and at the previous visible step. At the first step the two are the same. */
 export const currentAndPreviousStates = (cursor: ReplayCursor): readonly [States, States] => {
   const { replay, step, nowUs, isFolded } = cursor
-  const { states } = clusterStateAt(replay, step, nowUs)
+  const { machineStates } = clusterStateAt(replay, step, nowUs)
   const previous = visibleStepsOf(replay, isFolded)[cursorPositionOf(cursor) - 1]
-  return [states, previous === undefined ? states : clusterStateAt(replay, previous).states]
+  return [machineStates, previous === undefined ? machineStates : clusterStateAt(replay, previous).machineStates]
 }
 
 /** Inserts spaces into long words, because the grid wraps text only at spaces. */
@@ -55,7 +58,7 @@ const breakLongWords = (text: string, width: number): string =>
 
 const rowHeaderOf = ({ name }: MachineStateRow): GridCell => ({
   text: breakLongWords(name.slice(0, 2 * MAX_HEADER_COLUMNS), MAX_HEADER_COLUMNS),
-  tint: 'old',
+  tint: 'dim',
 })
 
 const cellWidthOf = (rows: readonly MachineStateRow[], count: number, width: number): number => {
@@ -86,30 +89,30 @@ const gridOf = (
   return { kind: 'grid', columns: heads, rows: gridRows, cellWidth: Math.min(cellWidth, 20) }
 }
 
-interface PanelSubject {
+interface PanelContent {
   readonly exercise: Exercise
   readonly machines: readonly string[]
   /** The machine that acted last, whose heading is emphasised. */
-  readonly focus: string
+  readonly activeMachine: string
   /** What is wrong with the `machine.inspect` callback, if anything. */
   readonly problem: string | null
 }
 
 const pictureOf = (
-  subject: PanelSubject,
+  content: PanelContent,
   rows: readonly MachineStateRow[],
   width: number,
   valueRows: number,
 ): Panel => {
-  const { exercise, machines, focus, problem } = subject
+  const { exercise, machines, activeMachine, problem } = content
   const heads = machines.map(
-    (id): GridCell => ({ text: machineDisplayName(exercise, id), tint: id === focus ? 'strong' : 'old' }),
+    (id): GridCell => ({ text: machineDisplayName(exercise, id), tint: id === activeMachine ? 'strong' : 'dim' }),
   )
-  const textShape = (message: string, tint: 'bad' | 'old'): Shape => ({
+  const textShape = (message: string, tint: 'bad' | 'dim'): Shape => ({
     kind: 'text',
     lines: [[{ text: message, tint }]],
   })
-  const empty = problem === null ? [textShape('nothing yet', 'old')] : []
+  const empty = problem === null ? [textShape('nothing yet', 'dim')] : []
   return picturePanel({
     title: machines.length === 1 ? `${heads[0]?.text}: variables and disk` : 'variables and disks',
     shapes: [
@@ -119,31 +122,34 @@ const pictureOf = (
   })
 }
 
-const rowsFor = ({ machines }: PanelSubject, states: States, before: States): readonly MachineStateRow[] =>
+const rowsFor = ({ machines }: PanelContent, states: States, before: States): readonly MachineStateRow[] =>
   machineStateRows(machines, states, before, machines.length > 1)
 
-/** Whether the values are legible in cells of this width. Below the ample width, each must fit in three rows. */
+/**
+ * Whether the values are legible in cells of this width. Any value is legible from `CELL_WIDTH.ample` upwards. In a
+ * narrower cell, it must wrap to three rows at most.
+ */
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
   width >= CELL_WIDTH.ample ||
   (width >= CELL_WIDTH.min &&
     rows.every(({ cells }) => cells.every(cell => formatSnapshot(cell?.value, true).length <= 3 * width)))
 
 /**
- * Chooses one layout for all steps of a replay: side by side if there is room, and as tall as the largest sampled state
- * needs.
+ * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room, and
+ * the panel is as tall as the largest sampled state needs.
  */
 const layoutOf = memoizeLast((exercise: Exercise, replay: Replay, width: number, maxRows: number) => {
   const all = solutionMachines(exercise)
-  const snapshots = [...new Set(replay.clusterStates.map(({ states }) => states))]
+  const snapshots = [...new Set(replay.clusterStates.map(({ machineStates }) => machineStates))]
   const samples = snapshots.filter(
     (_, index) => (snapshots.length - 1 - index) % Math.ceil(snapshots.length / LAYOUT_SAMPLES) === 0,
   )
   const rowsNeeded = (machines: readonly string[], valueRows: number): number => {
-    const subject = { exercise, machines, focus: '', problem: replay.inspectProblem }
+    const content = { exercise, machines, activeMachine: '', problem: replay.inspectProblem }
     const heights = samples.map(states => {
-      const rows = rowsFor(subject, states, states)
+      const rows = rowsFor(content, states, states)
       const isLegible = machines.length === 1 || fitsCellWidth(rows, cellWidthOf(rows, machines.length, width))
-      return isLegible ? pictureOf(subject, rows, width, valueRows).heightRange(width).min : Infinity
+      return isLegible ? pictureOf(content, rows, width, valueRows).heightRange(width).min : Infinity
     })
     return Math.max(...heights)
   }
@@ -158,16 +164,16 @@ const fittedPicture = memoizeLast(
   (
     exercise: Exercise,
     replay: Replay,
-    focus: string,
+    activeMachine: string,
     [width, maxRows]: readonly [number, number],
     now: States,
     before: States,
   ) => {
     const { isSideBySide, height } = layoutOf(exercise, replay, width, maxRows)
-    const machines = isSideBySide ? solutionMachines(exercise) : [focus]
-    const subject = { exercise, machines, focus, problem: replay.inspectProblem }
-    const rows = rowsFor(subject, now, before)
-    const pictures = VALUE_ROW_LIMITS.map(valueRows => pictureOf(subject, rows, width, valueRows))
+    const machines = isSideBySide ? solutionMachines(exercise) : [activeMachine]
+    const content = { exercise, machines, activeMachine, problem: replay.inspectProblem }
+    const rows = rowsFor(content, now, before)
+    const pictures = VALUE_ROW_LIMITS.map(valueRows => pictureOf(content, rows, width, valueRows))
     return pictures.find(picture => picture.heightRange(width).min <= height) ?? pictures.at(-1)!
   },
   (last, args) => last.flat().every((arg, index) => arg === args.flat()[index]),
@@ -180,8 +186,8 @@ const fittedPicture = memoizeLast(
 export const hasStateToShow = memoizeLast(
   ({ clusterStates, inspectProblem }: Replay): boolean =>
     inspectProblem !== null ||
-    clusterStates.some(({ states }) =>
-      Object.values(states).some(({ variables, disk }) => Object.keys(variables).length + disk.length > 0),
+    clusterStates.some(({ machineStates }) =>
+      Object.values(machineStates).some(({ variables, disk }) => Object.keys(variables).length + disk.length > 0),
     ),
 )
 
@@ -192,14 +198,20 @@ export const hasStateToShow = memoizeLast(
 export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxRows: number): Panel => {
   const { replay } = cursor
   const all = solutionMachines(exercise)
-  const focus = latestVisibleStep(cursor, ({ machine }) => machine !== null)?.machine ?? all[0] ?? ''
+  const activeMachine = latestVisibleStep(cursor, ({ machine }) => machine !== null)?.machine ?? all[0] ?? ''
   return {
     heightRange: width => {
       const { height } = layoutOf(exercise, replay, width, maxRows)
       return { min: height, max: height }
     },
     draw: (width, height, theme) => {
-      const picture = fittedPicture(exercise, replay, focus, [width, maxRows], ...currentAndPreviousStates(cursor))
+      const picture = fittedPicture(
+        exercise,
+        replay,
+        activeMachine,
+        [width, maxRows],
+        ...currentAndPreviousStates(cursor),
+      )
       return picture.draw(width, Math.min(height, picture.heightRange(width).min), theme)
     },
     // Each value has its own line, so that a screen reader only repeats those that have changed.

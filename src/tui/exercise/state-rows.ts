@@ -7,11 +7,10 @@ import type { Label } from '../../lab/panels/label.ts'
 /** One machine's value of a variable or of a disk key. */
 export interface MachineStateCell {
   readonly value: unknown
-  /** The text to show when there is no value. */
   readonly placeholder?: string | undefined
   /** Whether it has changed since the previous step, which highlights it. */
   readonly isChanged: boolean
-  /** A note such as "not synced", optionally with the value that it refers to. */
+  /** An annotation such as "not synced" or "lost", optionally with the value that it refers to. */
   readonly remark?: (Label & { readonly value?: unknown }) | undefined
 }
 
@@ -49,7 +48,7 @@ const variableCells = (state: MachineState, before: MachineState, isNarrow: bool
   return new Map(
     [...valuesOf(state, isNarrow)].map(([name, value]): [string, MachineStateCell] => [
       name,
-      state.isWiped
+      state.hasLostVariables
         ? { value: undefined, placeholder: '', isChanged: false, remark: { text: 'lost', tint: 'bad', value } }
         : { value, isChanged: !Object.is(value, old.get(name)) },
     ]),
@@ -65,7 +64,7 @@ const remarkOf = ({ unsynced, lost }: DiskEntry, isNarrow: boolean): MachineStat
     : { text: 'not synced; was', tint: 'magenta', value: unsynced.durable }
 }
 
-const diskCells = ({ disk, moreKeys }: MachineState, before: MachineState, isNarrow: boolean): Cells => {
+const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState, isNarrow: boolean): Cells => {
   const cells = disk.map((entry): [string, MachineStateCell] => [
     `disk ${entry.key}`,
     {
@@ -75,15 +74,16 @@ const diskCells = ({ disk, moreKeys }: MachineState, before: MachineState, isNar
       remark: remarkOf(entry, isNarrow),
     },
   ])
-  const more = { value: undefined, placeholder: formatCount(moreKeys, 'more key'), isChanged: false }
-  return new Map(moreKeys > 0 ? [...cells, ['disk', more]] : cells)
+  const more = { value: undefined, placeholder: formatCount(omittedKeyCount, 'more key'), isChanged: false }
+  return new Map(omittedKeyCount > 0 ? [...cells, ['disk', more]] : cells)
 }
 
 type States = Readonly<Record<string, MachineState>>
 
 /**
  * The rows for some machines: first their variables, then their disk keys. A value that differs from `before` is marked
- * as changed. With `isNarrow`, each field of a small record gets its own row, and remarks are shorter.
+ * as changed. With `isNarrow`, each field of a small record gets its own row, and remarks such as "not synced" leave
+ * out the previous value.
  */
 export const machineStateRows = (
   machines: readonly string[],
@@ -101,7 +101,10 @@ export const machineStateRows = (
   )
 }
 
-/** The labels for a cell's value and its remark, with values formatted by `textOf`. The text of either can be empty. */
+/**
+ * The labels for a cell's value and for its remark, such as "not synced". `textOf` formats the values. The text of
+ * either label can be empty.
+ */
 export const stateCellLabels = (
   cell: MachineStateCell,
   textOf: (value: unknown) => string,
@@ -109,7 +112,7 @@ export const stateCellLabels = (
   const { value, placeholder, isChanged, remark } = cell
   const remarkValue = remark !== undefined && 'value' in remark ? ` ${textOf(remark.value)}` : ''
   return [
-    { text: placeholder ?? textOf(value), tint: isChanged ? 'lit' : placeholder === undefined ? 'plain' : 'old' },
+    { text: placeholder ?? textOf(value), tint: isChanged ? 'highlight' : placeholder === undefined ? 'plain' : 'dim' },
     { text: (remark?.text ?? '') + remarkValue, tint: remark?.tint },
   ]
 }

@@ -15,17 +15,17 @@ import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
 
-const bodyLines = ({ title, json, length }: MessageBody, columns: number): Line[] => {
-  const isComplete = json.length === length
+const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): Line[] => {
+  const isComplete = json.length === fullLength
   const text = isComplete ? inspect(JSON.parse(json), { ...NO_INSPECT_LIMITS, breakLength: columns - 2 }) : json
-  const note = `The recording only has room for these ${json.length} of its ${formatWithCommas(length)} characters.`
+  const note = `The recording only has room for these ${json.length} of its ${formatWithCommas(fullLength)} characters.`
   return [
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
       return wrapAfterMarker(indent, line(toPrintable(row.trim()), 'accent'), columns)
     }),
-    ...(isComplete ? [] : wrapText(line(note, 'old'), columns)),
+    ...(isComplete ? [] : wrapText(line(note, 'dim'), columns)),
   ]
 }
 
@@ -33,7 +33,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
   const machines = solutionMachines(exercise)
   const rows = machineStateRows(machines, ...currentAndPreviousStates(cursor), false)
   const hint = 'To see your variables at each step, add machine.inspect(() => ({ a, b })).'
-  if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'old'), columns, columns)
+  if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'dim'), columns, columns)
   return rows.flatMap(({ name, cells }) => [
     ...wrapText(line(name, 'title'), columns),
     ...cells.flatMap((cell, index) => {
@@ -52,7 +52,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
  */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
-  const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.folded) || step.text })
+  const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.foldedText) || step.text })
   const { inspectProblem } = cursor.replay
   const parts = [
     wrapAfterMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),

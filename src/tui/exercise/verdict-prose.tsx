@@ -16,8 +16,8 @@ interface Props {
 
 const BAR_COLUMNS = 16
 /**
- * If the remark (the tip or the explanation below the rules) has more characters than this, a small screen lists only
- * the rule that the current replay breaks.
+ * If the paragraph below the rules has more characters than this, a small screen makes room for it by listing only the
+ * rule that the current replay breaks.
  */
 const MAX_SHORT_REMARK_LENGTH = 110
 
@@ -67,7 +67,7 @@ const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: str
       <Box flexDirection="column" flexGrow={1} flexBasis={0}>
         <Paragraph>{assignment.exercise.rules[id] ?? id}</Paragraph>
         {broken[id] ? (
-          <StyledText style="old">{`broken in ${broken[id]} of ${formatCount(runs, 'run')}`}</StyledText>
+          <StyledText style="dim">{`broken in ${broken[id]} of ${formatCount(runs, 'run')}`}</StyledText>
         ) : null}
       </Box>
     </Box>
@@ -75,15 +75,15 @@ const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: str
 }
 
 /**
- * The style and text of the paragraph below the rules: the tip, a code error, how the replay broke a rule, or what a
- * pass means.
+ * The style and text of the paragraph below the rules. It is a tip, an error in the learner's code, how the replay
+ * broke a rule, or a caveat on a passing verdict.
  */
 const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   const { assignment, playback } = state
   const [{ verdict }, tips] = [state.attempt, currentExerciseTips(state)]
   const tip = Math.min(state.tip, tips.length)
   if (tip > 0) return ['unknown', `Tip ${tip} of ${tips.length}: ${tips[tip - 1]}`]
-  const codeError = playback?.replay.swallowed ?? playback?.replay.codeError ?? verdict.codeError
+  const codeError = playback?.replay.swallowedError ?? playback?.replay.codeError ?? verdict.codeError
   if (codeError !== null) return ['bad', formatCodeError({ ...codeError, file: basename(codeError.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
   if (verdict.status !== 'passed') return ['plain', '']
@@ -92,8 +92,8 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
 }
 
 /**
- * The prose pane of an exercise: the judge's progress, the rules, and a tip or what went wrong. Unless `isRoomy`, it
- * may list only some of the rules.
+ * The prose pane of an exercise: the judge's progress, the rules, and a tip or what went wrong. Unless the terminal is
+ * large (`isRoomy`, see `Layout.wide`), it may list only some of the rules.
  */
 export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boolean }): ReactNode => {
   const [style, remark] = remarkOf(state)
@@ -114,7 +114,7 @@ export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boo
         </Box>
       )}
       {status === 'passed' && rules.length === 0 ? (
-        <StyledText style="old">
+        <StyledText style="dim">
           {allRules.length === 1 ? 'The rule holds' : `All ${allRules.length} rules hold`}
         </StyledText>
       ) : null}

@@ -5,8 +5,8 @@ import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 export type GlossaryRow = Pick<GlossaryEntry, 'id' | 'term' | 'says'>
 
 /**
- * The course's glossary entries, followed by a row for each kind of finding that has no entry. Its definition comes
- * from the detector that looks for it in runs.
+ * The course's glossary entries, followed by a row for each kind of finding that has no entry. Those added rows use the
+ * definition that the finding's detector gives.
  */
 export const glossaryRows = (entries: readonly GlossaryEntry[]): readonly GlossaryRow[] => [
   ...entries,

@@ -8,7 +8,6 @@ import type { MenuEntries } from '../screen/menu.tsx'
 
 const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 
-/** The entries of the menu of exercises. */
 export const exerciseEntries = ({ course, progress, theme }: ScreenContext): MenuEntries =>
   course.exercises.map(({ id, title, about, after, minutes }) => {
     const lesson = allLessons(course).find(candidate => candidate.id === after)
@@ -42,13 +41,16 @@ export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenC
 export const projectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries =>
   exercises.flatMap(({ project, continues }) => {
     if (project === undefined || continues !== undefined) return []
-    const stages = exercises.filter(stage => stage.project === project)
+    const projectStages = exercises.filter(projectStage => projectStage.project === project)
     const statusOf = ({ id }: ExerciseSummary): string => exerciseStatus(progress.exercises.get(id))
-    const next = stages.find(stage => statusOf(stage) !== 'passed') ?? stages.at(-1)!
+    const next = projectStages.find(projectStage => statusOf(projectStage) !== 'passed') ?? projectStages.at(-1)!
     const about = [
-      `${formatCount(stages.length, 'exercise')} on one file that grows, in your own editor.`,
+      `${formatCount(projectStages.length, 'exercise')} on one file that grows, in your own editor.`,
       '',
-      ...stages.map(stage => `${stage.title} (${statusOf(stage) === 'passed' ? 'passed' : `${stage.minutes} min`})`),
+      ...projectStages.map(
+        projectStage =>
+          `${projectStage.title} (${statusOf(projectStage) === 'passed' ? 'passed' : `${projectStage.minutes} min`})`,
+      ),
     ]
     return { value: `exercise ${next.id}`, label: sanitizeLine(project), about: about.map(sanitizeLine).join('\n') }
   })

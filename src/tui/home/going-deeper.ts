@@ -1,6 +1,6 @@
 import { allLessons, type OptionalPage } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { LOOK_BACK_TITLE, trackEndedBy } from '../review/look-back.ts'
+import { TRACK_RECAP_TITLE, trackEndedBy } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 import { nextPlannedExercise } from '../workshop/plan-order.ts'
@@ -19,24 +19,20 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
     ?.optionalPages.filter(({ isAnswer }) => !isAnswer) ?? []
 
 /**
- * Names what comes after a lesson: an exercise that a workshop has scheduled, the summary at the end of a track (the
- * "look back"), or the next lesson. Null if the home screen follows. Pass `finishedExercise` to continue after one of
- * the lesson's exercises.
+ * The footer label for what comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track,
+ * or the next lesson. Null if the home screen follows. Pass `finishedExercise` to continue after one of the lesson's
+ * exercises.
  */
-export const labelOfWhatFollowsLesson = (
-  context: ScreenContext,
-  lesson: string,
-  finishedExercise?: string,
-): string | null => {
+export const nextStepLabel = (context: ScreenContext, lesson: string, finishedExercise?: string): string | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return finishedExercise === undefined ? 'the exercise' : 'another exercise'
-  return trackEndedBy(context, lesson) ? LOOK_BACK_TITLE : (followingLesson(context, lesson)?.title ?? null)
+  return trackEndedBy(context, lesson) ? TRACK_RECAP_TITLE : (followingLesson(context, lesson)?.title ?? null)
 }
 
 /** The menu at the end of a lesson: "Move on", and then its optional pages. */
 export const goingDeeperEntries = (context: ScreenContext, lesson: string): MenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
-  const next = labelOfWhatFollowsLesson(context, lesson) ?? 'all lessons'
+  const next = nextStepLabel(context, lesson) ?? 'all lessons'
   return [
     {
       value: MOVE_ON_ENTRY,

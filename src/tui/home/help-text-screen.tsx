@@ -14,45 +14,48 @@ import { Rows } from '../terminal/rows.tsx'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
 import type { MenuState } from './menus.ts'
 
-type ReadingState = Extract<MenuState, { readonly kind: 'more' }>
+type HelpMenuState = Extract<MenuState, { readonly kind: 'help' }>
 
-const hasPicture = (state: LessonState): boolean =>
+const hasStage = (state: LessonState): boolean =>
   currentPageOf(state).views.length > 0 && !takesWholeWidth(currentPageOf(state))
 
 const columnsOf = (state: LessonState, { size }: ScreenContext): number =>
-  hasPicture(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
+  hasStage(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
 
 const scrollWindowOf = (
-  { reads, scrolled }: ReadingState,
+  { openText, scrolled }: HelpMenuState,
   state: LessonState,
   context: ScreenContext,
 ): ScrollWindow => {
   const blocks =
-    reads === 'about'
+    openText === 'about'
       ? currentPageOf(state).more
       : state.lesson.sources.map(({ cite }): Block => ({ kind: 'paragraph', text: [{ text: cite }] }))
   return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolled)
 }
 
-/** The scroll offset, after a key press, of the text that was opened from the help menu (see `HelpTextScreen`). */
+/**
+ * The scroll offset, after a key press, of the text that was opened from the help menu. It is 0 if no text is open, as
+ * is always the case outside a lesson.
+ */
 export const helpTextScrollAfterKey = (
-  reading: ReadingState,
+  helpMenu: HelpMenuState,
   state: LessonState | null,
   { id }: PressedKey,
   context: ScreenContext,
-): number => (state === null || reading.reads === null ? 0 : scrollWindowOf(reading, state, context).topAfter(id))
+): number => (state === null || helpMenu.openText === null ? 0 : scrollWindowOf(helpMenu, state, context).topAfter(id))
 
 /**
- * Shows the text that was opened from the help menu: a page's "More" text or its lesson's sources. The text scrolls
- * beside the page's picture.
+ * Shows the text that was opened from the help menu: a page's "More" section or its lesson's sources. The text scrolls
+ * beside the page's stage.
  */
 export const HelpTextScreen = ({
   context,
   state,
-  reading,
-}: ViewProps<LessonState> & { readonly reading: ReadingState }): ReactNode => {
+  helpMenu,
+}: ViewProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
   const { size, theme } = context
-  const { lines, keys } = scrollWindowOf(reading, state, context)
+  const { lines, keys } = scrollWindowOf(helpMenu, state, context)
   const columns = columnsOf(state, context)
   const page = currentPageOf(state)
   const pageWithMore = { ...page, blocks: [...page.blocks, ...page.more] }
@@ -63,7 +66,7 @@ export const HelpTextScreen = ({
       notice={null}
       prose={<Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
-      stage={hasPicture(state) ? drawPageStage({ ...state, view: 'page' }, pageWithMore, layoutOf(size), theme) : []}
+      stage={hasStage(state) ? drawPageStage({ ...state, view: 'page' }, pageWithMore, layoutOf(size), theme) : []}
       keys={keys}
       fixedKeys={[{ key: 'esc', label: 'back' }]}
     />

@@ -5,8 +5,8 @@ import { routeToContinue } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
-import { lookBackEntries } from '../review/look-back.ts'
 import { reviewEntries } from '../review/review.ts'
+import { trackRecapEntries } from '../review/track-recap.ts'
 import { describeRoute, routeEntries } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -14,7 +14,7 @@ import { layoutOf } from '../screen/layout.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 import { exerciseHomeEntries, projectHomeEntries } from './exercises.ts'
 import { lessonToContinue } from './next-lesson.ts'
-import { lessonMarkOf, roundUpToFiveMinutes } from './progress-marks.ts'
+import { lessonProgressGlyph, roundUpToFiveMinutes } from './progress-marks.ts'
 import { puzzleHomeEntries } from './puzzles.ts'
 
 const describeLesson = ({ about, minutes }: LessonSummary): string =>
@@ -22,7 +22,7 @@ const describeLesson = ({ about, minutes }: LessonSummary): string =>
 
 const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext): MenuEntries[number] => ({
   value: lesson.id,
-  label: `${lessonMarkOf(lesson, progress, theme)} ${lesson.title}`,
+  label: `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`,
   about: describeLesson(lesson),
 })
 
@@ -31,7 +31,8 @@ const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): 
 
 /**
  * The "Continue" entry for the learner's route or lesson, or no entry if there is nothing to continue. A lesson's label
- * leaves out its subtitle. If that is too long for one row, the label is the progress mark and the full title instead.
+ * is "Continue" or "Next:" and its title without the subtitle. If that overflows the row, a progress glyph replaces the
+ * prefix, and the title is not shortened.
  */
 const continueEntries = (context: ScreenContext): MenuEntries => {
   const { course, progress, theme } = context
@@ -45,7 +46,7 @@ const continueEntries = (context: ScreenContext): MenuEntries => {
   const isNew = lessonProgress(progress, lesson.id).status === 'new'
   const label = labelIfFits(
     `${isNew ? 'Next:' : 'Continue'} ${lesson.title.replace(/: .*/, '')}`,
-    `${lessonMarkOf(lesson, progress, theme)} ${lesson.title}`,
+    `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`,
     context,
   )
   return [{ value: 'continue', label, about: describeLesson(lesson) }]
@@ -57,8 +58,8 @@ const QUIZ_ENTRY: MenuEntries[number] = {
   about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
 }
 
-/** The last group on the home screen: the destinations outside the course. */
-const DESTINATION_ENTRIES: MenuEntries = [
+/** The last entries of the home menu, which lead to features other than lessons. */
+const FEATURE_ENTRIES: MenuEntries = [
   {
     value: 'sandbox',
     label: 'Sandbox',
@@ -77,15 +78,15 @@ const DESTINATION_ENTRIES: MenuEntries = [
 const DURATION_COLUMNS = '120 min'.length
 
 /**
- * A track's entry, with its duration and a progress mark for each lesson. If both do not fit, it shows the duration
- * until the track is started, then the marks.
+ * A track's entry, with its duration and a progress glyph for each lesson. If there is no room for both, a new track
+ * shows only the duration, and a started track only the glyphs.
  */
 const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): MenuEntries[number] => {
   const { id, title, about, lessons } = track
   const label = title.padEnd(Math.max(...course.tracks.map(candidate => candidate.title.length)))
   const minutes = roundUpToFiveMinutes(sum(lessons.map(lesson => lesson.minutes)))
   const duration = `${minutes} min`.padStart(DURATION_COLUMNS)
-  const marks = lessons.map(lesson => lessonMarkOf(lesson, progress, theme)).join('')
+  const marks = lessons.map(lesson => lessonProgressGlyph(lesson, progress, theme)).join('')
   const maxLessons = Math.max(...course.tracks.map(candidate => candidate.lessons.length))
   const hasRoom = `> ${label} ${duration} `.length + maxLessons <= layoutOf(size).proseColumns
   const isStarted = lessons.some(lesson => lessonProgress(progress, lesson.id).status !== 'new')
@@ -96,7 +97,9 @@ const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Tra
     about: [
       ...(about ? [sanitizeLine(about), ''] : []),
       `About ${formatCount(minutes, 'minute')} in all:`,
-      ...lessons.map(lesson => `${lessonMarkOf(lesson, progress, theme)} ${lesson.title} (${lesson.minutes} min)`),
+      ...lessons.map(
+        lesson => `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title} (${lesson.minutes} min)`,
+      ),
     ].join('\n'),
   }
 }
@@ -121,51 +124,56 @@ const joinGroups = (...groups: readonly MenuEntries[]): MenuEntries =>
   )
 
 /**
- * The id of the "More" entry, a pseudo-track that holds the destinations that do not fit, and expands like a track. No
- * real track can have this id.
+ * The id of the "More" entry, which holds the features that have no room in the home menu. It expands like a track, so
+ * it needs an id that no real track can have.
  */
-const MORE_TRACK_ID = '+'
+const OVERFLOW_GROUP_ID = '+'
 
 /**
- * The home menu: what to do next, the routes, the tracks and the other destinations, such as the quiz and the sandbox.
- * `expandedTrack` is the id of the track whose lessons are listed, or `MORE_TRACK_ID` to list the destinations that do
- * not fit.
+ * The home menu: what to do next, the routes, the tracks, and other features such as the quiz and the sandbox. Features
+ * that do not fit on the screen go under "More". `expandedId` is the id of the track that is expanded, or
+ * `OVERFLOW_GROUP_ID` if "More" is.
  */
-export const homeEntries = (context: ScreenContext, expandedTrack: string | null): MenuEntries => {
+export const homeEntries = (context: ScreenContext, expandedId: string | null): MenuEntries => {
   const { tracks, gallery } = context.course
   const { rows, isSideBySide } = layoutOf(context.size)
   const entriesOf = (track: Track): MenuEntries => [
     trackEntry(context, track),
-    ...(track.id === expandedTrack
-      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...lookBackEntries(context, track)]
+    ...(track.id === expandedId
+      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...trackRecapEntries(context, track)]
       : []),
   ]
-  const destinations = [
+  const features = [
     QUIZ_ENTRY,
     ...exerciseHomeEntries(context),
     ...projectHomeEntries(context),
     todayEntry(context),
-    ...DESTINATION_ENTRIES,
+    ...FEATURE_ENTRIES,
   ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
   const next = [...continueEntries(context), ...reviewEntries(context), ...puzzleHomeEntries(context)]
   const top = [next, routeEntries(context)].filter(group => group.length > 0)
-  const withDestinations = (visible: MenuEntries): MenuEntries => joinGroups(...top, tracks.flatMap(entriesOf), visible)
+  const menuWithFeatures = (visible: MenuEntries): MenuEntries => joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0
   const freeRows = rows + 1 - top.flat().length - tracks.length - blanks
-  const expanded = tracks.find(({ id }) => id === expandedTrack)
+  const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // The longest track decides, so that all tracks expand in the same way. If there is no room, other entries are
-    // hidden.
+    // Measure the room for the longest track, so that all tracks expand in the same way. If there is too little, the
+    // entries above the expanded track and the other tracks are hidden.
     const longest = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
-    if (longest + destinations.length <= freeRows) return withDestinations(destinations)
-    return isSideBySide ? joinGroups(entriesOf(expanded), destinations) : entriesOf(expanded)
+    if (longest + features.length <= freeRows) return menuWithFeatures(features)
+    return isSideBySide ? joinGroups(entriesOf(expanded), features) : entriesOf(expanded)
   }
-  if (destinations.length <= freeRows) return withDestinations(destinations)
-  const overflow = destinations.slice(Math.max(0, freeRows - 1))
-  const more = { value: `track ${MORE_TRACK_ID}`, label: 'More', about: overflow.map(({ label }) => label).join('\n') }
-  if (expandedTrack === MORE_TRACK_ID) return [more, ...overflow]
-  // Lessons refer the learner to entries "on the home screen", so this row names the first entry that it hides.
+  if (features.length <= freeRows) return menuWithFeatures(features)
+  const overflow = features.slice(Math.max(0, freeRows - 1))
+  const more = {
+    value: `track ${OVERFLOW_GROUP_ID}`,
+    label: 'More',
+    about: overflow.map(({ label }) => label).join('\n'),
+  }
+  if (expandedId === OVERFLOW_GROUP_ID) return [more, ...overflow]
+  // Lessons refer the learner to entries "on the home screen", so the "More" entry names the first feature that it
+  // hides.
   const label = labelIfFits(`${overflow[0]?.label} and more`, more.label, context)
-  return withDestinations([...destinations.slice(0, -overflow.length), { ...more, label }])
+  return menuWithFeatures([...features.slice(0, -overflow.length), { ...more, label }])
 }

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { mainPath } from '../../course/lesson/main-path.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { countedPages, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
 import { readingMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { drawPageStage } from '../lesson/lesson-stage.ts'
@@ -36,33 +36,33 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
   if (position === 1) return `about ${formatCount(readingMinutes(lastLesson.lesson), 'minute')}`
   return currentPageOf(lastLesson).optional
     ? 'going deeper'
-    : `page ${position} of ${mainPath(countedPages(lastLesson.lesson)).length}`
+    : `page ${position} of ${mainPath(numberedPages(lastLesson.lesson)).length}`
 }
 
 /**
- * The stage of a menu: the description of the highlighted entry or, for "Continue", a preview of the page where the
- * learner left off.
+ * Draws the pane to the right of a menu: the description of the highlighted entry or, for "Continue", a preview of the
+ * page where the learner left off.
  */
-const drawMenuStage = (
+const drawMenuPreview = (
   { context, state, underlying, lastLesson }: MenuScreenProps,
   menu: MenuView,
 ): readonly Line[] => {
   const { size, theme } = context
   const layout = layoutOf(size)
-  // The atlas loads after its menu has opened, so `state.at` may match no entry. The cursor is then on the first
-  // system.
+  // The atlas loads after its menu has opened, so `state.highlighted` may match no entry. The cursor is then on the
+  // first system.
   const first = state.kind === 'systems' ? menu.entries[0] : undefined
-  const entry = menu.entries.find(({ value }) => value === state.at) ?? first
+  const entry = menu.entries.find(({ value }) => value === state.highlighted) ?? first
   // This line tells a screen reader where the cursor is.
   const cursor = theme.screenReader && entry !== undefined ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []
-  if (state.kind === 'home' && state.at === 'continue' && lastLesson !== null) {
+  if (state.kind === 'home' && state.highlighted === 'continue' && lastLesson !== null) {
     const position = describePosition(lastLesson, context)
     const previewLayout = { ...layout, rows: layout.rows - 2 }
     const title: Line = [
       { text: currentPageOf(lastLesson).title, style: 'title' },
       {
         text: position.padStart(Math.max(1, layout.stageColumns - currentPageOf(lastLesson).title.length)),
-        style: 'old',
+        style: 'dim',
       },
     ]
     return [
@@ -78,7 +78,7 @@ const drawMenuStage = (
       ),
     ]
   }
-  if (state.kind === 'more') {
+  if (state.kind === 'help') {
     const about = entry === undefined ? [] : [...wrapText(entry.about, layout.stageColumns), blankLine]
     const keys = layout.isSideBySide ? keyHelpRows(underlying.scopes) : []
     return [
@@ -104,19 +104,24 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
     <Screen
       context={context}
       title={menu.title}
-      indicator={state.kind === 'home' ? <StyledText style="old">{progressLegend(context.theme)}</StyledText> : null}
+      indicator={state.kind === 'home' ? <StyledText style="dim">{progressLegend(context.theme)}</StyledText> : null}
       prose={rows => (
         <Box flexDirection="column">
           {isSearch ? <StyledText style="accent">{`/${state.query}_`}</StyledText> : null}
-          {menu.entries.length === 0 ? <StyledText style="old">Nothing found.</StyledText> : null}
-          <Menu entries={menu.entries} at={state.at} rows={Math.max(1, rows - (isSearch ? 1 : 0))} send={send} />
+          {menu.entries.length === 0 ? <StyledText style="dim">Nothing found.</StyledText> : null}
+          <Menu
+            entries={menu.entries}
+            at={state.highlighted}
+            rows={Math.max(1, rows - (isSearch ? 1 : 0))}
+            send={send}
+          />
         </Box>
       )}
-      stage={drawMenuStage(props, menu)}
+      stage={drawMenuPreview(props, menu)}
       fixedKeys={[
-        { key: 'enter', label: state.kind === 'home' && state.at === 'continue' ? 'go on' : 'open' },
+        { key: 'enter', label: state.kind === 'home' && state.highlighted === 'continue' ? 'go on' : 'open' },
         { key: '↑ ↓', label: 'choose' },
-        ...(state.kind === 'home' && state.track === null ? [] : [{ key: 'esc', label: 'back' }]),
+        ...(state.kind === 'home' && state.expandedTrack === null ? [] : [{ key: 'esc', label: 'back' }]),
         ...(isSearch
           ? []
           : [

@@ -17,45 +17,39 @@ import { puzzleEntries } from './puzzles.ts'
 import { createSearchIndex, findSearchHits, type SearchHit } from './search.ts'
 
 /**
- * The state of each menu screen. `at` is the value of the highlighted entry. `labs` is the sandbox's menu, `topics` the
- * quiz's, and `systems` the atlas's.
+ * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. The `labs` menu leads to
+ * the sandbox, `topics` to a quiz, and `systems` to the atlas.
  */
 export type MenuState =
-  /** `track` is the expanded track, whose lessons are listed. */
-  | { readonly kind: 'home'; readonly at: string; readonly track: string | null }
+  | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
   | {
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'
-      readonly at: string
+      readonly highlighted: string
     }
   | CompareWithMenu
   /** The optional pages of a lesson, offered at its end. */
-  | { readonly kind: 'deeper'; readonly lesson: string; readonly at: string }
+  | { readonly kind: 'optional-pages'; readonly lesson: string; readonly highlighted: string }
   /** Where to go from the end of a route. */
-  | { readonly kind: 'route-end'; readonly route: string; readonly at: string }
-  | { readonly kind: 'search'; readonly query: string; readonly at: string }
-  /**
-   * The help menu behind `?`, with everything that can be done on the underlying screen. `reads` is the text that was
-   * opened from it, if any: the page's "More" text (`about`) or the lesson's sources. `scrolled` is that text's first
-   * visible row.
-   */
+  | { readonly kind: 'route-end'; readonly route: string; readonly highlighted: string }
+  | { readonly kind: 'search'; readonly query: string; readonly highlighted: string }
+  /** The help menu (`?`), with everything that can be done on the underlying screen. */
   | {
-      readonly kind: 'more'
-      readonly at: string
-      readonly reads: 'about' | 'sources' | null
+      readonly kind: 'help'
+      readonly highlighted: string
+      /** The text that was opened from the menu, if any: more about the current page, or the lesson's sources. */
+      readonly openText: 'about' | 'sources' | null
+      /** The first visible row of the open text. */
       readonly scrolled?: number
     }
 
-/**
- * The screen from which help or search was opened: its lesson and lab, if any, and the `scopes` of the keymap that
- * apply to it.
- */
+/** The screen from which help or search was opened, with its lesson and lab if it has them. */
 export interface UnderlyingScreen {
   readonly lesson: LessonState | null
   readonly lab: Lab | undefined
+  /** The groups of key bindings that are active on that screen. */
   readonly scopes: readonly KeyScope[]
 }
 
-/** The title and entries of a menu. The stage describes the highlighted entry. */
 export interface MenuView {
   readonly title: string
   readonly entries: MenuEntries
@@ -82,8 +76,9 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScreen): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)
   const offered = page?.keys ?? []
-  // Lab keys are not offered during a quiz or a prediction, because the learner must answer before acting on the run.
-  // Nor are they in a puzzle, where only the page's own keys are moves.
+  // Offer the lab's key bindings that the page does not show. Offer none during a quiz or a prediction, where the
+  // learner must answer before acting on the run. Offer none in a puzzle either, which must be solved with the keys on
+  // its page.
   const isAsking = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
   const letters = [
     ...(lab?.keys ?? []),
@@ -118,7 +113,8 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScr
         ? []
         : [{ value: 'sources', label: 'Sources', about: 'Where the facts of this lesson come from.' }]),
       { value: 'glossary', label: 'Glossary', about: 'The terms of the field, each in a sentence or two.' },
-      // If there is no room for the fixed keys beside the menu, they become entries of it.
+      // The list of general key bindings normally appears beside the menu. A small screen has no room there, so they
+      // become entries.
       ...(layoutOf(context.size).isSideBySide
         ? []
         : keyHelpRows(scopes).map(({ keys, description }) => ({
@@ -147,7 +143,7 @@ export const keyHelpRows = (
 export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying: UnderlyingScreen): MenuView => {
   switch (screen.kind) {
     case 'home':
-      return { title: 'netsplit', entries: homeEntries(context, screen.track) }
+      return { title: 'netsplit', entries: homeEntries(context, screen.expandedTrack) }
     case 'labs':
       return {
         title: 'Sandbox',
@@ -157,7 +153,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
       return { title: 'Exercises', entries: exerciseEntries(context) }
     case 'puzzles':
       return { title: 'Puzzles', entries: puzzleEntries(context) }
-    case 'deeper':
+    case 'optional-pages':
       return { title: 'Going deeper', entries: goingDeeperEntries(context, screen.lesson) }
     case 'route-end':
       return { title: 'Where to go next', entries: routeEndEntries(context, screen.route) }
@@ -191,7 +187,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
           about: hit.description,
         })),
       }
-    case 'more':
+    case 'help':
       return helpMenu(context, underlying)
   }
 }

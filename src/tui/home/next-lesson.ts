@@ -7,8 +7,7 @@ import type { ScreenContext } from '../screen/context.ts'
 const isUnfinished = (progress: Progress, { id }: LessonSummary): boolean =>
   lessonProgress(progress, id).status !== 'finished'
 
-/** Whether the learner left the lesson on an optional page that they have not finished reading. */
-const isGoingDeeper = (progress: Progress, lesson: LessonSummary): boolean => {
+const isMidwayThroughOptionalPage = (progress: Progress, lesson: LessonSummary): boolean => {
   const { page, pagesRead } = lessonProgress(progress, lesson.id)
   return lesson.optionalPages.some(({ id }) => id === page && !pagesRead.includes(id))
 }
@@ -28,24 +27,25 @@ const nextUnfinishedLesson = (course: CourseIndex, progress: Progress, id: strin
  */
 export const lessonToContinue = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
   const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
-  return lastLesson !== undefined && (isUnfinished(progress, lastLesson) || isGoingDeeper(progress, lastLesson))
+  return lastLesson !== undefined &&
+    (isUnfinished(progress, lastLesson) || isMidwayThroughOptionalPage(progress, lastLesson))
     ? lastLesson
     : nextUnfinishedLesson(course, progress, lastLesson?.id ?? '')
 }
 
 /**
- * The lesson that enter opens at the end of this one; undefined if the home screen follows. A learner on their own
- * skips finished lessons. In a workshop, or in a workshop's selection of lessons (`CourseIndex.isPlan`), none is
- * skipped, so that a group stays together.
+ * The lesson that comes after this one, or undefined if the home screen comes next. A learner on their own skips
+ * finished lessons. In a workshop, or when following a workshop's plan, none is skipped, so that the group stays
+ * together.
  */
 export const followingLesson = (
   { course, progress, workshop }: ScreenContext,
   id: string,
 ): LessonSummary | undefined => {
   const lessons = allLessons(course)
-  // After the first lesson comes the home screen, because a newcomer starts in that lesson and has not seen the home
-  // screen yet.
-  if (workshop.role === 'alone' && !course.isPlan)
+  // A newcomer starts straight in the first lesson and has not seen the home screen yet. Returning undefined after that
+  // lesson leads there.
+  if (workshop.role === 'alone' && !course.isWorkshopSelection)
     return id === lessons[0]?.id ? undefined : nextUnfinishedLesson(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]
 }

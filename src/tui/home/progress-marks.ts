@@ -2,33 +2,39 @@ import type { LessonSummary } from '../../course/catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Theme } from '../theme.ts'
 
-/** `solved` is for a puzzle solved without watching its solution, and `shown` for one solved after watching it. */
-type ProgressMarks = Record<LessonStatus | 'solved' | 'shown', string>
+/**
+ * The glyph for each state of a lesson. A finished lesson whose puzzle is solved has two more states: `solved` if the
+ * learner did it unaided, and `shown` if they watched the solution first.
+ */
+type ProgressGlyphs = Record<LessonStatus | 'solved' | 'shown', string>
 
-/** Separate marks for ASCII, because the default ASCII fallbacks of these glyphs are not all distinct. */
-const ASCII_MARKS: ProgressMarks = { new: 'o', started: '-', finished: 'x', solved: '*', shown: '+' }
+/** The glyphs for a theme without Unicode, whose usual ASCII stand-ins are not all distinct. */
+const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', shown: '+' }
 
 /**
- * The glyph for each state of progress in a lesson. An ASCII theme is recognised by having the same glyph for `half`
- * and `open`.
+ * The glyph for each state of progress in a lesson. An ASCII theme draws the half-filled circle (`half`) and the empty
+ * one (`open`) alike, so it gets its own set.
  */
-export const progressMarksOf = ({ glyph }: Theme): ProgressMarks =>
+export const progressGlyphsOf = ({ glyph }: Theme): ProgressGlyphs =>
   glyph.half === glyph.open
-    ? ASCII_MARKS
+    ? ASCII_GLYPHS
     : { new: glyph.open, started: glyph.half, finished: glyph.event, solved: glyph.star, shown: glyph.hollowStar }
 
 /** The glyph that shows the learner's progress in a lesson and its puzzle. */
-export const lessonMarkOf = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {
-  const { status, puzzleMoves, solvedAlone } = lessonProgress(progress, lesson.id)
-  return progressMarksOf(theme)[
-    status === 'finished' && puzzleMoves !== null ? (solvedAlone ? 'solved' : 'shown') : status
+export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {
+  const { status, puzzleMoves, solvedUnaided } = lessonProgress(progress, lesson.id)
+  return progressGlyphsOf(theme)[
+    status === 'finished' && puzzleMoves !== null ? (solvedUnaided ? 'solved' : 'shown') : status
   ]
 }
 
-/** The legend of the progress marks. It fits beside the title in the smallest terminal. */
+/**
+ * The legend of the progress glyphs, in which "shown" means that the puzzle was solved after watching its solution. It
+ * fits beside the title in the smallest terminal.
+ */
 export const progressLegend = (theme: Theme): string => {
-  const marks = progressMarksOf(theme)
-  return `${marks.new} new  ${marks.started} begun  ${marks.finished} done  ${marks.solved} puzzle solved  ${marks.shown} shown`
+  const glyphs = progressGlyphsOf(theme)
+  return `${glyphs.new} new  ${glyphs.started} begun  ${glyphs.finished} done  ${glyphs.solved} puzzle solved  ${glyphs.shown} shown`
 }
 
 /** Rounds a duration up to a multiple of 5 minutes, because it is an estimate and readers tend to need longer. */

@@ -4,8 +4,11 @@ import { formatCount } from '../../kernel/plural.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 
-/** The puzzles that the learner has solved or whose lesson they have finished, unsolved ones first. */
-const reachedPuzzles = ({ course, progress }: ScreenContext) =>
+/**
+ * The puzzles that the menu offers, unsolved ones first. A puzzle is unlocked by finishing its lesson, or by solving it
+ * there.
+ */
+const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
   allLessons(course)
     .map(lesson => ({ ...lessonProgress(progress, lesson.id), lesson }))
     .filter(({ lesson, status, puzzleMoves }) => lesson.hasPuzzle && (status === 'finished' || puzzleMoves !== null))
@@ -16,18 +19,18 @@ const reachedPuzzles = ({ course, progress }: ScreenContext) =>
  * ones first.
  */
 export const puzzleEntries = (context: ScreenContext): MenuEntries =>
-  reachedPuzzles(context).map(({ lesson, puzzleMoves, solvedAlone }) => ({
+  unlockedPuzzles(context).map(({ lesson, puzzleMoves, solvedUnaided }) => ({
     value: lesson.id,
-    label: `${context.theme.glyph[puzzleMoves === null ? 'open' : solvedAlone ? 'star' : 'hollowStar']} ${lesson.title}`,
+    label: `${context.theme.glyph[puzzleMoves === null ? 'open' : solvedUnaided ? 'star' : 'hollowStar']} ${lesson.title}`,
     about:
       puzzleMoves === null
         ? 'You have not solved this puzzle yet.'
-        : `Solved ${solvedAlone ? 'on your own' : 'after watching the solution'}.\nYour best is ${formatCount(puzzleMoves, 'move')}.`,
+        : `Solved ${solvedUnaided ? 'on your own' : 'after watching the solution'}.\nYour best is ${formatCount(puzzleMoves, 'move')}.`,
   }))
 
 /** The home screen entry that leads to the menu of puzzles, or no entry while that menu would be empty. */
 export const puzzleHomeEntries = (context: ScreenContext): MenuEntries => {
-  const all = reachedPuzzles(context)
+  const all = unlockedPuzzles(context)
   if (all.length === 0) return []
   const solved = all.filter(({ puzzleMoves }) => puzzleMoves !== null)
   return [

@@ -3,16 +3,22 @@ import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKey, keymap } from '../keymap.ts'
 
-/** A search result: a lesson, a glossary `entry`, a real `system` from the atlas, an optional `page`, or a `key`. */
+/**
+ * A search result: a lesson, a glossary `entry`, a real `system` from the atlas, one of a lesson's optional pages, or a
+ * `key` on the keyboard.
+ */
 export type SearchHit =
   | { readonly kind: 'lesson'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'entry' | 'system'; readonly id: string; readonly title: string; readonly description: string }
-  /** An optional page. `id` is the lesson's id and the page's position, separated by a space. */
+  /**
+   * A page from a lesson's "Going deeper" section. `id` is the lesson's id, a space, and the page's position counting
+   * from 1.
+   */
   | { readonly kind: 'page'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'key'; readonly title: string; readonly description: string }
 
-/** One hit for each key, listing what it does on the different screens. */
-const keyHits = (): readonly SearchHit[] => {
+/** One search result for each key on the keyboard, listing what it does on the different screens. */
+const keyBindingHits = (): readonly SearchHit[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
     const title = keys.map(formatKey).join(' ')
@@ -46,7 +52,7 @@ export const createSearchIndex = (
       }),
     ),
   ),
-  ...keyHits(),
+  ...keyBindingHits(),
 ]
 
 const rankOf = (hit: SearchHit, words: readonly string[]): number => {

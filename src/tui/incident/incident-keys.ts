@@ -2,13 +2,13 @@ import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { incidentHints } from '../../course/incidents/incident.ts'
 import {
-  applyFirstAid,
-  applyRemedy,
+  applyMitigation,
+  applyOrUndoRemedy,
+  availableMitigations,
   changeForRemedy,
-  firstAidOptions,
   hasRecovered,
-  type Outage,
-} from '../../course/incidents/outage.ts'
+  type IncidentSimulation,
+} from '../../course/incidents/incident-simulation.ts'
 import { REMEDY_NAMES, type RemedyName, remedyNeedsDb } from '../../course/incidents/shop.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -27,21 +27,21 @@ import {
 type IncidentTransition = Transition<IncidentState>
 
 /**
- * Moves to the round of the outage that follows a remedy or first aid. `guesses` has the cause that the learner named
- * for a remedy, and is empty for first aid.
+ * Shows the outage after the learner has changed something and more of it has been simulated. `guesses` is appended to
+ * the causes that they have named: one for a remedy, and none for a mitigation, which needs no diagnosis.
  */
 const showNextRound = (
   before: IncidentState,
-  outage: Outage,
+  outage: IncidentSimulation,
   guesses: readonly IncidentCause[],
 ): IncidentTransition => {
   const state: IncidentState = {
     ...before,
     outage,
-    lastBadRound: hasRecovered(outage) ? before.lastBadRound : outage,
+    outageForEvidence: hasRecovered(outage) ? before.outageForEvidence : outage,
     step: { kind: 'evidence' },
     evidenceIndex: -1,
-    attempts: [...before.attempts, ...guesses],
+    guessedCauses: [...before.guessedCauses, ...guesses],
   }
   const solved = {
     kind: 'incident-solved',
@@ -53,7 +53,7 @@ const showNextRound = (
 }
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
-  showNextRound(state, applyRemedy(state.outage, remedy, db), [guess])
+  showNextRound(state, applyOrUndoRemedy(state.outage, remedy, db), [guess])
 
 const toStep = (state: IncidentState, step: IncidentStep): IncidentTransition => ({
   state: { ...state, step },
@@ -81,10 +81,11 @@ const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTran
 /** Handles the choice of a numbered option, counting from 0. What the options are depends on the step. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
   const { step } = state
-  const { suspects, dbs } = state.outage.incident
-  const [guess, remedy, db] = [suspects[index], REMEDY_NAMES[index], dbs[index]]
-  const aid = firstAidOptions(state.outage)[index]
-  if (step.kind === 'first-aid' && aid !== undefined) return showNextRound(state, applyFirstAid(state.outage, aid), [])
+  const { candidateCauses, dbs } = state.outage.incident
+  const [guess, remedy, db] = [candidateCauses[index], REMEDY_NAMES[index], dbs[index]]
+  const aid = availableMitigations(state.outage)[index]
+  if (step.kind === 'first-aid' && aid !== undefined)
+    return showNextRound(state, applyMitigation(state.outage, aid), [])
   if (step.kind === 'evidence' && index === EVIDENCE_SOURCES.length + 1) return toStep(state, { kind: 'first-aid' })
   if (step.kind === 'evidence') return showEvidence(state, index - 1)
   if (step.kind === 'cause' && guess !== undefined) return toStep(state, { kind: 'remedy', guess })
@@ -97,8 +98,8 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
 const PLAYBACK_SPEEDUP = 5
 
 /**
- * Draws more of the dashboard after a remedy or first aid. Once it has caught up with the run, the prose gets the
- * focus.
+ * Advances the dashboard's animation, which reveals the effect of the learner's latest change. Once it has caught up
+ * with the simulation, the prose gets the focus.
  */
 export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentTransition => {
   const { nowMs } = state.outage
@@ -124,8 +125,8 @@ const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTra
 }
 
 /**
- * Handles a key in an incident. While the dashboard is still being drawn after a remedy or first aid, only enter works,
- * and skips to the end.
+ * Handles a key in an incident. After each change by the learner, the dashboard is animated to reveal its effect.
+ * During that animation only enter works, and skips to the end.
  */
 export const onIncidentKey = (
   state: IncidentState,
@@ -142,10 +143,10 @@ export const onIncidentKey = (
   if (action === 'back' || action === 'previous') return toStep(state, { kind: 'evidence' })
   if (action !== 'tip') return { state }
   const hints = incidentHints(outage.incident)
-  const tips = Math.min(state.tips + 1, hints.length)
+  const tipsShown = Math.min(state.tipsShown + 1, hints.length)
   const wrongRemedies =
-    tips < hints.length ? [] : outage.activeRemedies.filter(name => name !== outage.incident.cause.remedy)
-  const wrongRemedyText = wrongRemedies.map(name => ` ${changeForRemedy(outage, name).say}.`).join('')
-  const notice = `Tip ${tips} of ${hints.length}: ${hints[tips - 1]}${wrongRemedyText}`
-  return { state: { ...state, tips }, notice }
+    tipsShown < hints.length ? [] : outage.activeRemedies.filter(name => name !== outage.incident.cause.remedy)
+  const wrongRemedyText = wrongRemedies.map(name => ` ${changeForRemedy(outage, name).description}.`).join('')
+  const notice = `Tip ${tipsShown} of ${hints.length}: ${hints[tipsShown - 1]}${wrongRemedyText}`
+  return { state: { ...state, tipsShown }, notice }
 }

@@ -5,13 +5,13 @@ import { describeLastingDamage, explainWrongCause, failedButCharged } from '../.
 import { describeAlert, EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { isIncidentDate } from '../../course/incidents/incident.ts'
 import {
+  availableMitigations,
   changeForRemedy,
-  firstAidOptions,
   hasRecovered,
+  INCIDENT_ROUND_MS,
+  type IncidentSimulation,
   inMetricsWindow,
-  OUTAGE_ROUND_MS,
-  type Outage,
-} from '../../course/incidents/outage.ts'
+} from '../../course/incidents/incident-simulation.ts'
 import { REMEDIES, REMEDY_NAMES, substituteDb } from '../../course/incidents/shop.ts'
 import { line } from '../line.ts'
 import { Choices } from '../prose/choices.tsx'
@@ -37,17 +37,17 @@ interface IncidentProse {
 
 const TIP_KEY = { key: 't', label: 'tip' }
 
-const debriefProse = ({ course }: ScreenContext, { outage, attempts, step }: IncidentState): IncidentProse => {
-  const { cause, db, falseLeads } = outage.incident
+const debriefProse = ({ course }: ScreenContext, { outage, guessedCauses, step }: IncidentState): IncidentProse => {
+  const { cause, affectedDb, falseLeads } = outage.incident
   const keys = [
     { key: 'enter', label: step.kind === 'follow-up' ? 'done' : 'next' },
     { key: 'y', label: 'copy the result' },
   ]
   if (step.kind === 'review') {
-    const wrong = [...new Set(attempts)].filter(guess => guess !== cause).slice(-2)
+    const wrong = [...new Set(guessedCauses)].filter(guess => guess !== cause).slice(-2)
     const guesses =
       wrong.length === 0 ? ['✓ You named no wrong cause.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
-    const leads = `These were coincidences: ${falseLeads.map(({ say }) => `${say}.`).join(' ')}`
+    const leads = `These were coincidences: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
     return { heading: 'Guesses and false leads', paragraphs: [...guesses, leads], keys }
   }
   if (step.kind === 'follow-up') {
@@ -60,17 +60,17 @@ const debriefProse = ({ course }: ScreenContext, { outage, attempts, step }: Inc
     ]
     return { heading: 'What is left to do', paragraphs, keys }
   }
-  const verdict = attempts.at(-1) === cause ? '✓ You were right' : '✗ It had another cause'
+  const verdict = guessedCauses.at(-1) === cause ? '✓ You were right' : '✗ It had another cause'
   return {
     heading: '✓ The shop has recovered',
-    paragraphs: [`${verdict}: ${cause.say}.`, substituteDb(cause.why, db)],
+    paragraphs: [`${verdict}: ${cause.label}.`, substituteDb(cause.explanation, affectedDb)],
     keys,
   }
 }
 
-const describeOutage = (outage: Outage): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
-  const { nowMs, drained, requests, activeRemedies } = outage
-  if (nowMs === OUTAGE_ROUND_MS)
+const describeOutage = (outage: IncidentSimulation): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
+  const { nowMs, drainedDb, requests, activeRemedies } = outage
+  if (nowMs === INCIDENT_ROUND_MS)
     return {
       heading: 'The pager goes off',
       paragraphs: [describeAlert(outage), 'You are on call. Limit the harm, then find the cause.'],
@@ -79,8 +79,8 @@ const describeOutage = (outage: Outage): Pick<IncidentProse, 'heading' | 'paragr
     return {
       heading: 'Customers are fine for now',
       paragraphs: [
-        `Now find the cause. The evidence is from before you took ${drained} out.`,
-        `Your remedy will put ${drained} back into rotation.`,
+        `Now find the cause. The evidence is from before you took ${drainedDb} out.`,
+        `Your remedy will put ${drainedDb} back into rotation.`,
       ],
     }
   const charged = inMetricsWindow(requests, nowMs).filter(failedButCharged).length
@@ -92,11 +92,11 @@ const describeOutage = (outage: Outage): Pick<IncidentProse, 'heading' | 'paragr
 
 const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse => {
   const { outage, step } = state
-  const { suspects, dbs } = outage.incident
+  const { candidateCauses, dbs } = outage.incident
   if (state.shownMs < outage.nowMs)
     return {
       heading: 'Does it help?',
-      paragraphs: [outage.changes.at(-1)?.say ?? ''],
+      paragraphs: [outage.changeLog.at(-1)?.description ?? ''],
       keys: [{ key: 'enter', label: 'to the end' }],
     }
   if (isIncidentSolved(state)) return debriefProse(context, state)
@@ -106,26 +106,26 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       return {
         heading: 'First aid',
         paragraphs: ['These work without knowing the cause. The shop can spare one db at a time.'],
-        options: firstAidOptions(outage).map(({ say }) => say),
+        options: availableMitigations(outage).map(({ description }) => description),
         keys,
       }
     case 'cause':
-      return { heading: 'What is the cause?', paragraphs: [], options: suspects.map(({ say }) => say), keys }
+      return { heading: 'What is the cause?', paragraphs: [], options: candidateCauses.map(({ label }) => label), keys }
     case 'remedy': {
-      const options = REMEDY_NAMES.map(name => substituteDb(changeForRemedy(outage, name).say, 'a db'))
-      return { heading: 'What do you do?', paragraphs: [`You say: ${step.guess.say}.`], options, keys }
+      const options = REMEDY_NAMES.map(name => substituteDb(changeForRemedy(outage, name).description, 'a db'))
+      return { heading: 'What do you do?', paragraphs: [`You say: ${step.guess.label}.`], options, keys }
     }
     case 'db':
       return {
         heading: 'Which db?',
         paragraphs: [],
-        options: dbs.map(db => substituteDb(REMEDIES[step.remedy].say, db)),
+        options: dbs.map(db => substituteDb(REMEDIES[step.remedy].description, db)),
         keys,
       }
     default:
       return {
         ...describeOutage(outage),
-        options: ['Dashboard', ...EVIDENCE_SOURCES.map(({ say }) => say), 'Give first aid'],
+        options: ['Dashboard', ...EVIDENCE_SOURCES.map(({ label }) => label), 'Give first aid'],
         keys: [{ key: 'enter', label: 'name the cause' }, TIP_KEY, { key: 'esc', label: 'leave' }],
       }
   }
@@ -144,9 +144,9 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
     ]
   }
   const overview = [dashboard, rowsPanel(drawShopArchitecture(outage.incident.dbs))]
-  const evidence = EVIDENCE_SOURCES[evidenceIndex]?.of(state.lastBadRound, repeatCount)
+  const evidence = EVIDENCE_SOURCES[evidenceIndex]?.build(state.outageForEvidence, repeatCount)
   if (evidence === undefined) return overview
-  const extras = layout.wide && !theme.screenReader ? overview.map(panel => ({ ...panel, isExtra: true })) : []
+  const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isExtra: true })) : []
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
 
@@ -162,8 +162,8 @@ export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): Re
       context={context}
       title={isIncidentDate(id) ? `The incident of ${id}` : `Game day: incident ${id}`}
       indicator={
-        state.attempts.length > 0 || saved === undefined ? null : (
-          <StyledText style="old">solved; y copies result</StyledText>
+        state.guessedCauses.length > 0 || saved === undefined ? null : (
+          <StyledText style="dim">solved; y copies result</StyledText>
         )
       }
       prose={

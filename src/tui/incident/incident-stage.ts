@@ -1,5 +1,5 @@
 import type { IncidentEvidence } from '../../course/incidents/evidence.ts'
-import { OUTAGE_ROUND_MS, type Outage } from '../../course/incidents/outage.ts'
+import { INCIDENT_ROUND_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_THRESHOLD_MS } from '../../course/incidents/telemetry.ts'
 import { sum } from '../../kernel/sum.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
@@ -9,25 +9,25 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 const LABEL_COLUMNS = 16
-const ROUND_SECONDS = OUTAGE_ROUND_MS / 1000
+const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
 
 /**
  * Draws the symptoms that customers see, second by second up to `shownMs`, for this round and the one before it. A
- * round is `OUTAGE_ROUND_MS` of simulated time, and each remedy or first aid starts another.
+ * round is `INCIDENT_ROUND_MS` of simulated time, and each change that the learner makes to the system starts another.
  */
 export const drawDashboard = (
-  { requests, nowMs }: Outage,
+  { requests, nowMs }: IncidentSimulation,
   shownMs: number,
   { screenReader, unicode }: Theme,
 ): readonly Line[] => {
   const firstS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
-  const isFirst = nowMs === OUTAGE_ROUND_MS
+  const isFirst = nowMs === INCIDENT_ROUND_MS
   // A double charge is counted at the time of the later charge, which may be after the customer has left. That way, a
   // column that is already drawn never changes.
-  const noticed = requests.flatMap(({ atMs, symptoms, appliedMs }) =>
+  const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
     symptoms.map(symptom => ({
       symptom,
-      atMs: symptom === 'charged again' ? Math.max(atMs, appliedMs[1] ?? 0) : atMs,
+      atMs: symptom === 'charged again' ? Math.max(atMs, appliedTimesMs[1] ?? 0) : atMs,
     })),
   )
   const seconds = Array.from({ length: Math.floor(shownMs / 1000) - firstS }, (_, index) =>
@@ -36,7 +36,7 @@ export const drawDashboard = (
   const cell = (count: number, index: number): Span[] => [
     { text: index === ROUND_SECONDS ? '│' : isFirst && index > 0 ? ' ' : '', style: 'accent' },
     count === 0
-      ? { text: '·', style: 'old' }
+      ? { text: '·', style: 'dim' }
       : { text: verticalBarGlyphs(unicode)[Math.min(8, count + 3)] ?? '', style: ['bad', 'strong'] },
   ]
   const rows = CUSTOMER_SYMPTOMS.map((symptom): Line => {
@@ -46,13 +46,13 @@ export const drawDashboard = (
     const total = sum(counts)
     const when = `${total} from ${firstS + first} s on, last seen at ${firstS + last} s`
     if (screenReader) return line(`${symptom}: ${last < 0 ? 'none' : when}`)
-    return [{ text: symptom.padEnd(LABEL_COLUMNS), style: last < 0 ? 'old' : 'plain' }, ...counts.flatMap(cell)]
+    return [{ text: symptom.padEnd(LABEL_COLUMNS), style: last < 0 ? 'dim' : 'plain' }, ...counts.flatMap(cell)]
   })
   const axis = `${firstS} s`.padEnd(ROUND_SECONDS) + (isFirst ? '' : '↑ change').padEnd(isFirst ? 9 : 11)
   return [
     line('Dashboard: bad requests in each second', 'title'),
     ...rows,
-    line(`${' '.repeat(LABEL_COLUMNS)}${axis}${nowMs / 1000} s`, 'old'),
+    line(`${' '.repeat(LABEL_COLUMNS)}${axis}${nowMs / 1000} s`, 'dim'),
   ]
 }
 
@@ -60,22 +60,25 @@ export const drawDashboard = (
 export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] => [
   [{ text: 'carts'.padEnd(10) }, { text: `web → ${dbs.join(' ')}`, style: 'accent' }],
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],
-  line('web asks the dbs in turn. Each db answers from', 'old'),
-  line('its own copy and passes writes to the others.', 'old'),
-  line(`Slow: a cart over ${SLOW_THRESHOLD_MS.cart} ms, a payment over ${SLOW_THRESHOLD_MS.payment / 1000} s.`, 'old'),
+  line('web asks the dbs in turn. Each db answers from', 'dim'),
+  line('its own copy and passes writes to the others.', 'dim'),
+  line(`Slow: a cart over ${SLOW_THRESHOLD_MS.cart} ms, a payment over ${SLOW_THRESHOLD_MS.payment / 1000} s.`, 'dim'),
 ]
 
-/** Draws a piece of evidence with its legend. Rows that do not fit are replaced by a count of them. */
-export const drawEvidence = ({ title, head, rows, legend }: IncidentEvidence, layout: Layout): readonly Line[] => {
-  const legendLines = wrapText(line(legend, 'old'), layout.stageColumns)
-  const maxRows = layout.rows - legendLines.length - (head ? 2 : 1)
+/**
+ * Draws an incident's evidence, such as a log or a table of metrics, with its legend. Rows that do not fit are replaced
+ * by a count of them.
+ */
+export const drawEvidence = ({ title, headerRow, rows, legend }: IncidentEvidence, layout: Layout): readonly Line[] => {
+  const legendLines = wrapText(line(legend, 'dim'), layout.stageColumns)
+  const maxRows = layout.rows - legendLines.length - (headerRow ? 2 : 1)
   const visibleRows: IncidentEvidence['rows'] =
     rows.length > maxRows
       ? [...rows.slice(0, maxRows - 1), { text: `and ${rows.length - maxRows + 1} more lines` }]
       : rows
   const body = [
     line(title, 'title'),
-    line(head ?? '', 'old'),
+    line(headerRow ?? '', 'dim'),
     ...visibleRows.map(({ text, isAnomalous }) => line(text, isAnomalous ? 'unknown' : 'plain')),
   ]
   const all = [...body, blankLine, ...legendLines]

@@ -1,6 +1,6 @@
+import { labViewNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { linkTargetsOf } from '../../course/lesson/prose.ts'
-import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
@@ -8,7 +8,7 @@ import { drawStage, stageSlots } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 import { goalSolutionRun } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
-import { createPuzzleRun, runAllDays } from './puzzle-state.ts'
+import { createPuzzleRun, simulateAllScenarios } from './puzzle-state.ts'
 
 const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true })
@@ -18,7 +18,8 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
 
 /**
  * The runs that a page can end with: the solutions of its goals or its puzzle, the run of its prediction, or else its
- * own run played for up to `MAX_PLAYED_US`. An answer page has none, because its run is already over.
+ * own run played for up to `MAX_PLAYED_US`. A page that reveals a prediction's answer adds none, because it already
+ * opens on the finished run.
  */
 const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
   const fresh = { ...running, story: [] }
@@ -30,28 +31,31 @@ const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] =
     return [advanceLabTo(running, Math.min(lab.untilUs, running.session.nowUs + MAX_PLAYED_US))]
   if (task.puzzle.kind === 'break') return [withSession(fresh, goalSolutionRun(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
-  const tried = runAllDays(task, settings)
-  return tried.results.map(({ run }, day) =>
-    advanceLabTo(createPuzzleRun({ ...tried, day }, settings, false), run.nowUs),
+  const tried = simulateAllScenarios(task, settings)
+  return tried.scenarioResults.map(({ run }, scenarioIndex) =>
+    advanceLabTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), run.nowUs),
   )
 }
 
-/** How far to play a page without a task, which has no end of its own and whose lab may run for hours. */
+/**
+ * How much simulated time to play before checking that the stage of a page without a task still fits. Such a page has
+ * no end of its own, and its lab may run for hours.
+ */
 const MAX_PLAYED_US = 30_000_000
 
 const fitError = (running: RunningLab, { views }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
   const slots = stageSlots(running, layout, { views })
   const all = stageSlots(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { views })
-  const names = chosenViewNames(views, 'panel').map(name => `panel=${name}`)
+  const names = labViewNames(views, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
-    label: panel.name === 'panel' ? names.shift() : panel.name,
+    label: panel.kind === 'panel' ? names.shift() : panel.kind,
     min: panel.heightRange(width).min,
   }))
   if (needs.reduce((sum, { min }) => sum + min, 0) > rows)
     return `the stage has ${rows} rows, but ${needs.map(({ label, min }) => `${label} needs ${min}`).join(' and ')}; show fewer views, or make the panel smaller`
   for (const [index, { panel, height }] of slots.entries()) {
-    if (panel.name !== 'panel') continue
+    if (panel.kind !== 'panel') continue
     const truncatedRow = panel
       .draw(width, height, theme)
       .map(plainText)
@@ -64,19 +68,19 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
 }
 
 /**
- * Whether the lab defines this name, one of the page's panels asks for its colour, or it appears in the text on the
- * stage.
+ * Whether a `stage:` link to this name has something to highlight. The name must be defined by the lab, appear in the
+ * text on the stage, or belong to something that a panel draws. Panels reveal those names by looking up their colours.
  */
-const isOnStage = (name: string, running: RunningLab, { views }: Page): boolean => {
-  const { session, fromUs } = running
+const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
+  const { session, fromUs: setupEndUs } = running
   const { names, definition } = session.lab
   const known = new Set<string>([
     ...names.servers,
     ...names.clients,
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
-  for (const panel of chosenViewNames(views, 'panel'))
-    session.picture(panel, { fromUs, colourOf: requested => void known.add(requested) })
+  for (const panel of labViewNames(views, 'panel'))
+    session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
     known.has(name) ||
@@ -85,13 +89,16 @@ const isOnStage = (name: string, running: RunningLab, { views }: Page): boolean 
 }
 
 /**
- * The problems with a page's stage at 80x24, when the page opens or after its run: a panel that does not fit, and
- * `[words](stage:NAME)` links whose name is not on the stage. `line` is the line of the lesson's file to report.
+ * The problems with a page's stage at 80x24, when the page opens or after its run:
+ * - A panel does not fit.
+ * - A `[words](stage:NAME)` link has nothing called NAME to highlight on the stage.
+ *
+ * `line` is the line of the lesson's file to report.
  */
 export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = chosenViewNames(page.views, 'panel').length > 0
-  const stageLinks = linkTargetsOf([...page.blocks, ...page.more], 'lit')
+  const hasPanel = labViewNames(page.views, 'panel').length > 0
+  const stageLinks = linkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.running, ...finalRuns(state)]
   const fitErrors = (hasPanel ? runs : []).flatMap((running, index) => {
@@ -101,9 +108,9 @@ export const pageStageErrors = (state: LessonState): readonly { readonly problem
       : `${index === 0 ? 'when this page opens' : 'after the run of this page'} at 80x24, ${error}`
   })
   return [
-    ...fitErrors.slice(0, 1).map(problem => ({ problem, line: page.showLine ?? page.line })),
+    ...fitErrors.slice(0, 1).map(problem => ({ problem, line: page.showSettingLine ?? page.line })),
     ...stageLinks
-      .filter(name => !runs.some(running => isOnStage(name, running, page)))
+      .filter(name => !runs.some(running => isStageLinkTarget(name, running, page)))
       .map(name => ({
         problem: `this page marks "${name}", which is neither in the lab nor in its pictures; write [your words](stage:NAME) with the name of a node or of something in a panel`,
         line: page.line,

@@ -1,5 +1,5 @@
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
-import { EXERCISE_FOLDER } from '../../exercise/assignment.ts'
+import { EXERCISE_FOLDER } from '../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
@@ -8,9 +8,9 @@ import { currentPageOf, isLastPage, type LessonState } from './lesson-state.ts'
 type ExerciseOffer = KeyHint & { readonly id: string }
 
 /**
- * The hints for the keys that lead from the last page of a lesson to its exercise and to its project (a series of
- * exercises on one file), if it has them. There are none while a question is open. `id` is the exercise that the key
- * opens: the first that has not been passed, or else the first. A key takes `ctrl` if the page uses its letter.
+ * The keys that the last page of a lesson offers for opening its coding exercise and its project (a multi-part
+ * exercise). There are none while a question is open. Each offer's `id` is the first such exercise that is not yet
+ * passed, or else the first of all.
  */
 export const exerciseOffers = (
   state: LessonState,
@@ -24,6 +24,7 @@ export const exerciseOffers = (
     )
     return exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   }
+  // If the page already uses the letter as a lab key, the offer moves to ctrl plus that letter.
   const keyFor = (letter: string): string =>
     currentPageOf(state).keys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const [exercise, projectStage] = [nextOf(false), nextOf(true)]

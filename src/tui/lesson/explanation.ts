@@ -4,14 +4,23 @@ import { repeatsPage } from './prediction-setup.ts'
 
 /** The text that gives the right answer to a prediction. Null unless the learner answered wrongly or skipped it. */
 export const describeRightAnswer = ({ task }: LessonState): string | null => {
-  const right = task.kind === 'answer' && task.said !== task.truth ? task.prediction.options[task.truth] : undefined
+  const right =
+    task.kind === 'answer' && task.chosenIndex !== task.correctIndex
+      ? task.prediction.options[task.correctIndex]
+      : undefined
   return right === undefined ? null : `The right answer: ${right.say}`
 }
 
-/** Why the run has reached its goal, or why the learner's prediction was wrong (unless the page already says so). */
+/**
+ * The lesson author's explanation of the outcome: why the goal was reached, or why the learner's prediction was wrong.
+ * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
+ */
 export const explainOutcome = (state: LessonState): string | null => {
   const { task, running } = state
   if (task.kind === 'goal') return task.goals.findLast(goal => isGoalReached(goal, running.session))?.reason ?? null
-  const why = task.kind === 'answer' && task.said !== task.truth ? task.prediction.options[task.said]?.why : undefined
+  const why =
+    task.kind === 'answer' && task.chosenIndex !== task.correctIndex
+      ? task.prediction.options[task.chosenIndex]?.why
+      : undefined
   return why === undefined || repeatsPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
 }

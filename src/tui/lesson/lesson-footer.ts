@@ -9,10 +9,11 @@ import { wronglyAnsweredItems } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
-import { nextTabStop, type TabStop, tabHints } from '../stage/tab-cycle.ts'
+import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
 import { showsRun } from '../stage/wanted-panels.ts'
 import { shortNextLabel } from '../workshop/plan-order.ts'
 import { currentPageOf, isFirstPage, isLastPage, type LessonState } from './lesson-state.ts'
+import type { PuzzleTask } from './puzzle-state.ts'
 
 /** The hints for the lab keys and knobs that have these letters, with each knob's current value. */
 export const labKeyHints = (
@@ -30,8 +31,8 @@ export const labKeyHints = (
   })
 
 /**
- * The hints for the keys that belong to this page: those that answer its question or open its incidents, or else its
- * lab keys.
+ * The footer hints for the key presses that are specific to this page. Depending on its task, they answer a question,
+ * open an incident, or act on the lab.
  */
 export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[] => {
   const { task, running } = state
@@ -42,16 +43,16 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   if (task.kind === 'incidents') return [{ key: task.incidents.join(' '), label: 'take an incident' }]
   if (task.kind === 'predict') {
     const digits = task.prediction.options.map((_, index) => index + 1).join(' ')
-    return task.chosen === null && !task.saved ? [{ key: digits, label: 'answer, and watch the run' }] : []
+    return task.chosen === null && !task.hasRunStarted ? [{ key: digits, label: 'answer, and watch the run' }] : []
   }
   return labKeyHints(running.session.lab, page.keys, running.session.settings)
 }
 
-/** Where `tab` leads on this page. Null if there is no other view of the run. */
-export const lessonTabStop = (state: LessonState, context: ScreenContext): TabStop | null =>
+/** The view and pane that the next press of `tab` leads to. Null if the page has no other view of the run. */
+export const nextLessonTabStop = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
-    : nextTabStop(state.view, currentPageOf(state).views, state.running.session.lab, context)
+    : nextTabDestination(state.view, currentPageOf(state).views, state.running.session.lab, context)
 
 const HOME_LABEL = 'all lessons'
 const PREVIOUS_PAGE_KEY: KeyHint = { key: 'backspace', label: 'previous page', short: 'back', priority: 2 }
@@ -61,8 +62,8 @@ const mentionsSpace = ({ blocks }: Page): boolean =>
   blocks.flatMap(blockTexts).some(spans => spans.some(({ text, style }) => style === 'strong' && text === 'space'))
 
 /**
- * The hints for the keys that leave a page. `back` includes the key for the previous page, if there is one; `leave`
- * never does.
+ * Two alternative lists of hints for the keys that leave a page. `back` includes backspace, if there is a previous
+ * page. `leave` is for a half-answered question, where backspace does not turn the page.
  */
 const exitKeyHints = (state: LessonState, { course }: ScreenContext): Record<'back' | 'leave', readonly KeyHint[]> => {
   const route = findRoute(course, state.lesson.route)
@@ -72,11 +73,28 @@ const exitKeyHints = (state: LessonState, { course }: ScreenContext): Record<'ba
   return { leave, back: isAtStart ? leave : [PREVIOUS_PAGE_KEY, esc, SEARCH_KEY] }
 }
 
+const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPlaying: boolean): readonly KeyHint[] => {
+  const { scenarios, tips } = puzzle
+  const runLabel = scenarios.length > 0 && scenarioResults.length === 0 ? 'try every day' : 'run'
+  return [
+    { key: 'enter', priority: 5, label: best === null ? 'skip' : 'next' },
+    { key: 'space', priority: 3, label: isPlaying ? 'stop' : runLabel, short: isPlaying ? 'stop' : 'run' },
+    { key: 't', priority: 3, label: tip < tips.length ? 'tip' : 'solution' },
+    ...(scenarios.length > 0
+      ? [{ key: `1-${scenarios.length}`, label: 'watch a day' }]
+      : [
+          { key: 'u', label: 'undo' },
+          { key: '!', label: 'again' },
+        ]),
+    isPlaying ? { key: '+', label: 'faster' } : { key: '← →', label: 'step' },
+  ]
+}
+
 /**
- * The hints for those fixed keys (the ones that mean the same in every lesson) that do something on this page.
- * `following` is the label of what comes after the last page, or null for the home screen.
+ * The footer hints for the keys that mean the same in every lesson, such as enter and space, as far as they apply to
+ * this page. `following` names what comes after the lesson's last page, and is null if that is the home screen.
  */
-export const lessonFixedKeyHints = (
+export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
   following: string | null,
@@ -88,45 +106,25 @@ export const lessonFixedKeyHints = (
   const isAsking = task.kind === 'questions' && task.quiz !== null
   const next = isLastPage(state) && !isAsking ? (following === null ? HOME_LABEL : `next: ${following}`) : nextPage
   const short = next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, following ?? '')
-  // Whether the page invites the learner to play its run: it offers lab keys, opens a new run at its start, or names
-  // `space` in bold.
-  const hasRun =
+  // A page invites the learner to play its run if it offers lab keys, opens a new run at its start, or names `space` in
+  // bold.
+  const invitesPlaying =
     page.keys.length > 0 || (page.at === null && (page.start !== null || state.page === 0)) || mentionsSpace(page)
-  const plays = task.kind === 'goal' || (hasRun && showsRun(page.views, state.lab))
+  const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.views, state.lab))
   const canRestart = plays && running.session.commands.length > 0
-  // Whether the footer has room for the longer label of `?`. It is already full with the restart key or a goal's tip
-  // key.
-  const isRoomy = task.kind !== 'goal' && !canRestart
-  const tab = tabHints(lessonTabStop(state, context), view, layoutOf(context.size).isSideBySide)
-  const more: KeyHint = { key: '?', short: 'more', label: page.more.length > 0 && isRoomy ? 'more about this' : 'more' }
+  // The longer label of `?` fits only if the footer shows neither the restart key nor a goal's tip key.
+  const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
+  const tab = tabHints(nextLessonTabStop(state, context), view, layoutOf(context.size).isSideBySide)
+  const more: KeyHint = {
+    key: '?',
+    short: 'more',
+    label: page.more.length > 0 && hasRoomForLongLabel ? 'more about this' : 'more',
+  }
   const { back, leave } = exitKeyHints(state, context)
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
     return [...submitKeyHints(task.quiz), ...(isQuestionUntouched(task.quiz.question) ? back : leave), more]
-  if (task.kind === 'predict' && !task.saved) return [...tab, ...back, more]
-  if (task.kind === 'puzzle') {
-    const { days } = task.puzzle
-    const runLabel = days.length > 0 && task.results.length === 0 ? 'try every day' : 'run'
-    return [
-      { key: 'enter', priority: 5, label: task.best === null ? 'skip' : 'next' },
-      {
-        key: 'space',
-        priority: 3,
-        label: running.playing ? 'stop' : runLabel,
-        short: running.playing ? 'stop' : 'run',
-      },
-      { key: 't', priority: 3, label: task.tip < task.puzzle.tips.length ? 'tip' : 'solution' },
-      ...(days.length > 0
-        ? [{ key: `1-${days.length}`, label: 'watch a day' }]
-        : [
-            { key: 'u', label: 'undo' },
-            { key: '!', label: 'again' },
-          ]),
-      running.playing ? { key: '+', label: 'faster' } : { key: '← →', label: 'step' },
-      ...tab,
-      ...back,
-      more,
-    ]
-  }
+  if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...back, more]
+  if (task.kind === 'puzzle') return [...puzzleKeyHints(task, running.playing), ...tab, ...back, more]
   if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: next }, ...back, more]
   return [
     {

@@ -1,10 +1,10 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import { FAIRLY_SURE } from '../../course/quiz/grade.ts'
+import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
-import { explainLostGoal } from '../../lab/tasks/lost-goal.ts'
+import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { editState } from '../edit-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
@@ -12,8 +12,15 @@ import { isQuestionUntouched } from '../quiz/question.ts'
 import { onQuizItemKey } from '../quiz/quiz-keys.ts'
 import { advanceToNextItem, isAnswerRecorded, showFeedback, startQuiz } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredItems } from '../quiz/result.tsx'
-import { type LabTransition, onLabAction, pressLabLetter } from '../stage/lab-keys.ts'
-import { createRunningLab, isAutoStopped, pauseLab, playLab, type RunningLab, tickLab } from '../stage/running-lab.ts'
+import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
+import {
+  createRunningLab,
+  isAutoStopped,
+  playLab,
+  type RunningLab,
+  stopLabIfPlaying,
+  tickLab,
+} from '../stage/running-lab.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTask } from './lesson-state.ts'
 import { onPuzzleAction, pressPuzzleLetter, tickPuzzle } from './puzzle-keys.ts'
@@ -39,19 +46,19 @@ export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
 const refreshTip = (state: LessonState): LessonState => {
   const { task, running } = state
   const goal = firstOpenGoal(state)
-  if (task.kind !== 'goal' || task.tip === 0 || goal === undefined) return state
+  if (task.kind !== 'goal' || task.tipLevel === 0 || goal === undefined) return state
   return withTask(state, task, {
-    hint: goalTipText(goal, task.tip, running.session, currentPageOf(state).keys, state.openingSettings),
+    tipText: goalTipText(goal, task.tipLevel, running.session, currentPageOf(state).keys, state.openingSettings),
   })
 }
 
 const isSameRun = ({ session }: RunningLab, { session: otherSession }: RunningLab): boolean =>
   session.settings === otherSession.settings && areShallowEqual(session.commands, otherSession.commands)
 
-/** Whether the page has open goals and this run can no longer reach any of them. */
-const areGoalsLost = ({ task }: LessonState, run: RunView): boolean => {
-  const open = task.kind === 'goal' ? task.goals.filter(({ id }) => !task.reached.includes(id)) : []
-  return open.length > 0 && open.every(goal => explainLostGoal(goal, run) !== null)
+/** Whether the page has goals left to reach, and this run can no longer reach any of them. */
+const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
+  const remaining = task.kind === 'goal' ? task.goals.filter(({ id }) => !task.reached.includes(id)) : []
+  return remaining.length > 0 && remaining.every(goal => whyGoalIsUnreachable(goal, run) !== null)
 }
 
 /**
@@ -59,32 +66,32 @@ const areGoalsLost = ({ task }: LessonState, run: RunView): boolean => {
  * learner can see why. It also pauses a run that has just become unable to reach any open goal.
  */
 const onRunChanged = (state: LessonState, running: RunningLab, notice?: string): LessonTransition => {
-  const next: LessonState = { ...state, running, isSkipWarned: false }
+  const next: LessonState = { ...state, running, hasWarnedAboutSkipping: false }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
   if (task.kind !== 'goal') return { state: next, ...noticeField }
   const { session } = running
   const newlyReached = task.goals.filter(goal => !task.reached.includes(goal.id) && isGoalReached(goal, session))
   const goal = firstOpenGoal(state)
-  // Pause only at the moment when the last open goal becomes unreachable, so that the learner can still play on and
-  // watch what follows.
+  // Pause once, when the last remaining goal becomes unreachable. Pausing on later ticks too would stop the learner
+  // from playing on to see what follows.
   if (
     newlyReached.length === 0 &&
     goal !== undefined &&
-    areGoalsLost(state, session) &&
-    !areGoalsLost(state, state.running.session)
+    areGoalsUnreachable(state, session) &&
+    !areGoalsUnreachable(state, state.running.session)
   )
     return {
-      state: refreshTip({ ...next, running: pauseLab(running) }),
+      state: refreshTip({ ...next, running: stopLabIfPlaying(running) }),
       notice: stuckNotice(goal, session, currentPageOf(state).keys),
     }
   if (newlyReached.length === 0)
     return { state: isSameRun(running, state.running) ? next : refreshTip(next), ...noticeField }
   const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
   return {
-    // Clear the notice that was shown while the goal was open.
+    // If a reached goal has an explanation (`reason`), clear the notice, which would otherwise be shown in its place.
     notice: newlyReached.some(({ reason }) => reason !== null) ? null : (noticeField.notice ?? null),
-    state: withTask({ ...next, running: pauseLab(running) }, task, { reached, tip: 0, hint: null }),
+    state: withTask({ ...next, running: stopLabIfPlaying(running) }, task, { reached, tipLevel: 0, tipText: null }),
     events: newlyReached.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
@@ -99,13 +106,14 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
  */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
-  const wasLost = areGoalsLost(state, state.running.session)
-  const running = tickLab(state.running, elapsedMs, run => !wasLost && areGoalsLost(state, run))
-  const isOver = state.task.kind === 'predict' && state.task.saved && !running.playing
+  const wereUnreachable = areGoalsUnreachable(state, state.running.session)
+  const running = tickLab(state.running, elapsedMs, run => !wereUnreachable && areGoalsUnreachable(state, run))
+  const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !running.playing
   if (isOver) return turnPage({ ...state, running }, 1, progress)
-  // A tick keeps `isSkipWarned`, because otherwise the learner could not leave a page while its run is playing.
+  // Skipping an unfinished task takes two presses of enter, and a change in the run forgets the first. A tick must not
+  // forget it, or the learner could never skip a page while its run is playing.
   const transition = editState(onRunChanged(state, running), draft => {
-    draft.state.isSkipWarned = state.isSkipWarned
+    draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
   const goal = running !== state.running && isAutoStopped(running) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
@@ -134,19 +142,23 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
     const { results } = task.quiz
     return { state: withTask(state, task, { quiz: advanceToNextItem(task.quiz) ?? null, results }) }
   }
-  // While a prediction's run is playing, enter skips to its end, on the answer page.
-  if (task.kind === 'predict' && task.saved) return turnPage(state, 1, progress)
-  // The answer is still being saved. A workshop's vote (`votes`) is different: its run does not start on saving, so it
-  // can still be skipped below.
+  // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
+  if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
+  // An answer that is still being saved is about to start the run, so ignore enter. A vote on a prediction in a
+  // workshop does not start the run, so there enter can still skip the page.
   if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
-  if (task.kind === 'incidents' && !state.isSkipWarned && task.incidents.some(id => !task.solved.includes(id)))
-    return { state: { ...state, isSkipWarned: true }, notice: SKIP_WARNINGS.incidents }
-  if (task.kind === 'puzzle' && task.best === null && !state.isSkipWarned)
-    return { state: { ...state, isSkipWarned: true }, notice: SKIP_WARNINGS.puzzle }
+  if (
+    task.kind === 'incidents' &&
+    !state.hasWarnedAboutSkipping &&
+    task.incidents.some(id => !task.solved.includes(id))
+  )
+    return { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.incidents }
+  if (task.kind === 'puzzle' && task.best === null && !state.hasWarnedAboutSkipping)
+    return { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.puzzle }
   const isOpen = task.kind === 'predict' || firstOpenGoal(state) !== undefined
-  if (isOpen && !state.isSkipWarned)
+  if (isOpen && !state.hasWarnedAboutSkipping)
     return {
-      state: { ...state, isSkipWarned: true },
+      state: { ...state, hasWarnedAboutSkipping: true },
       notice: SKIP_WARNINGS[task.kind === 'predict' ? 'predict' : 'goal'],
     }
   return turnPage(state, 1, progress)
@@ -154,8 +166,8 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 
 /**
  * Answers the page's prediction with the option that is displayed with this digit, unless it is already answered. The
- * learner is not asked how sure they are, so the answer counts as `FAIRLY_SURE`. The run starts only once the answer is
- * saved: see `onLessonEventsRecorded`.
+ * learner is not asked how sure they are, so the answer counts as `CERTAINTY_FAIRLY_SURE`. The run starts only once the
+ * answer is saved: see `onLessonEventsRecorded`.
  */
 export const answerPrediction = (state: LessonState, digit: number): LessonTransition => {
   const { task, lesson } = state
@@ -168,7 +180,7 @@ export const answerPrediction = (state: LessonState, digit: number): LessonTrans
     lesson: lesson.id,
     prediction: task.prediction.id,
     option: option.id,
-    certainty: FAIRLY_SURE,
+    certainty: CERTAINTY_FAIRLY_SURE,
     ...(task.votes !== undefined && { vote: task.votes }),
   }
   return { state: withTask(state, task, { chosen }), events: [event] }
@@ -200,10 +212,10 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
   if (isBack) return turnPage(state, -1, progress)
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
   if (isAsking && isFinished && action === 'next' && task.quiz !== null && isQuestionUntouched(task.quiz.question))
-    return state.isSkipWarned
+    return state.hasWarnedAboutSkipping
       ? turnPage(state, 1, progress)
-      : { state: { ...state, isSkipWarned: true }, notice: SKIP_WARNINGS.questions }
-  if (isAsking) return answerQuestion({ ...state, isSkipWarned: false }, id, progress)
+      : { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.questions }
+  if (isAsking) return answerQuestion({ ...state, hasWarnedAboutSkipping: false }, id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
     task.quiz === null && id === '!' ? startQuiz(wronglyAnsweredItems(task.results), { id: 'retry' }) : undefined
@@ -216,23 +228,27 @@ const showNextTip = (state: LessonState): LessonTransition => {
   if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }
   const goal = firstOpenGoal(state)
   if (goal === undefined) return { state, notice: 'The goal is reached. Press enter to go on.' }
-  const level = task.tip + 1
+  const level = task.tipLevel + 1
   const tipUsed: NewProgressEvent = {
     kind: 'tip-used',
     lesson: lesson.id,
     goal: goal.id,
     level: Math.min(level, goal.tips.length + 1),
   }
-  if (level <= goal.tips.length) return { state: refreshTip(withTask(state, task, { tip: level })), events: [tipUsed] }
+  if (level <= goal.tips.length)
+    return { state: refreshTip(withTask(state, task, { tipLevel: level })), events: [tipUsed] }
   const { settings, seed, commands } = goal.solution
-  const running = createRunningLab(lab, { settings, seed, commands }, state.running.chatter)
+  const running = createRunningLab(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
   return { state: { ...state, running: playLab(running) }, events: [tipUsed] }
 }
 
 const applyLabTransition = (state: LessonState, transition: LabTransition): LessonTransition =>
   onRunChanged(state, transition.running, transition.notice)
 
-/** Handles a key in a lesson, according to the page's task. `tab` (the `view` action) does nothing here. */
+/**
+ * Handles a key in a lesson, according to the page's task. The app switches views on `tab` (the `view` action) before
+ * it calls this, so that key is ignored here.
+ */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
   const { action } = key
   const { task } = state
@@ -240,18 +256,19 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
   if (task.kind === 'puzzle' && action !== undefined && action !== 'view' && action !== 'copy')
-    return onPuzzleAction({ ...state, task, isSkipWarned: false }, action)
+    return onPuzzleAction({ ...state, task, hasWarnedAboutSkipping: false }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
-  if (action === 'copy') return { state, copies: state.running.session.code() }
-  if (action !== undefined) return applyLabTransition(state, onLabAction(state.running, action))
+  if (action === 'copy') return { state, runCodeToShare: state.running.session.code() }
+  if (action !== undefined) return applyLabTransition(state, onRunControlKey(state.running, action))
   // Match the page's keys in either case, because caps lock may be on.
   const letter =
     currentPageOf(state).keys.find(pageKey => pageKey === key.id) ??
     currentPageOf(state).keys.find(pageKey => isSameLetter(pageKey, key.id))
-  if (task.kind === 'puzzle') return pressPuzzleLetter({ ...state, task, isSkipWarned: false }, letter ?? key.id)
+  if (task.kind === 'puzzle')
+    return pressPuzzleLetter({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLetter(state, letter)
 }
 
@@ -259,14 +276,17 @@ const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.to
 
 /** Presses one of the lab's letter keys, even if the page does not offer it. */
 export const pressLessonLetter = (state: LessonState, letter: string): LessonTransition =>
-  applyLabTransition(state, pressLabLetter(state.running, letter))
+  applyLabTransition(state, onLabKey(state.running, letter))
 
-/** Plays the run that the page's prediction is about, and marks the answer as saved. Does nothing on other pages. */
+/**
+ * Starts playing the run that the page's prediction is about. Call it once the answer has been saved, or when a
+ * workshop's voting is over. Does nothing on other pages.
+ */
 export const startPredictionRun = (state: LessonState): LessonState => {
   const { task } = state
   if (task.kind !== 'predict') return state
-  const running = createPredictionRun(state.lab, task.prediction, currentPageOf(state).chatter)
-  return withTask({ ...state, running: playLab(running) }, task, { saved: true })
+  const running = createPredictionRun(state.lab, task.prediction, currentPageOf(state).showsBackgroundTraffic)
+  return withTask({ ...state, running: playLab(running) }, task, { hasRunStarted: true })
 }
 
 /**
@@ -279,7 +299,7 @@ export const onLessonEventsRecorded = (state: LessonState, events: readonly NewP
     const solved = events.flatMap(event => (event.kind === 'incident-solved' ? [event.incident] : []))
     return withTask(state, task, { solved: [...task.solved, ...solved] })
   }
-  if (task.kind === 'predict' && task.chosen !== null && !task.saved) {
+  if (task.kind === 'predict' && task.chosen !== null && !task.hasRunStarted) {
     const isThisPrediction = events.some(event => event.kind === 'predicted' && event.prediction === task.prediction.id)
     return isThisPrediction && task.votes === undefined ? startPredictionRun(state) : state
   }

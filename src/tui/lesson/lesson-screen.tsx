@@ -7,10 +7,10 @@ import { pagePosition } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { countedPages, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
 import { readingMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { goingDeeperPages, labelOfWhatFollowsLesson } from '../home/going-deeper.ts'
+import { goingDeeperPages, nextStepLabel } from '../home/going-deeper.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -19,7 +19,7 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { drawQuestionStage, QuestionProse, questionColumns } from '../quiz/question-screen.tsx'
 import { drawLessonQuizResult } from '../quiz/result.tsx'
 import { labelAfterRoute } from '../route/route-entries.ts'
-import { hasRemedies } from '../route/route-overview.ts'
+import { hasRouteSummary } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenContext, ViewProps } from '../screen/context.ts'
 import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
@@ -28,23 +28,24 @@ import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
-import { leaderHint, optionExplanationHints } from '../workshop/projector.ts'
+import { instructorHint, optionExplanationHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { exerciseOffers } from './exercise-offer.ts'
 import { describeRightAnswer, explainOutcome } from './explanation.ts'
-import { lessonFixedKeyHints, pageKeyHints } from './lesson-footer.ts'
+import { fullWidthPageView } from './full-width-page.ts'
+import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageStage } from './lesson-stage.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageFitsInto } from './page-fit.ts'
 import { PageGlossaryTerms } from './page-terms.tsx'
 import { PuzzleReasons } from './puzzle-reasons.tsx'
-import { takeawayView } from './takeaway.ts'
 import { PredictionVerdict, TaskBox } from './task.tsx'
 
 /**
- * The progress indicator, with one dot per page. Before it, a learner on their own sees any changed speed or, on the
- * first page, the lesson's duration. A workshop participant sees the key that shows the leader a "done" or "help" sign.
+ * The progress indicator, with one dot per page. A learner on their own also sees any changed speed or, on the first
+ * page, the lesson's duration. A workshop participant sees a reminder of `#`, the key that signals "done" or "help" to
+ * the instructor.
  */
 const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -54,19 +55,19 @@ const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): Re
   const route = findRoute(context.course, lesson.route)
   if (route !== undefined) return <RouteProgressIndicator context={context} state={state} route={route} />
   const index = displayedPageNumber(lesson, currentPageOf(state)) - 1
-  const { position, count } = pagePosition(countedPages(lesson), index)
+  const { position, count } = pagePosition(numberedPages(lesson), index)
   const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
   const prefix = {
     alone: index === 0 ? `${formatCount(readingMinutes(lesson), 'minute')}  ` : '',
     participant: '# done/help  ',
-    leader: '',
+    instructor: '',
   }[role]
   if (screenReader) return <StyledText>{`${prefix}${sectionLabel}page ${position} of ${count}`}</StyledText>
   return (
     <Text>
-      <StyledText style="old">{speed === 1 || role !== 'alone' ? prefix : `speed ${speed}x  `}</StyledText>
+      <StyledText style="dim">{speed === 1 || role !== 'alone' ? prefix : `speed ${speed}x  `}</StyledText>
       <StyledText style="accent">{sectionLabel + glyph.event.repeat(position)}</StyledText>
-      <StyledText style="old">{`${glyph.open.repeat(count - position)}  ${position}/${count}`}</StyledText>
+      <StyledText style="dim">{`${glyph.open.repeat(count - position)}  ${position}/${count}`}</StyledText>
     </Text>
   )
 }
@@ -95,15 +96,27 @@ const stageCacheSlot = memoizeLast((..._inputs: readonly unknown[]): { lines?: r
 
 /** Caches the stage, because it is the most expensive part of a frame and many keys and ticks do not change it. */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
-  const { session, story, playing, chatter, fromUs } = state.running
-  const slot = stageCacheSlot(session, story, playing, chatter, fromUs, state.task, state.view, page, size, theme, rows)
+  const { session, story, playing, showsBackgroundTraffic, fromUs } = state.running
+  const slot = stageCacheSlot(
+    session,
+    story,
+    playing,
+    showsBackgroundTraffic,
+    fromUs,
+    state.task,
+    state.view,
+    page,
+    size,
+    theme,
+    rows,
+  )
   slot.lines ??= drawLessonStage(state, page, size, theme, rows)
   return slot.lines
 }
 
 const titleOf = (page: Page, task: LessonState['task']): string =>
   task.kind === 'questions' && task.quiz !== null
-    ? `Question ${task.quiz.at + 1} of ${task.quiz.items.length}`
+    ? `Question ${task.quiz.itemIndex + 1} of ${task.quiz.items.length}`
     : page.title
 
 /** The prose pane of a page: its title, its text and its task. */
@@ -136,7 +149,7 @@ export const PageProse = ({
   )
 }
 
-/** The label of what enter leads to from the last page; null for the home screen. */
+/** The footer label for where the enter key leads from the last page. Null if it leads to the home screen. */
 const labelAfterLesson = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
@@ -145,17 +158,16 @@ const labelAfterLesson = (
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
-    return next?.title ?? (hasRemedies(route) ? 'a summary' : labelAfterRoute(route, context))
+    return next?.title ?? (hasRouteSummary(route) ? 'a summary' : labelAfterRoute(route, context))
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return 'the main lesson'
-  return !optional && goingDeeperPages(context, id).length > 0 ? 'going deeper' : labelOfWhatFollowsLesson(context, id)
+  return !optional && goingDeeperPages(context, id).length > 0 ? 'going deeper' : nextStepLabel(context, id)
 }
 
 /** An upper bound on the rows that these texts take below the prose, with a blank row before each. */
 const rowsOfTexts = (texts: readonly string[], { proseColumns }: Layout): number =>
   texts.reduce((rows, text) => rows + 1 + wrapText(withNoBreakSpaces(text), proseColumns - 1).length, 0)
 
-/** A page of a lesson. */
 export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { size, focus, notice, theme, course, workshop } = context
   const { role } = workshop
@@ -165,31 +177,31 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
   const following = labelAfterLesson(context, lesson, page)
   // A tip is shown in the notice row, so that the prose and the goal stay visible with it.
-  const hint = task.kind === 'goal' ? task.hint : task.kind === 'puzzle' ? task.puzzle.tips[task.tip - 1] : null
-  const tip = hint ? `Tip: ${hint}` : null
+  const tipText = task.kind === 'goal' ? task.tipText : task.kind === 'puzzle' ? task.puzzle.tips[task.tip - 1] : null
+  const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
-  const vote = voteHints(task, role) ?? (role === 'leader' ? optionExplanationHints(task) : null)
+  const vote = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
   const [rightAnswer, explanation] = [describeRightAnswer(state), explainOutcome(state)]
-  // On a tall screen the right answer and the explanation go below the prose, because the notice row is too far away to
-  // be noticed.
-  const below = layout.tall ? [rightAnswer, explanation].filter(text => text !== null) : []
+  // On a tall screen the right answer and the explanation go below the prose. Their usual place in the footer is too
+  // far from the text to be noticed.
+  const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
   const offer = exerciseOffers(state, context)
   const common = {
     context,
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
     indicator,
     notice:
-      (role === 'leader' && tip === null ? leaderHint(state, focus) : null) ??
+      (role === 'instructor' && tip === null ? instructorHint(state, focus) : null) ??
       notice ??
       tip ??
-      vote?.says ??
-      (layout.tall ? null : explanation),
-    aside: task.kind === 'predict' ? task.switches : layout.tall ? null : rightAnswer,
+      vote?.instruction ??
+      (layout.isTall ? null : explanation),
+    aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : rightAnswer,
     keys: vote?.keys ?? pageKeyHints(state, page).concat(offer),
-    fixedKeys: lessonFixedKeyHints(state, context, following),
+    fixedKeys: lessonCommonKeyHints(state, context, following),
   }
   if (takesWholeWidth(page)) {
-    const { fullWidth, keys } = takeawayView(state, context)
+    const { fullWidth, keys } = fullWidthPageView(state, context)
     return <Screen {...common} fullWidth={fullWidth} keys={keys.concat(offer)} />
   }
   if (state.view === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
@@ -217,5 +229,5 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   const stage = (rows: number): readonly Line[] => cachedStage(state, page, size, theme, rows)
   const fitsInto = (rows: number): boolean => layout.isSideBySide && pageFitsInto(state, layout, rows)
   const columns = task.kind === 'questions' && task.quiz ? questionColumns(task.quiz, layout) : layout.proseColumns
-  return <Screen {...common} prose={prose} proseColumns={columns} stage={stage} fitsInto={fitsInto} />
+  return <Screen {...common} prose={prose} proseColumns={columns} stage={stage} contentFitsIn={fitsInto} />
 }

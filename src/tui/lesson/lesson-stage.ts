@@ -1,18 +1,18 @@
+import { labViewNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { linkTargetsOf } from '../../course/lesson/prose.ts'
-import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import { previewStoryLines } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForViews } from '../stage/logs.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { viewsAtTabStop } from '../stage/tab-cycle.ts'
+import { viewsInStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
 import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
 
 /**
  * Draws a page's run in the views that the page asks for, or in those selected with `tab`. `title` is the story's
- * heading, except before a prediction is answered.
+ * heading. While the story only previews a prediction's run, it has a heading such as "what will happen" instead.
  */
 export const drawPageStage = (
   state: LessonState,
@@ -23,16 +23,16 @@ export const drawPageStage = (
 ): readonly Line[] => {
   const { task, running, lab } = state
   if (page.views.length === 0) return []
-  const views = viewsAtTabStop(state.view, page.views)
-  const highlighted = linkTargetsOf(page.blocks, 'lit')
-  if (task.kind !== 'predict' || task.saved || page.views.includes('logs')) {
+  const views = viewsInStageMode(state.view, page.views)
+  const highlighted = linkTargetsOf(page.blocks, 'highlight')
+  if (task.kind !== 'predict' || task.hasRunStarted || page.views.includes('logs')) {
     const story = storyForViews(views, storyViewOf(running, title), running.session, theme)
-    return drawStage(running, layout, theme, { story, views, lit: highlighted })
+    return drawStage(running, layout, theme, { story, views, highlightedNames: highlighted })
   }
-  // Before the prediction is answered, the story says what the clients will do, but not how it ends. A prediction about
-  // logs is drawn as usual above, because it asks what has already happened.
+  // Until the prediction is answered, the story says what the clients will do, but not how it ends. Pages with the
+  // `logs` view never get here, because their predictions ask about a run that has already happened.
   const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
-  const keepsViews = lines.length === 0 || views.includes('lanes') || chosenViewNames(views, 'panel').length > 0
+  const keepsViews = lines.length === 0 || views.includes('lanes') || labViewNames(views, 'panel').length > 0
   const story = {
     ...storyViewOf(running, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
@@ -40,7 +40,7 @@ export const drawPageStage = (
   }
   return drawStage(running, layout, theme, {
     story,
-    views: keepsViews ? views : viewsAtTabStop('map', views),
-    lit: highlighted,
+    views: keepsViews ? views : viewsInStageMode('map', views),
+    highlightedNames: highlighted,
   })
 }

@@ -16,51 +16,63 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { toGradableItems } from '../quiz/gradable-items.ts'
 import { type ItemResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
-import { createRunningLab, openingUs, pauseLab, type RunningLab, withSession } from '../stage/running-lab.ts'
-import type { StageView } from '../stage/tab-cycle.ts'
-import { describeRelevantKnobs, openingFaults } from './prediction-setup.ts'
+import { resolveQuizItems } from '../quiz/resolved-items.ts'
+import { createRunningLab, openingUs, type RunningLab, stopLabIfPlaying, withSession } from '../stage/running-lab.ts'
+import type { StageMode } from '../stage/tab-cycle.ts'
+import { describeRelevantKnobs, initialFaults } from './prediction-setup.ts'
 import { createPuzzleRun, type PuzzleTask, startPuzzle } from './puzzle-state.ts'
 
 /** A page's task, and the learner's progress with it. */
 export type TaskState =
   | { readonly kind: 'read' }
   | PuzzleTask
-  /** `incidents` has the ids of the incidents that the page offers, each of which is also the key that opens it. */
+  /**
+   * `incidents` has the ids of the incidents that the page offers. Each id is a digit, which the learner presses to
+   * open the incident.
+   */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
   /**
-   * `reached` has the goals reached in this run or an earlier one; they stay reached. `tip` is the level of the current
-   * tip (0 for none), and `hint` is its text.
+   * `reached` has the goals reached in this run or an earlier one; they stay reached. `tipLevel` counts the tips shown
+   * so far, and `tipText` is the current one.
    */
   | {
       readonly kind: 'goal'
       readonly goals: readonly Goal[]
       readonly reached: readonly string[]
-      readonly tip: number
-      readonly hint: string | null
+      readonly tipLevel: number
+      readonly tipText: string | null
     }
   /**
-   * A prediction to make. `order` (the options as displayed) and `chosen` are indexes into the prediction's options.
-   * The run starts once the answer is saved.
+   * A prediction to make. The learner's answer is saved to their progress before the run that reveals the outcome
+   * starts.
    */
   | {
       readonly kind: 'predict'
       readonly prediction: Prediction
       /** A description of the knob settings in the prediction's run; null if none of them matters. */
-      readonly switches: string | null
+      readonly knobSummary: string | null
+      /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
+      /** The index into the prediction's options of the learner's answer. */
       readonly chosen: number | null
-      /** Whether the answer has been saved and the run has started. */
-      readonly saved: boolean
-      /** How many times the learner has voted. Only set in a workshop, where the run waits for a second vote. */
+      readonly hasRunStarted: boolean
+      /**
+       * How many times the learner has voted on this prediction. Only set in a workshop, where participants vote once
+       * on their own, and again after talking to a neighbour.
+       */
       readonly votes?: number
     }
   /**
-   * The page that reveals a prediction's answer. `said` is the index of the learner's option (-1 if they skipped the
-   * prediction), and `truth` that of the right one.
+   * The page that reveals a prediction's answer. Both indexes are into the prediction's options, and `chosenIndex` is
+   * -1 if the learner skipped the prediction.
    */
-  | { readonly kind: 'answer'; readonly prediction: Prediction; readonly said: number; readonly truth: number }
+  | {
+      readonly kind: 'answer'
+      readonly prediction: Prediction
+      readonly chosenIndex: number
+      readonly correctIndex: number
+    }
   /** `quiz` is null once all questions are answered, and `results` then has the outcome. */
   | {
       readonly kind: 'questions'
@@ -70,11 +82,9 @@ export type TaskState =
       readonly results: readonly ItemResult[]
     }
 
-/** The state of the lesson screen. */
 export interface LessonState {
   readonly lesson: Lesson
   readonly lab: Lab
-  /** The index of the current page. */
   readonly page: number
   readonly task: TaskState
   /** The page's run, with its story and its playback state. */
@@ -82,11 +92,13 @@ export interface LessonState {
   /** The knob settings at the time when the page opened, which a goal's tips take into account. */
   readonly openingSettings: KnobSettings
   /** The view selected with `tab`. */
-  readonly view: StageView
+  readonly view: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolled?: number
-  /** Whether the learner has been warned about an unfinished task, so that the next enter skips it. */
-  readonly isSkipWarned: boolean
+  /**
+   * Whether the learner has been warned that the page's task is unfinished. Pressing enter again then skips the task.
+   */
+  readonly hasWarnedAboutSkipping: boolean
   /** The state of the questions, kept while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
 }
@@ -101,13 +113,13 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
   })
 
 /**
- * Whether this is the last required page, or the last optional one. Pages that a workshop or an excerpt leaves out do
- * not count.
+ * Whether this page ends its section of the lesson: the required pages, or the optional ones after them. Pages that a
+ * workshop or a route leaves out (`skipped`) do not count.
  */
 export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
-/** Whether no page comes before this one, apart from those that a workshop or an excerpt leaves out. */
+/** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(0, page).every(({ skipped }) => skipped)
 
@@ -126,7 +138,7 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
 
 /** The index of the option that the learner last chose for this prediction, or -1. */
 export const previousAnswerIndex = (prediction: Prediction, lesson: string, progress: Progress): number => {
-  const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latest
+  const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latestChoice
   return indexOfStoredId(prediction.options, latest)
 }
 
@@ -146,43 +158,43 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
         kind: 'goal',
         goals,
         reached: goals.flatMap(({ id }) => (reachedBefore.has(id) ? [id] : [])),
-        tip: 0,
-        hint: null,
+        tipLevel: 0,
+        tipText: null,
       }
     }
     case 'predict': {
       const prediction = predictionOf(lab, task.prediction)
       const order = shuffledOrder(prediction.options.length, prediction.id)
-      const switches = describeRelevantKnobs(lab, prediction, lesson.pages.slice(0, lesson.pages.indexOf(page)))
-      return { kind: 'predict', prediction, switches, order, chosen: null, saved: false }
+      const knobSummary = describeRelevantKnobs(lab, prediction, lesson.pages.slice(0, lesson.pages.indexOf(page)))
+      return { kind: 'predict', prediction, knobSummary, order, chosen: null, hasRunStarted: false }
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
-      const said = previousAnswerIndex(prediction, lesson.id, progress)
-      return { kind: 'answer', prediction, said, truth: trueOptionIndex(lab, prediction) }
+      const chosenIndex = previousAnswerIndex(prediction, lesson.id, progress)
+      return { kind: 'answer', prediction, chosenIndex, correctIndex: trueOptionIndex(lab, prediction) }
     }
     case 'questions':
       return {
         ...task,
-        quiz: startQuiz(toGradableItems(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
+        quiz: startQuiz(resolveQuizItems(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
         results: [],
       }
   }
 }
 
 /**
- * The commands of a prediction's run, without those scheduled before the time at which the lab opens for the learner
- * (`openingUs`). The stage already shows the result of those.
+ * The commands of a prediction's run that the learner has yet to see. Commands in the lab's warm-up (before
+ * `openingUs`) are left out, because the stage already shows their result.
  */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= openingUs(lab))
 
-/** The run that a prediction is about, at its beginning. `chatter` shows heartbeats and other background messages. */
-export const createPredictionRun = (lab: Lab, { run }: Prediction, chatter: boolean): RunningLab =>
+/** The run that a prediction is about, at its beginning. */
+export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): RunningLab =>
   createRunningLab(
     lab,
     { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs },
-    chatter,
+    showsBackgroundTraffic,
   )
 
 /** How many events `seekToCondition` simulates at most. It has no time limit, and the condition may never hold. */
@@ -218,29 +230,36 @@ const initialDataWrittenAtUs = ({ session }: RunningLab): number =>
 
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
-  if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.chatter)
-  // A prediction opens on what happens before the lab's opening time, plus any faults that come first. One about logs
-  // asks what has already happened, so it gets the finished run below.
+  if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
+  // Stop short of the events that the learner has to predict: play only the lab's warm-up, and any faults that the rest
+  // of the script begins with. A page with the `logs` view asks what has already happened, so it gets the finished run
+  // instead.
   if (task.kind === 'predict' && !page.views.includes('logs')) {
     const { run } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
-    const faults = openingFaults(lab, later)
+    const faults = initialFaults(lab, later)
     const commands = run.commands.filter(command => !later.includes(command) || faults?.commands.includes(command))
-    return createRunningLab(lab, { settings: run.settings, seed: run.seed, commands }, page.chatter, faults?.atUs)
+    return createRunningLab(
+      lab,
+      { settings: run.settings, seed: run.seed, commands },
+      page.showsBackgroundTraffic,
+      faults?.atUs,
+    )
   }
   if (task.kind === 'answer' || task.kind === 'predict') {
     const { run } = task.prediction
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, run.commands)
-    const running = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.chatter)
+    const running = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
     const finished = withSession(running, running.session.advanceTo(run.untilUs))
-    return pauseLab(withSession(finished, seekToCondition(finished.session, page.at)))
+    return stopLabIfPlaying(withSession(finished, seekToCondition(finished.session, page.at)))
   }
-  if (page.start === null && before !== null) return { ...pauseLab(before), chatter: page.chatter }
+  if (page.start === null && before !== null)
+    return { ...stopLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.start ?? '', lab.names)
-  const running = createRunningLab(lab, setup, page.chatter)
+  const running = createRunningLab(lab, setup, page.showsBackgroundTraffic)
   if (page.at === null)
     return isWritingInitialData(running)
-      ? createRunningLab(lab, setup, page.chatter, initialDataWrittenAtUs(running))
+      ? createRunningLab(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(running))
       : running
   const finished = withSession(running, running.session.advanceTo(lab.untilUs))
   return withSession(finished, seekToCondition(finished.session, page.at))
@@ -289,20 +308,27 @@ export const openPage = (
     running,
     openingSettings: running.session.settings,
     view: 'page',
-    isSkipWarned: false,
+    hasWarnedAboutSkipping: false,
     savedQuestions: null,
   }
 }
 
 /**
- * The index of the page where the learner left off, which is saved separately for a shortened lesson (an excerpt). It
- * is the first page shown if that page is unknown or left out, or if the full lesson is finished with no optional page
- * in progress.
+ * The index of the page at which to resume a lesson. That is where the learner left off, which is saved separately for
+ * a shortened version of the lesson. The lesson starts from its beginning instead if:
+ * - the saved page no longer exists or is left out, or
+ * - the full lesson is finished, and the learner is not midway through an optional page.
  */
 export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
-  const isDeeper = lesson.pages.some(({ id, optional }) => optional && id === page && !pagesRead.includes(id))
-  const storedId = lesson.isShortened ? excerptPage : status === 'finished' && !isDeeper ? null : page
+  const isMidwayThroughOptionalPage = lesson.pages.some(
+    ({ id, optional }) => optional && id === page && !pagesRead.includes(id),
+  )
+  const storedId = lesson.isShortened
+    ? excerptPage
+    : status === 'finished' && !isMidwayThroughOptionalPage
+      ? null
+      : page
   const index = indexOfStoredId(lesson.pages, storedId)
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
@@ -322,7 +348,12 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
   const before = currentPageOf(state)
   const found = lesson.pages.findIndex(page => page.id === before.id)
   const index = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
-  const setup = ({ task, start, at, chatter }: Page): unknown => [task, start, at, chatter]
+  const setup = ({ task, start, at, showsBackgroundTraffic }: Page): unknown => [
+    task,
+    start,
+    at,
+    showsBackgroundTraffic,
+  ]
   const isSameLab = isSameJsonInKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
   const isSamePage = isSameJsonInKeyOrder(setup(currentPageOf({ lesson, page: index })), setup(before))
   if (isSameLab && isSamePage && isSameJsonInKeyOrder(lesson.quiz, state.lesson.quiz))

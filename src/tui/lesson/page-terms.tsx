@@ -19,7 +19,9 @@ interface Props {
   readonly takenRows: number
 }
 
-/** A page's prose and task must fit at 80x24, so they take at most this many rows. */
+/**
+ * A page's prose and the box with its goal or puzzle must fit at 80x24, so together they take at most this many rows.
+ */
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 /**
@@ -28,16 +30,16 @@ const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
  */
 export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Props): ReactNode => {
   const theme = useTheme()
-  const { tall, rows, proseColumns: width } = layoutOf(size)
+  const { isTall, rows, proseColumns: width } = layoutOf(size)
   const { kind } = page.task
-  if (!tall || theme.screenReader || kind === 'predict' || kind === 'questions') return null
+  if (!isTall || theme.screenReader || kind === 'predict' || kind === 'questions') return null
   const used =
     kind === 'read' ? wrapText(page.title, width).length + 1 + maxProseRows(page.blocks, width) : MAX_PAGE_ROWS
   const lines = [blankLine]
   for (const { term, says } of linkTargetsOf(page.blocks).flatMap(
     id => glossary.find(entry => entry.id === id) ?? [],
   )) {
-    const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'old')], width)
+    const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)
     const above = lines.length === 1 ? headingRule('glossary', '', width, theme) : blankLine
     if (used + takenRows + lines.length + 1 + entry.length <= rows) lines.push(above, ...entry)
   }

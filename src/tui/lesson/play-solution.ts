@@ -11,12 +11,16 @@ const REACTION_MS = 500
 const MAX_WATCH_MS = 60_000
 
 /**
- * Whether the solution of a "break it" puzzle still works at playback speed, for a person who reacts `REACTION_MS` late
- * after every wait.
+ * Whether a person could play the solution of a "break it" puzzle at playback speed. Whenever the solution lets time
+ * pass before a key press, the simulated person presses that key `REACTION_MS` late.
  */
 export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTask): boolean => {
   const { settings, commands } = task.puzzle.solution
-  let state = { ...lessonState, task, running: createPuzzleRun(task, settings, lessonState.running.chatter) }
+  let state = {
+    ...lessonState,
+    task,
+    running: createPuzzleRun(task, settings, lessonState.running.showsBackgroundTraffic),
+  }
   const watch = (forMs: number, untilUs = Number.POSITIVE_INFINITY): void => {
     for (let ms = 0; ms < forMs && state.running.playing && state.running.session.nowUs < untilUs; ms += TICK_MS)
       state = tickPuzzle(state, TICK_MS).state

@@ -10,11 +10,11 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 const FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults that are scheduled for the same time as the earliest of these commands, and that time. Null if there are
- * none, or if the first command has no fixed time. The stage can show them before the prediction is answered, because
- * they have had no effect yet.
+ * The faults that a script begins with, and their time: those scheduled for the same moment as its earliest command.
+ * Null if there are none, or if the first command has no fixed time. The stage can show these faults before a
+ * prediction is answered, because the run stops at that moment, before they have any effect.
  */
-export const openingFaults = (
+export const initialFaults = (
   lab: Lab,
   commands: readonly ScheduledCommand[],
 ): { readonly commands: readonly ScheduledCommand[]; readonly atUs: number } | null => {
@@ -38,9 +38,11 @@ const solvedValue = (lab: Lab, { name }: Knob, earlier: readonly Page[]): string
     .at(-1)
 
 /**
- * Describes the knob settings that the learner needs to know to make a prediction: those that its run changes from the
- * default, and those that a goal on the `earlier` pages changed if keeping that change would alter the answer. Only
- * knobs that have a key and affect this run count. Null if there are none.
+ * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none. A
+ * knob is listed if the learner can change it with a key press, it affects this run, and one of these holds:
+ * - The run does not use its default value.
+ * - A goal on the `earlier` pages had the learner change it. They may assume that the change still applies, and it
+ *   would alter the answer.
  */
 export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier: readonly Page[]): string | null => {
   const { run } = prediction

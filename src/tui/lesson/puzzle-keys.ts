@@ -2,9 +2,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import type { KnobSettings } from '../../lab/definition/lab.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { findDecidingMoment } from '../../lab/tasks/deciding-moment.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
-import { explainLostGoal } from '../../lab/tasks/lost-goal.ts'
 import {
   commandsOfPresses,
   countPuzzleMoves,
@@ -13,12 +11,20 @@ import {
   type PuzzleMoves,
   puzzleTimeLimitUs,
 } from '../../lab/tasks/puzzle.ts'
+import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
+import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { Transition } from '../screen/transition.ts'
-import { type LabTransition, onLabAction, pressLabLetter } from '../stage/lab-keys.ts'
+import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
 import { createRunningLab, isAutoStopped, playLab, stopLab, tickLab, withSession } from '../stage/running-lab.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
-import { createPuzzleRun, FRESH_PUZZLE_ATTEMPT, isDayOver, type PuzzleTask, runAllDays } from './puzzle-state.ts'
+import {
+  createPuzzleRun,
+  FRESH_PUZZLE_ATTEMPT,
+  isScenarioOver,
+  type PuzzleTask,
+  simulateAllScenarios,
+} from './puzzle-state.ts'
 import { explainMissingPause } from './tips.ts'
 
 type PuzzleState = LessonState & { readonly task: PuzzleTask }
@@ -27,8 +33,8 @@ type PuzzleTransition = Transition<PuzzleState>
 const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yourself.'
 
 /**
- * The settings of the knobs that the learner controls on this page, without those that a day (one of the scenarios that
- * test a "make it hold" puzzle) sets.
+ * The settings of the knobs whose keys this page offers. The session's other settings may come from one of the puzzle's
+ * test scenarios, and are left out.
  */
 const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
   Object.fromEntries(
@@ -38,8 +44,8 @@ const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
   )
 
 /**
- * The learner's moves in the current attempt: their knob settings and, in a "break it" puzzle, the commands that they
- * have given.
+ * The learner's moves in the current attempt: their knob settings and, in a puzzle that is solved by pressing keys
+ * (kind `break`), the commands that they have issued.
  */
 export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
@@ -52,16 +58,16 @@ export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
  */
 const recordSolution = (state: PuzzleState): PuzzleTransition => {
   const { task, lesson, running } = state
-  if (task.isWatching) return { state, notice: SOLUTION_WATCHED_NOTICE }
+  if (task.isShowingSolution) return { state, notice: SOLUTION_WATCHED_NOTICE }
   const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
   const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
   const comparison =
     moves > bestKnown
       ? `It can be done in ${bestKnown}: press ! to try.`
       : `That ${moves < bestKnown ? 'beats' : 'matches'} the best known solution.`
-  const day = task.puzzle.days[task.day]
-  const notice = day
-    ? `Solved: your settings pass every test. This is day ${task.day + 1}: ${day.say.replace(/\.?$/, '.')}`
+  const scenario = task.puzzle.scenarios[task.scenarioIndex]
+  const notice = scenario
+    ? `Solved: your settings pass every test. This is day ${task.scenarioIndex + 1}: ${scenario.description.replace(/\.?$/, '.')}`
     : `Solved in ${formatCount(moves, 'move')}. ${comparison}`
   if (task.best !== null && task.best <= moves) return { state, notice }
   return {
@@ -73,38 +79,41 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
         lesson: lesson.id,
         moves,
         code: running.session.code(),
-        ...(task.hasWatched && { watched: true }),
+        ...(task.hasSeenSolution && { watched: true }),
       },
     ],
   }
 }
 
 /**
- * Shows the explanation of a "break it" puzzle that has just been solved, and seeks to the moment that the explanation
- * is about (`why.at`).
+ * After the learner has solved a puzzle by breaking the system, shows why that worked, and seeks to the decisive moment
+ * of the run.
  */
 const showExplanation = (state: PuzzleState): PuzzleState => {
   const { task, running } = state
   const { why } = task.puzzle
   if (why === null || task.isExplained) return state
   const { session } = running
-  const moment = why.at && findDecidingMoment(session, why.at, session.nowUs + task.lab.untilUs)
+  const moment =
+    why.decisiveMoment && replayUntilCondition(session, why.decisiveMoment, session.nowUs + task.lab.untilUs)
   return { ...state, task: { ...task, isExplained: true }, running: withSession(running, moment ?? session) }
 }
 
-const isAtDecidingMoment = ({ stopsAt }: PuzzleTask, run: RunView): boolean =>
-  stopsAt !== null && conditionHolds(stopsAt, run)
+const isAtDecisiveMoment = ({ stopCondition }: PuzzleTask, run: RunView): boolean =>
+  stopCondition !== null && conditionHolds(stopCondition, run)
 
-const isDecided = ({ puzzle }: PuzzleTask, run: RunView): boolean =>
-  run.ended || isGoalReached(puzzle, run) || explainLostGoal(puzzle, run) !== null
+const isAttemptOver = ({ puzzle }: PuzzleTask, run: RunView): boolean =>
+  run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
 
-/** Checks an attempt at a "break it" puzzle, and stops the run once it is won or lost. */
-const judgeAttempt = (state: PuzzleState): PuzzleTransition => {
+/**
+ * Checks the learner's attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable.
+ */
+const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
   const mistake =
     explainMissingPause(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
-  if (!isDecided(task, session)) {
+  if (!isAttemptOver(task, session)) {
     if (!isAutoStopped(running) || task.isExplained) return { state }
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
@@ -116,42 +125,62 @@ const judgeAttempt = (state: PuzzleState): PuzzleTransition => {
   }
   return {
     state: stoppedState,
-    notice: `${mistake ?? explainLostGoal(task.puzzle, session) ?? 'Time is up.'} Press ! to start again.`,
+    notice: `${mistake ?? whyGoalIsUnreachable(task.puzzle, session) ?? 'Time is up.'} Press ! to start again.`,
   }
 }
 
-/** Checks the day on the stage of a "make it hold" puzzle, and stops the run once the day is decided. */
-const judgeDay = (state: PuzzleState): PuzzleTransition => {
+/**
+ * Checks on the test scenario that is being played. At its end, or at the decisive moment that the puzzle's explanation
+ * refers to, it stops playback and reports the result.
+ */
+const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
-  if (!isDayOver(task, running) && !isAtDecidingMoment(task, running.session)) return { state }
-  const stoppedState = { ...state, task: { ...task, stopsAt: null }, running: stopLab(running) }
-  const failedDay = task.results.findIndex(({ isReached }) => !isReached)
-  if (failedDay < 0) return recordSolution(stoppedState)
-  if (task.results[task.day]?.isReached)
-    return { state: stoppedState, notice: `This day goes well, but day ${failedDay + 1} does not.` }
-  const mistake = task.day === failedDay ? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state)) : null
-  const why = mistake ?? explainLostGoal(task.puzzle.days[task.day]?.goal ?? task.puzzle, running.session)
-  return { state: stoppedState, notice: `Day ${task.day + 1} fails. ${why ?? 'Change a switch, and try again.'}` }
+  if (!isScenarioOver(task, running) && !isAtDecisiveMoment(task, running.session)) return { state }
+  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: stopLab(running) }
+  const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
+  if (failedIndex < 0) return recordSolution(stoppedState)
+  if (task.scenarioResults[task.scenarioIndex]?.isReached)
+    return { state: stoppedState, notice: `This day goes well, but day ${failedIndex + 1} does not.` }
+  const mistake =
+    task.scenarioIndex === failedIndex ? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state)) : null
+  const why =
+    mistake ?? whyGoalIsUnreachable(task.puzzle.scenarios[task.scenarioIndex]?.goal ?? task.puzzle, running.session)
+  return {
+    state: stoppedState,
+    notice: `Day ${task.scenarioIndex + 1} fails. ${why ?? 'Change a switch, and try again.'}`,
+  }
 }
 
-const judge = (state: PuzzleState, { running, notice }: LabTransition): PuzzleTransition => ({
+const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition): PuzzleTransition => ({
   ...(notice !== undefined && { notice }),
-  ...(state.task.puzzle.kind === 'hold' ? judgeDay : judgeAttempt)({ ...state, running }),
+  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, running }),
 })
 
 /**
- * Plays one day (a scenario that tests the settings) of a "make it hold" puzzle: the one with index `day`, by default
- * the selected one, which is at first the earliest that fails. All days are simulated first, unless their results are
- * known, so the puzzle can count as solved before playback starts. The explanation then chooses the day.
+ * Plays one of the scenarios that test the learner's knob settings. All scenarios are simulated first, unless their
+ * results are known, so the puzzle can count as solved before playback starts. If the settings pass, the author's
+ * explanation appears, and its scenario is played. Otherwise `requestedIndex` chooses the scenario, and defaults to the
+ * selected one.
  */
-const playDay = (state: PuzzleState, settings: KnobSettings, day?: number): PuzzleTransition => {
-  const tried = state.task.results.length > 0 ? state.task : runAllDays(state.task, settings)
-  const holds = tried.results.every(({ isReached }) => isReached)
-  // Once the days have been tried, pressing a day's number shows that day's conditions instead of the explanation.
-  const why = holds && (day === undefined || tried !== state.task) ? tried.puzzle.why : null
-  const task = { ...tried, day: why?.day ?? day ?? tried.day, isExplained: why !== null, stopsAt: why?.at ?? null }
-  const next = { ...state, task, running: playLab(createPuzzleRun(task, settings, state.running.chatter)) }
-  return !task.isWatching && holds ? recordSolution(next) : { state: next }
+const playScenario = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
+  const simulated = state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
+  const passesAll = simulated.scenarioResults.every(({ isReached }) => isReached)
+  // If the results were already known and the learner asks for a particular scenario, that scenario is shown without
+  // the author's explanation.
+  const explanation =
+    passesAll && (requestedIndex === undefined || simulated !== state.task) ? simulated.puzzle.why : null
+  const task = {
+    ...simulated,
+    scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? simulated.scenarioIndex,
+    isExplained: explanation !== null,
+    stopCondition: explanation?.decisiveMoment ?? null,
+  }
+  const next = {
+    ...state,
+    task,
+    running: playLab(createPuzzleRun(task, settings, state.running.showsBackgroundTraffic)),
+  }
+  return !task.isShowingSolution && passesAll ? recordSolution(next) : { state: next }
 }
 
 /** Starts a new attempt. It keeps the knob settings, unless they come from the solution that was shown. */
@@ -160,16 +189,20 @@ const restartAttempt = (state: PuzzleState): PuzzleState => {
   return {
     ...state,
     task,
-    running: createPuzzleRun(task, state.task.isWatching ? {} : learnerSettingsOf(state), state.running.chatter),
+    running: createPuzzleRun(
+      task,
+      state.task.isShowingSolution ? {} : learnerSettingsOf(state),
+      state.running.showsBackgroundTraffic,
+    ),
   }
 }
 
 const showSolution = (state: PuzzleState): PuzzleState => {
-  const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isWatching: true, hasWatched: true }
+  const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isShowingSolution: true, hasSeenSolution: true }
   const { settings, commands } = task.puzzle.solution
-  if (task.puzzle.kind === 'hold') return playDay({ ...state, task }, settings).state
+  if (task.puzzle.kind === 'hold') return playScenario({ ...state, task }, settings).state
   const run = { settings, commands: commandsOfPresses(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
-  return { ...state, task, running: playLab(createRunningLab(task.lab, run, state.running.chatter)) }
+  return { ...state, task, running: playLab(createRunningLab(task.lab, run, state.running.showsBackgroundTraffic)) }
 }
 
 const showNextTip = (state: PuzzleState): PuzzleTransition => {
@@ -181,7 +214,7 @@ const showNextTip = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Handles a fixed key, such as run, undo or tip, in a puzzle. */
+/** Handles the keys that are the same in every lab, such as run, undo or tip, in a puzzle. */
 export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
@@ -189,9 +222,9 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'run' || action === 'right'
   if (task.puzzle.kind === 'hold') {
-    const starts = task.results.length === 0 ? movesForward : action === 'run' && isDayOver(task, running)
-    if (starts) return playDay(state, learnerSettingsOf(state))
-  } else if (movesForward && isDecided(task, session)) return judgeAttempt(state)
+    const starts = task.scenarioResults.length === 0 ? movesForward : action === 'run' && isScenarioOver(task, running)
+    if (starts) return playScenario(state, learnerSettingsOf(state))
+  } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
     // Undo also rewinds time, so that another move can replace this one.
     const us = (keyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
@@ -203,42 +236,51 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
       },
     }
   }
-  return judge(state, onLabAction(running, action))
-}
-
-/** Handles a letter or digit in a puzzle: makes a move, changes a knob, or plays the day with that number. */
-export const pressPuzzleLetter = (state: PuzzleState, letter: string): PuzzleTransition => {
-  const { task, running } = state
-  const day = Number(letter) - 1
-  if (!currentPageOf(state).keys.includes(letter))
-    return day in task.puzzle.days ? playDay(state, learnerSettingsOf(state), day) : { state }
-  if (task.isWatching || task.isExplained) return pressPuzzleLetter(restartAttempt(state), letter)
-  if (task.lab.knobs.some(({ key }) => key === letter))
-    return { state: restartAttempt({ ...state, running: pressLabLetter(running, letter).running }) }
-  return isDecided(task, running.session) ? judgeAttempt(state) : judge(state, pressLabLetter(running, letter))
+  return checkPuzzleRun(state, onRunControlKey(running, action))
 }
 
 /**
- * Advances playback by `elapsedMs` of real time, and judges the result. It stops early at the event that decides the
- * attempt (or the test scenario being shown, which a puzzle calls a day), or at the moment that the puzzle's
- * explanation is about.
+ * Handles a letter or digit in a puzzle. A key that the page offers makes a move or changes a knob. Otherwise the digit
+ * n plays the puzzle's n-th test scenario.
+ */
+export const pressPuzzleLetter = (state: PuzzleState, letter: string): PuzzleTransition => {
+  const { task, running } = state
+  const scenarioIndex = Number(letter) - 1
+  if (!currentPageOf(state).keys.includes(letter))
+    return scenarioIndex in task.puzzle.scenarios
+      ? playScenario(state, learnerSettingsOf(state), scenarioIndex)
+      : { state }
+  if (task.isShowingSolution || task.isExplained) return pressPuzzleLetter(restartAttempt(state), letter)
+  if (task.lab.knobs.some(({ key }) => key === letter))
+    return { state: restartAttempt({ ...state, running: onLabKey(running, letter).running }) }
+  return isAttemptOver(task, running.session)
+    ? checkBreakAttempt(state)
+    : checkPuzzleRun(state, onLabKey(running, letter))
+}
+
+/**
+ * Advances playback by `elapsedMs` of real time, and checks the result. Playback stops early once the outcome is known,
+ * or at the decisive moment that the puzzle's explanation refers to.
  */
 export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransition => {
   const { task } = state
   if (!state.running.playing) return { state }
-  const end = task.results[task.day]?.run
+  const end = task.scenarioResults[task.scenarioIndex]?.run
   const isOver = (run: RunView): boolean =>
-    end === undefined ? isDecided(task, run) : isAtDecidingMoment(task, run) || (!end.ended && run.index >= end.index)
+    end === undefined
+      ? isAttemptOver(task, run)
+      : isAtDecisiveMoment(task, run) || (!end.ended && run.index >= end.index)
   const running = tickLab(state.running, elapsedMs, isOver)
   if (
     end === undefined ||
     !isAutoStopped(running) ||
-    isDayOver(task, running) ||
-    isAtDecidingMoment(task, running.session)
+    isScenarioOver(task, running) ||
+    isAtDecisiveMoment(task, running.session)
   )
-    return judge(state, { running })
-  // Skip the uneventful rest of the day, so that the learner need not wait for it.
-  return judge(state, {
+    return checkPuzzleRun(state, { running })
+  // Playback has stopped by itself before the test scenario's end. Skip the uneventful rest, so that the learner need
+  // not wait.
+  return checkPuzzleRun(state, {
     running: withSession(running, running.session.advanceTo(end.nowUs, { isAt: (_, run) => isOver(run) })),
   })
 }

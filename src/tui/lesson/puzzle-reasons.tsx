@@ -12,8 +12,9 @@ interface Props {
 }
 
 /**
- * The explanation that replaces a puzzle's prose once it is solved or its solution is shown. The blank lines between
- * its parts are left out if they would overflow a terminal of 80x24, or the smallest one on a small screen.
+ * The explanation that replaces a puzzle's prose once it is solved or its solution is shown. Its parts are separated by
+ * blank lines if those fit in the smallest terminal for the layout: 80x24 side by side, and otherwise
+ * `MIN_TERMINAL_SIZE`.
  */
 export const PuzzleReasons = ({ why, isSideBySide }: Props): ReactNode => {
   const columns = useContext(ProseColumnsContext)

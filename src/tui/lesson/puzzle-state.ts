@@ -1,13 +1,13 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { KnobSettings, Lab, Puzzle } from '../../lab/definition/lab.ts'
 import type { Condition } from '../../lab/language/condition.ts'
-import { attemptGoal, type GoalAttempt } from '../../lab/tasks/lost-goal.ts'
-import { puzzleTimeLimitUs, runOfDay } from '../../lab/tasks/puzzle.ts'
+import { puzzleTimeLimitUs, runOfScenario } from '../../lab/tasks/puzzle.ts'
+import { attemptGoal, type GoalAttempt } from '../../lab/tasks/unreachable-goal.ts'
 import { createRunningLab, type RunningLab } from '../stage/running-lab.ts'
 
 /**
- * The state of a puzzle page. In a "break it" puzzle the learner presses keys to reach a goal in few moves. In a "make
- * it hold" puzzle they look for knob settings that pass every day, which is a scenario that tests them.
+ * The state of a puzzle page. In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a
+ * `hold` puzzle, they look for knob settings that pass several test scenarios, which the screen calls days.
  */
 export interface PuzzleTask {
   readonly kind: 'puzzle'
@@ -18,73 +18,78 @@ export interface PuzzleTask {
   /** Which of the puzzle's tips is shown, counting from 1; 0 for none. */
   readonly tip: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
-  readonly isWatching: boolean
-  /** Whether the learner has ever asked for the solution. */
-  readonly hasWatched: boolean
+  readonly isShowingSolution: boolean
+  /** Whether the learner has ever asked for the solution, on this visit or an earlier one. */
+  readonly hasSeenSolution: boolean
   /** Whether the prose pane shows the puzzle's explanation instead of its task. */
   readonly isExplained: boolean
   /**
-   * While a day plays on the stage: the condition at which playback stops, because the puzzle's explanation is about
-   * that moment. Otherwise null.
+   * Where the playback of a test scenario stops: the decisive moment that the puzzle's explanation refers to. Null if
+   * there is no such stop.
    */
-  readonly stopsAt: Condition | null
-  /** The result of each day with the current knob settings; empty until they are tried. */
-  readonly results: readonly GoalAttempt[]
-  /** The index of the day on the stage. */
-  readonly day: number
+  readonly stopCondition: Condition | null
+  /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
+  readonly scenarioResults: readonly GoalAttempt[]
+  /** Which of the puzzle's test scenarios is shown. */
+  readonly scenarioIndex: number
 }
 
-/** The fields of a `PuzzleTask` that each new attempt resets. */
 export const FRESH_PUZZLE_ATTEMPT = {
-  isWatching: false,
+  isShowingSolution: false,
   isExplained: false,
-  stopsAt: null,
-  results: [],
-  day: 0,
+  stopCondition: null,
+  scenarioResults: [],
+  scenarioIndex: 0,
 } as const
 
 /**
- * The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. A saved tip
- * level beyond the last tip means that they have asked for the solution.
+ * The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. The saved
+ * progress counts the tips that were requested. Asking for one more than there are shows the solution.
  */
-export const startPuzzle = (lab: Lab, { puzzleMoves: best, tips }: LessonProgress): PuzzleTask => {
+export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTask => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  const hasWatched = (tips.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
-  return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasWatched, tip: 0, ...FRESH_PUZZLE_ATTEMPT }
+  const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
+  return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tip: 0, ...FRESH_PUZZLE_ATTEMPT }
 }
 
 /**
- * Creates the run for the stage, at its start: the selected day (test scenario) or, in a puzzle without days, a new
- * attempt. `chatter` shows heartbeats and other background messages.
+ * Creates the run to show, positioned at its start: the selected test scenario or, in a puzzle without scenarios, a new
+ * attempt.
  */
 export const createPuzzleRun = (
-  { lab, puzzle, day }: PuzzleTask,
+  { lab, puzzle, scenarioIndex }: PuzzleTask,
   settings: KnobSettings,
-  chatter: boolean,
+  showBackgroundTraffic: boolean,
 ): RunningLab => {
-  const chosen = puzzle.days[day]
+  const scenario = puzzle.scenarios[scenarioIndex]
   return createRunningLab(
     lab,
-    chosen ? runOfDay(chosen, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
-    chatter,
+    scenario ? runOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
+    showBackgroundTraffic,
   )
 }
 
 /**
- * Simulates every day (test scenario) of a "make it hold" puzzle with these settings. Selects the first day that fails
- * or, if all pass, the day of the explanation (default: the last).
+ * Simulates all of a puzzle's test scenarios with these knob settings, and selects one to show. That is the first that
+ * fails. If all pass, it is the one that the puzzle's explanation refers to, or else the last.
  */
-export const runAllDays = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
-  const results = task.puzzle.days.map(day => attemptGoal(task.lab, day.goal, runOfDay(day, settings)))
-  const failedDay = results.findIndex(({ isReached }) => !isReached)
-  return { ...task, results, day: failedDay < 0 ? (task.puzzle.why?.day ?? results.length - 1) : failedDay }
+export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
+  const scenarioResults = task.puzzle.scenarios.map(scenario =>
+    attemptGoal(task.lab, scenario.goal, runOfScenario(scenario, settings)),
+  )
+  const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
+  return {
+    ...task,
+    scenarioResults,
+    scenarioIndex: failedIndex < 0 ? (task.puzzle.why?.scenarioIndex ?? scenarioResults.length - 1) : failedIndex,
+  }
 }
 
 /**
- * Whether the stage has played the selected day (test scenario) as far as `runAllDays` simulated it to get its result.
- * False until the days have been tried.
+ * Whether playback has reached the point at which the selected test scenario passed or failed. False until
+ * `simulateAllScenarios` has found that point.
  */
-export const isDayOver = ({ results, day }: PuzzleTask, { session }: RunningLab): boolean => {
-  const run = results[day]?.run
+export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: RunningLab): boolean => {
+  const run = scenarioResults[scenarioIndex]?.run
   return run !== undefined && (run.ended ? session.ended : session.index >= run.index)
 }

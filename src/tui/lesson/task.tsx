@@ -2,22 +2,22 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Goal } from '../../lab/definition/lab.ts'
 import { goalStepStates } from '../../lab/tasks/goal-steps.ts'
-import { isOutOfReach } from '../../lab/tasks/lost-goal.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
+import { isOutOfReach } from '../../lab/tasks/unreachable-goal.ts'
 import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { QuizScore } from '../quiz/result.tsx'
-import { HoldPuzzleBox, OutcomeMark } from './hold-box.tsx'
+import { HoldPuzzleBox, OutcomeMark } from './hold-puzzle-box.tsx'
 import type { LessonState, TaskState } from './lesson-state.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
 
 type Task<Kind extends TaskState['kind']> = Extract<TaskState, { readonly kind: Kind }>
 
 /**
- * A goal and its steps. A step is ticked while it holds, and crossed once it can no longer hold in this run. The goal
- * is ticked once it has been reached.
+ * A goal and the checklist of its conditions (`steps`). A condition is ticked while it holds, and crossed once it can
+ * no longer hold in this run. The goal is ticked once it has been reached.
  */
 const GoalBox = ({
   goal,
@@ -30,22 +30,22 @@ const GoalBox = ({
 }): ReactNode => {
   const { glyph } = useTheme()
   const steps = goalStepStates(goal, state.running.session)
-  const lost = goal.steps.map(({ when }) => !isReached && isOutOfReach(when, state.running.session))
+  const isStepUnreachable = goal.steps.map(({ when }) => !isReached && isOutOfReach(when, state.running.session))
   const symbol = isReached ? glyph.ok : steps.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
       <HangingIndent marker={<StyledText style={isReached ? 'ok' : 'plain'}>{`${symbol} `}</StyledText>}>
-        <StyledText style="strong">{goal.say}</StyledText>
-        {isReached && steps.some(({ done }) => !done) ? <StyledText style="old"> (done before)</StyledText> : null}
+        <StyledText style="strong">{goal.description}</StyledText>
+        {isReached && steps.some(({ done }) => !done) ? <StyledText style="dim"> (done before)</StyledText> : null}
       </HangingIndent>
-      {steps.map(({ say, done, now }, index) => (
-        <Box key={say} paddingLeft={2} flexDirection="column">
-          <HangingIndent marker={<OutcomeMark holds={done || (lost[index] ? false : undefined)} />}>
-            <StyledText>{withNoBreakSpaces(say)}</StyledText>
+      {steps.map(({ description, done, progressText }, index) => (
+        <Box key={description} paddingLeft={2} flexDirection="column">
+          <HangingIndent marker={<OutcomeMark holds={done || (isStepUnreachable[index] ? false : undefined)} />}>
+            <StyledText>{withNoBreakSpaces(description)}</StyledText>
           </HangingIndent>
-          {now === null || done || isReached ? null : (
+          {progressText === null || done || isReached ? null : (
             <Box paddingLeft={2}>
-              <StyledText style="old">{now}</StyledText>
+              <StyledText style="dim">{progressText}</StyledText>
             </Box>
           )}
         </Box>
@@ -62,24 +62,26 @@ const Goals = ({ task, state }: { readonly task: Task<'goal'>; readonly state: L
   </Box>
 )
 
-/** The task box of a "break it" puzzle: the goal, and the number of moves made so far. */
+/**
+ * The task box of a puzzle in which the learner has to make the system fail: the goal, and the number of moves so far.
+ */
 const BreakPuzzleBox = ({ task, state }: { readonly task: Task<'puzzle'>; readonly state: LessonState }): ReactNode => {
-  const { lab, puzzle, best, isWatching } = task
+  const { lab, puzzle, best, isShowingSolution } = task
   const moves = `Moves: ${countPuzzleMoves(lab, currentPuzzleMoves({ ...state, task }))}`
   const bestKnown = countPuzzleMoves(lab, puzzle.solution)
   return (
     <Box flexDirection="column" rowGap={1}>
       <GoalBox goal={puzzle} isReached={best !== null} state={state} />
       <Box columnGap={2} flexWrap="wrap">
-        <StyledText style="strong">{isWatching ? 'The solution' : moves}</StyledText>
-        <StyledText style="old">{`best known: ${bestKnown}`}</StyledText>
-        {best === null ? null : <StyledText style="old">{`your best: ${best}`}</StyledText>}
+        <StyledText style="strong">{isShowingSolution ? 'The solution' : moves}</StyledText>
+        <StyledText style="dim">{`best known: ${bestKnown}`}</StyledText>
+        {best === null ? null : <StyledText style="dim">{`your best: ${best}`}</StyledText>}
       </Box>
     </Box>
   )
 }
 
-/** The page's incidents. An incident's number is the key that opens it. */
+/** Lists the page's incidents. The learner opens one by pressing its number. */
 const Incidents = ({ task }: { readonly task: Task<'incidents'> }): ReactNode => (
   <Box flexDirection="column">
     {task.incidents.map(id => (
@@ -124,10 +126,10 @@ export const TaskBox = ({
 /** Repeats the learner's prediction after the run, with a tick or a cross. */
 export const PredictionVerdict = ({ task }: { readonly task: Task<'answer'> }): ReactNode => {
   const { glyph } = useTheme()
-  const { prediction, said, truth } = task
-  const option = prediction.options[said]
+  const { prediction, chosenIndex, correctIndex } = task
+  const option = prediction.options[chosenIndex]
   if (option === undefined) return null
-  const isRight = said === truth
+  const isRight = chosenIndex === correctIndex
   return (
     <HangingIndent
       marker={<StyledText style={isRight ? 'ok' : 'bad'}>{`${isRight ? glyph.ok : glyph.bad} `}</StyledText>}

@@ -3,8 +3,8 @@ import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
-import { attemptGoal, explainLostGoal } from '../../lab/tasks/lost-goal.ts'
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
+import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
  * Whether a text mentions a key, as in `Press p, then w.` The article "a" and the s in "n1's" or "2 s" do not count.
@@ -15,17 +15,17 @@ const mentionsKey = (text: string, key: string): boolean =>
   ).test(text)
 
 /**
- * Whether a tip mentions a key that has been dealt with: a lab key that was pressed, or the key of a knob that has been
- * changed from its initial value to the solution's.
+ * Whether the learner has done something that a tip mentions: pressed one of its lab keys, or changed one of its knobs
+ * to the solution's value.
  */
-const isAlreadyFollowed = (tip: string, goal: Goal, { lab, settings, log }: Session): boolean => {
+const isAlreadyFollowed = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
   const wanted = completeKnobSettings(lab, goal.solution.settings)
   return (
     lab.knobs.some(
       ({ key, name, initial }) =>
         key !== null && mentionsKey(tip, key) && settings[name] === wanted[name] && wanted[name] !== initial,
     ) ||
-    log.some(
+    commandLog.some(
       ({ command, state }) => command.do.verb === 'key' && state !== 'skipped' && mentionsKey(tip, command.do.key),
     )
   )
@@ -35,7 +35,7 @@ const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
 const formatAdvice = (advice: GoalAdvice): string => {
   switch (advice.do) {
-    case 'switch':
+    case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
     case 'press': {
       const { key, when } = advice
@@ -53,26 +53,26 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
   JSON.stringify(commands.map(scheduled => scheduled.do))
 
 /**
- * Why this run did not reach the goal, if its knob settings and commands (whatever their timing) match exactly one of
- * the wrong attempts that the lab lists for the goal. Null otherwise.
+ * The author's explanation of why this run did not reach the goal. The run is looked up among the goal's wrong attempts
+ * by its knob settings and commands, ignoring their timing. Null if no attempt matches, or if several do.
  */
 const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
   const { lab, initialSettings: settings, commands } = session
-  const [first, ...others] = goal.wrong.filter(attempt => {
+  const [listedAttempt, ...others] = goal.wrongAttempts.filter(attempt => {
     const attemptSettings = completeKnobSettings(lab, attempt.settings)
     return (
       serialiseCommands(attempt.commands) === serialiseCommands(commands) &&
       lab.knobs.every(({ name }) => attemptSettings[name] === settings[name])
     )
   })
-  if (first === undefined || others.length > 0) return null
-  // The same keys at other times can end differently. So an attempt that makes the goal unreachable cannot explain a
-  // run in which it can still be reached.
+  if (listedAttempt === undefined || others.length > 0) return null
+  // The same keys at other times can end differently. If the listed attempt makes the goal unreachable but the
+  // learner's run has not, the explanation does not apply.
   const endsDifferently =
     commands.length > 1 &&
-    explainLostGoal(goal, session) === null &&
-    explainLostGoal(goal, attemptGoal(lab, goal, first).run) !== null
-  return endsDifferently ? null : first.because
+    whyGoalIsUnreachable(goal, session) === null &&
+    whyGoalIsUnreachable(goal, attemptGoal(lab, goal, listedAttempt).run) !== null
+  return endsDifferently ? null : listedAttempt.because
 }
 
 /**
@@ -99,52 +99,57 @@ export const explainMissingPause = ({ solution }: Goal, { commands, settings }: 
 
 /**
  * The notice for a goal that is still open when playback stops by itself, or that has just become unreachable.
- * `letters` are the lab keys that the page offers.
+ * `offeredKeys` are the lab keys that the learner can press on this page.
  */
-export const stuckNotice = (goal: Goal, session: Session, letters: readonly string[]): string => {
-  const lost = explainLostGoal(goal, session)
-  const reason = explainWrongAttempt(goal, session) ?? explainMissingPause(goal, session) ?? lost
-  const advice = adviceForGoal(goal, session, letters)
+export const stuckNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
+  const whyUnreachable = whyGoalIsUnreachable(goal, session)
+  const reason = explainWrongAttempt(goal, session) ?? explainMissingPause(goal, session) ?? whyUnreachable
+  const advice = adviceForGoal(goal, session, offeredKeys)
   const hasTried = reason !== null || session.commands.length > 0 || keyPressesIn(goal.solution.commands).length === 0
-  // Changing a knob that is not `live` restarts the run anyway, so the notice does not suggest a restart.
-  if (hasTried && advice?.do === 'switch' && session.lab.knobs.some(({ key, live }) => key === advice.key && !live))
+  // Some knobs cannot change during a run. Changing one restarts the run anyway, so the notice does not suggest a
+  // restart.
+  if (
+    hasTried &&
+    advice?.do === 'set-knob' &&
+    session.lab.knobs.some(({ key, canChangeDuringRun }) => key === advice.key && !canChangeDuringRun)
+  )
     return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
   if (reason !== null)
-    return `${reason} ${lost !== null || session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
+    return `${reason} ${whyUnreachable !== null || session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   return advice?.do === 'restart'
     ? 'Not there yet. Keep going, press ! to start again, or t for a tip.'
     : 'Your turn. Press t if you want a tip.'
 }
 
 /**
- * The text of the tip at this level, counting from 1. If it asks for something that has been done, the next step from
- * the run's current state replaces it. `letters` are the lab keys that the page offers, and `openingSettings` the knob
- * settings with which it opened.
+ * The text of the goal's n-th tip, counting from 1. A tip that the learner has already followed is replaced by advice
+ * on the next step. `offeredKeys` are the lab keys that the learner can press on this page, and `openingSettings` are
+ * the knob settings with which the page opened.
  */
 export const goalTipText = (
   goal: Goal,
-  level: number,
+  tipNumber: number,
   session: Session,
-  letters: readonly string[],
+  offeredKeys: readonly string[],
   openingSettings: KnobSettings,
 ): string => {
-  const tip = goal.tips[level - 1] ?? ''
-  if (isAlreadyFollowed(tip, goal, session)) return describeNextStep(goal, session, letters) ?? tip
-  // The tips before the last may point towards the knobs without naming a key, which `isAlreadyFollowed` cannot detect.
-  // So they are also replaced once the learner has set all the knobs that needed changing.
+  const tip = goal.tips[tipNumber - 1] ?? ''
+  if (isAlreadyFollowed(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
+  // An early tip may hint at the knobs without naming a key, which `isAlreadyFollowed` cannot detect. So every tip but
+  // the last also counts as followed once all the knobs that needed changing have the solution's values.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
   const needed = session.lab.knobs.filter(
-    ({ key, name }) => letters.includes(key ?? '') && openingSettings[name] !== wanted[name],
+    ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
   )
   const areSet = needed.length > 0 && needed.every(({ name }) => session.settings[name] === wanted[name])
-  return areSet && level < goal.tips.length ? (describeNextStep(goal, session, letters) ?? tip) : tip
+  return areSet && tipNumber < goal.tips.length ? (describeNextStep(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**
  * Describes the next step from the run's current state towards the goal, such as "Press p twice." Null if the goal's
- * solution gives no usable advice. `letters` are the lab keys that the page offers.
+ * solution gives no usable advice. `offeredKeys` are the lab keys that the learner can press on this page.
  */
-export const describeNextStep = (goal: Goal, session: Session, letters: readonly string[]): string | null => {
-  const advice = adviceForGoal(goal, session, letters)
+export const describeNextStep = (goal: Goal, session: Session, offeredKeys: readonly string[]): string | null => {
+  const advice = adviceForGoal(goal, session, offeredKeys)
   return advice === null ? null : formatAdvice(advice)
 }

@@ -9,28 +9,28 @@ import { currentPageOf, isLastPage, type LessonState, openPage } from './lesson-
 export interface PageTransition extends Transition<LessonState> {
   /** Whether the learner moves forward from the last page. */
   readonly finishes?: boolean
-  /** Whether the learner goes back from the first page, which on a route leads to the previous lesson. */
-  readonly backsOut?: boolean
+  /** On a route, this leads to the previous lesson. */
+  readonly goesBackFromFirstPage?: boolean
 }
 
 /**
- * The event that records a prediction's outcome, the first time only. It lets the review spot a wrong prediction
- * without simulating its run.
+ * The progress event that saves which option of a prediction came true, unless that is saved already. With it, the
+ * spaced-repetition review can spot a wrong prediction without simulating its run.
  */
 const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
-  const truth = options[task.truth]?.id ?? ''
+  const truth = options[task.correctIndex]?.id ?? ''
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 /**
- * In an unfinished lesson, leaving a series of optional pages at either end leads to the first unread page of the main
- * path (the pages that are not optional), or to its last if all are read. Returns that page's index, or null if this
- * does not apply.
+ * Where to go when the learner turns the page out of a group of optional pages, in either direction. Returns the index
+ * of the first unread required page, or of the last required page if all are read. Null for an ordinary page turn:
+ * outside such a group, within it, or in a finished lesson.
  */
-const returnToMainPath = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
+const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
   const { status, pagesRead } = lessonProgress(progress, id)
   const [page, next] = [currentPageOf(state), pages[state.page + direction]]
@@ -41,7 +41,7 @@ const returnToMainPath = (state: LessonState, direction: 1 | -1, progress: Progr
 }
 
 /** The progress event that saves the learner's current page. */
-export const positionEventOf = (state: LessonState): NewProgressEvent => ({
+export const bookmarkEventOf = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
   page: currentPageOf(state).id,
@@ -50,28 +50,30 @@ export const positionEventOf = (state: LessonState): NewProgressEvent => ({
 })
 
 /**
- * Moves to the next or previous page, past any that a workshop or an excerpt leaves out, and returns the progress
- * events for that. At either end of the lesson the page stays, and the transition says `finishes` or `backsOut`.
+ * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
+ * workshop, are passed over. At either end of the lesson the page stays, and the transition says `finishes` or
+ * `goesBackFromFirstPage`.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
-  const back = returnToMainPath(state, direction, progress)
+  const jumpTarget = pageAfterOptionalGroup(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isShortened ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
-  if (direction === 1 && back === null && isLastPage(state)) return { state, events: [read, ...finish], finishes: true }
-  let to = back ?? state.page + direction
+  if (direction === 1 && jumpTarget === null && isLastPage(state))
+    return { state, events: [read, ...finish], finishes: true }
+  let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
-  if (to < 0) return { state, backsOut: true }
-  // The run that the new page may continue. A step forward hands over the current run, and a jump uses the run that the
-  // learner would have arrived with. A step back passes null, so that the page gets its own run again, not the one that
-  // a later page has produced.
-  const before =
-    back !== null || lesson.pages[to - 1]?.skipped
+  if (to < 0) return { state, goesBackFromFirstPage: true }
+  // The new page may continue a run. After a jump over pages, that is the run as it would be had the learner reached
+  // the earlier goals. After a step forward, it is the current run. After a step back there is none, so that the page
+  // does not show what a later page did.
+  const runToContinue =
+    jumpTarget !== null || lesson.pages[to - 1]?.skipped
       ? runAfterEarlierGoals(lesson, lab, to)
       : direction === 1
         ? state.running
         : null
-  const turned = openPage(lesson, lab, to, progress, before)
+  const turned = openPage(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
   const next: LessonState = {
     ...turned,
@@ -81,8 +83,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
         ? savedQuestions
         : turned.task,
   }
-  // The lesson counts as finished as soon as nothing required remains: the new page only has to be read, and at most
-  // the puzzle follows, or the new page is the puzzle. The puzzle is voluntary.
+  // The lesson counts as finished as soon as no required work remains. Reading the new page is not counted as work, and
+  // the puzzle is voluntary.
   const remaining = mainPath(lesson.pages).slice(next.task.kind === 'read' ? to + 1 : to)
   const isOver =
     direction === 1 &&
@@ -91,7 +93,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
     remaining.every(({ skipped, task }) => skipped || task.kind === 'puzzle')
   const events = [
     ...(direction === 1 ? [read] : []),
-    positionEventOf(next),
+    bookmarkEventOf(next),
     ...predictionOutcomeEvents(next, progress),
     ...(isOver ? finish : []),
   ]

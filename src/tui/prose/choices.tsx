@@ -16,7 +16,10 @@ interface ChoicesProps {
   readonly omitted?: readonly number[]
 }
 
-/** Lists the chosen options without their digits, because those keys may mean something else by now. */
+/**
+ * Lists the options that the learner chose. They are not numbered, because after the choice the digit keys no longer
+ * select them.
+ */
 export const ChosenOptions = ({ options }: Pick<ChoicesProps, 'options'>): ReactNode => {
   const { glyph } = useTheme()
   return (
@@ -38,17 +41,17 @@ export const Choices = ({
   multiSelect = false,
   omitted = [],
 }: ChoicesProps): ReactNode => {
-  // If an option starts with a number, add space so that it does not run into the option's digit.
+  // If an option's text starts with a number, a wider gap separates it from the digit key shown before it.
   const blanks = !multiSelect && options.some(option => /^\d/.test(option)) ? '   ' : ' '
   return (
     <Box flexDirection="column" rowGap={compact ? 0 : 1}>
       {options.map((option, index) => {
         if (omitted.includes(index)) return null
-        const isLit = chosen.includes(index)
-        const mark = multiSelect ? (isLit ? '[x] ' : '[ ] ') : ''
+        const isChosen = chosen.includes(index)
+        const mark = multiSelect ? (isChosen ? '[x] ' : '[ ] ') : ''
         return (
           <HangingIndent key={option} marker={<StyledText style="key">{`${index + 1}${blanks}${mark}`}</StyledText>}>
-            <StyledText style={isLit ? 'strong' : chosen.length > 0 && !multiSelect ? 'old' : 'plain'}>
+            <StyledText style={isChosen ? 'strong' : chosen.length > 0 && !multiSelect ? 'dim' : 'plain'}>
               {withNoBreakSpaces(option)}
             </StyledText>
           </HangingIndent>

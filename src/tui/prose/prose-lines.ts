@@ -12,10 +12,10 @@ const STYLES: { readonly [style in NonNullable<Inline['style']>]: Style } = {
   emphasis: 'strong',
   code: 'accent',
   term: 'accent',
-  lit: 'lit',
+  highlight: 'highlight',
 }
 
-/** Uses no-break spaces to keep a number on the same line as its unit, and "(day" with its number. */
+/** Inserts no-break spaces, so that phrases such as "5 ms", "10 %" and "(day 2)" are not split across lines. */
 export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
@@ -23,7 +23,7 @@ export const withNoBreakSpaces = (text: string): string =>
 export const inlinesToSpans = (inlines: readonly Inline[]): Line =>
   inlines.map(({ text, style, hue }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
-    ...(style && { style: hue === undefined ? STYLES[style] : (['lit', hue] as const) }),
+    ...(style && { style: hue === undefined ? STYLES[style] : (['highlight', hue] as const) }),
   }))
 
 /** The bullet or number of the list's item at `index`, after the indent or quote bars of a nested list. */

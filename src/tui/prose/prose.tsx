@@ -18,16 +18,19 @@ const LEADING_BLANK = /^((?:\x1b\[[0-9;]*m)*) /
  */
 const tidyLine = (line: string): string => line.replace(LEADING_BLANK, '$1').replaceAll('\u00a0', ' ')
 
-/** Text that wraps over several lines. */
+/** Wrapping text, without the space that Ink's own wrapping leaves at the start of a line. */
 export const WrappedText = ({ children }: { readonly children: ReactNode }): ReactNode => (
   <Transform transform={tidyLine}>
     <Text wrap="wrap">{children}</Text>
   </Transform>
 )
 
-/** Splits a highlighted (`lit`) span into words, because Ink does not carry a highlight over a line break. */
+/**
+ * Splits a highlighted span into words, because Ink does not carry a highlight over a line break. Other spans stay
+ * whole.
+ */
 const splitHighlight = (span: Span): readonly Span[] =>
-  tonesOf(span.style ?? 'plain').includes('lit')
+  tonesOf(span.style ?? 'plain').includes('highlight')
     ? span.text.split(/( )/).map(text => (text === ' ' ? { text } : { ...span, text }))
     : [span]
 
@@ -78,7 +81,7 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
           <Inlines text={block.text} />
         </WrappedText>
       ) : (
-        <HangingIndent marker={<StyledText style="old">{block.margin}</StyledText>}>
+        <HangingIndent marker={<StyledText style="dim">{block.margin}</StyledText>}>
           <Inlines text={block.text} />
         </HangingIndent>
       )
@@ -87,7 +90,7 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
         <Box flexDirection="column">
           {block.items.map((item, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a list never changes its items
-            <HangingIndent key={index} marker={<StyledText style="old">{listMarkerOf(block, index)}</StyledText>}>
+            <HangingIndent key={index} marker={<StyledText style="dim">{listMarkerOf(block, index)}</StyledText>}>
               <Inlines text={item} />
             </HangingIndent>
           ))}

@@ -2,7 +2,6 @@ import { Text } from 'ink'
 import { createContext, type ReactNode, useContext } from 'react'
 import { createTheme, type Style, type Theme, tonesOf } from '../theme.ts'
 
-/** The theme of the whole screen. */
 export const ThemeContext = createContext<Theme>(createTheme({ colour: false, unicode: true }))
 export const useTheme = (): Theme => useContext(ThemeContext)
 
@@ -20,12 +19,12 @@ const COLOURS: { readonly [tone: string]: string } = {
   accent: 'cyan',
   key: 'cyan',
   message: 'blueBright',
-  lit: 'ansi256(136)',
+  highlight: 'ansi256(136)',
   cyan: 'cyan',
   magenta: 'magenta',
   blue: 'blueBright',
 }
-const BOLD_TONES = ['title', 'strong', 'fresh', 'lit']
+const BOLD_TONES = ['title', 'strong', 'fresh', 'highlight']
 
 const inkTextPropsOf = (style: Style, colour: boolean): InkTextProps => {
   const tones = tonesOf(style)
@@ -34,9 +33,9 @@ const inkTextPropsOf = (style: Style, colour: boolean): InkTextProps => {
   const bold = tones.some(tone => BOLD_TONES.includes(tone)) || (!colour && color !== undefined)
   return {
     ...(colour && color !== undefined ? { color } : {}),
-    ...(!colour && tones.includes('lit') ? { underline: true } : {}),
+    ...(!colour && tones.includes('highlight') ? { underline: true } : {}),
     ...(bold ? { bold } : {}),
-    ...(tones.includes('old') ? { dimColor: true } : {}),
+    ...(tones.includes('dim') ? { dimColor: true } : {}),
   }
 }
 

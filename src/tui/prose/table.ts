@@ -37,7 +37,7 @@ const drawRow = (cells: readonly Line[], widths: readonly number[]): Line[] => {
   )
 }
 
-/** Draws each row as a record of "heading: cell" lines, with a blank line between records. */
+/** Draws each row of a table as a block of "heading: cell" lines, with a blank line between blocks. */
 const drawRecords = (head: readonly Line[], body: readonly (readonly Line[])[], columns: number): Line[] => {
   const labels = head.map(cell => (cell.length === 0 ? [] : [...cell, { text: ': ' }]))
   return body
@@ -46,14 +46,14 @@ const drawRecords = (head: readonly Line[], body: readonly (readonly Line[])[], 
 }
 
 /**
- * Draws a table whose first row holds the headings. Falls back to one record per row if the table does not fit, or for
- * a screen reader.
+ * Draws a table whose first row holds the headings. If the table does not fit, or for a screen reader, each row becomes
+ * a block of "heading: cell" lines instead.
  */
 export const drawTable = (rows: readonly (readonly Line[])[], columns: number, screenReader = false): Line[] => {
   const [headings = [], ...body] = rows
   const head = headings.map((cell): Line => cell.map(span => ({ ...span, style: span.style ?? 'strong' })))
   const widths = screenReader ? null : columnWidths(rows, columns)
   if (widths === null) return drawRecords(head, body, columns)
-  const rule = widths.map((width): Line => [{ text: '─'.repeat(width), style: 'old' }])
+  const rule = widths.map((width): Line => [{ text: '─'.repeat(width), style: 'dim' }])
   return [head, rule, ...body].flatMap(row => drawRow(row, widths))
 }

@@ -1,4 +1,4 @@
-import { type OptionFeedback, SURE } from '../../course/quiz/grade.ts'
+import { CERTAINTY_SURE, type OptionFeedback } from '../../course/quiz/grade.ts'
 import { type Line, line, lineWidth, type Span } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
@@ -21,8 +21,7 @@ export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: Qu
 interface GradedOption extends OptionFeedback {
   /** Its number in the list, and its tick or cross. */
   readonly prefix: Line
-  /** Whether its explanation is shown. */
-  readonly isExplained: boolean
+  readonly showsExplanation: boolean
 }
 
 /**
@@ -42,15 +41,15 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
     const graded = isMisplaced ? { ...option, say: option.say + yours, right: false, chosen: true } : option
     return {
       ...graded,
-      prefix: [...(form === 'number' ? [] : line(`${position + 1} `, 'old')), optionMarkOf(graded, quiz, theme)],
-      isExplained: form === 'order' ? option === stepToExplain : option.chosen || option.right,
+      prefix: [...(form === 'number' ? [] : line(`${position + 1} `, 'dim')), optionMarkOf(graded, quiz, theme)],
+      showsExplanation: form === 'order' ? option === stepToExplain : option.chosen || option.right,
     }
   })
 }
 
 /**
- * An option's explanation. That of a wrong or missed option gets a lead-in, because a cross alone would seem to say
- * that the explanation is false.
+ * An option's explanation. For a wrong or missed option it starts with a phrase such as "Not quite.", because a ✗
+ * directly before the explanation would seem to mark the explanation as false.
  */
 const reasonOf = ({ right, chosen, why }: GradedOption, { question }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : question.form === 'multiple' && !chosen ? 'You left this out. ' : ''
@@ -58,18 +57,22 @@ const reasonOf = ({ right, chosen, why }: GradedOption, { question }: QuizState)
 }
 
 /**
- * Tells a learner who was sure but wrong that the question comes back early in the review. Generated questions,
- * recognised here by their `figure`, never come back.
+ * Tells a learner who was sure but wrong that the question comes back early in the review. Generated questions never
+ * come back. Only they have a `figure` (a diagram), which is how they are recognised here.
  */
 const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
-  quiz.feedback?.certainty === SURE && !quiz.feedback.grade.right && currentQuizItem(quiz).figure === undefined
+  quiz.feedback?.certainty === CERTAINTY_SURE &&
+  !quiz.feedback.grade.right &&
+  currentQuizItem(quiz).figure === undefined
     ? wrapHanging([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
 
-/** The explanations without their options' text, each with its option's number. Wrong choices come first. */
+/**
+ * One block for each explained option: its number, its tick or cross, and the explanation. Wrong choices come first.
+ */
 const reasonBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
   gradedOptionsOf(quiz, theme)
-    .filter(({ isExplained }) => isExplained)
+    .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
     .map(option => wrapHanging(option.prefix, reasonOf(option, quiz), columns))
 
@@ -83,9 +86,9 @@ export const drawOptionReasons = (quiz: QuizState, { columns, rows }: Size, them
 }
 
 /**
- * Draws an answered question. `parts` says whether its options follow, their explanations (`reasons`), or both. If
- * there are too few rows, it drops the blank rows first, then the options without an explanation, and then the
- * question.
+ * Draws an answered question. `parts` selects what goes below it: the `options`, their explanations (`reasons`), or
+ * `both`. If there are too few rows, it drops the blank rows first, then the options without an explanation, and then
+ * the question.
  */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
@@ -95,16 +98,16 @@ export const drawAnsweredQuestion = (
 ): LineBlock => {
   const stem = wrapHanging([], line(sanitizeLine(currentQuizItem(quiz).stem)), columns)
   const blockOf = (option: GradedOption): LineBlock => {
-    const style = option.chosen ? 'strong' : option.right ? 'plain' : 'old'
+    const style = option.chosen ? 'strong' : option.right ? 'plain' : 'dim'
     const indent = line(' '.repeat(lineWidth(option.prefix)))
     return [
       ...wrapHanging(option.prefix, line(sanitizeLine(option.say), style), columns),
-      ...(parts === 'both' && option.isExplained ? wrapHanging(indent, reasonOf(option, quiz), columns) : []),
+      ...(parts === 'both' && option.showsExplanation ? wrapHanging(indent, reasonOf(option, quiz), columns) : []),
     ]
   }
   const graded = gradedOptionsOf(quiz, theme)
   const all = parts === 'reasons' ? reasonBlocks(quiz, columns, theme) : graded.map(blockOf)
-  const explained = parts === 'reasons' ? all : graded.filter(({ isExplained }) => isExplained).map(blockOf)
+  const explained = parts === 'reasons' ? all : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
   const reviewNote = parts === 'options' ? [] : drawReviewNote(quiz, columns)
   const layouts = [
     joinWithBlankRows([stem, ...all, reviewNote]),

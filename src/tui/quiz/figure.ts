@@ -1,4 +1,4 @@
-import { describeOperation, formatName } from '../../check/format.ts'
+import { describeOperation, toDisplayName } from '../../check/format.ts'
 import type { QuestionFigure } from '../../course/generated/generated-item.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { SpanBar } from '../../lab/panels/shapes/spans.ts'
@@ -12,7 +12,7 @@ import { stringWidth } from '../width.ts'
 const describeTimedOperation = (op: Operation): Line => {
   const [from, to] = [op.invokedUs, op.returnedUs].map(us => (us === null ? '' : `${Math.round(us / 1000)} ms`))
   return line(
-    `${formatName(op.client)} ${describeOperation(op)}: asked at ${from}, ${to ? `answered at ${to}` : 'no answer'}`,
+    `${toDisplayName(op.client)} ${describeOperation(op)}: asked at ${from}, ${to ? `answered at ${to}` : 'no answer'}`,
   )
 }
 
@@ -30,7 +30,7 @@ const historyPanel = (history: History): Panel => {
     isOpen: op.returnedUs === null,
   })
   const rows = [...new Set(history.map(op => op.client))].map(client => ({
-    label: { text: formatName(client) },
+    label: { text: toDisplayName(client) },
     bars: history.filter(op => op.client === client).map(barOf),
   }))
   // The answer depends on every overlap, so a screen reader gets the exact times.
@@ -61,7 +61,7 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
 export const figurePanel = (figure: QuestionFigure, width: number): Panel => {
   if (figure.kind === 'history') return historyPanel(figure.history)
   if (figure.kind !== 'lanes') return rowsPanel(drawLines(figure.lines, width))
-  // A question has no key for scrolling back to earlier events, so the panel makes room for all of them.
+  // The learner cannot scroll the diagram during a question, so the panel makes room for all its events.
   const rows = figure.events.length + 2
   return { ...spaceTimePanel(figure), heightRange: () => ({ min: rows, max: rows }) }
 }

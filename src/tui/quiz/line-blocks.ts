@@ -1,6 +1,6 @@
 import { blankLine, type Line } from '../line.ts'
 
-/** Rows that belong together. */
+/** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
 export type LineBlock = readonly Line[]
 
 /** Joins the non-empty blocks, with a blank row between them. */

@@ -8,9 +8,16 @@ export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
   const { predictionPage } = state
   if (predictionPage?.task.kind !== 'predict') return state
   const running = playLab(
-    createPredictionRun(predictionPage.lab, predictionPage.task.prediction, currentPageOf(predictionPage).chatter),
+    createPredictionRun(
+      predictionPage.lab,
+      predictionPage.task.prediction,
+      currentPageOf(predictionPage).showsBackgroundTraffic,
+    ),
   )
-  return { ...state, predictionPage: withTask({ ...predictionPage, running }, predictionPage.task, { saved: true }) }
+  return {
+    ...state,
+    predictionPage: withTask({ ...predictionPage, running }, predictionPage.task, { hasRunStarted: true }),
+  }
 }
 
 /**

@@ -15,9 +15,9 @@ import { Rows } from '../terminal/rows.tsx'
 import type { Theme } from '../theme.ts'
 import { drawAnsweredQuestion, drawOptionReasons, optionMarkOf } from './feedback.ts'
 import { figurePanel } from './figure.ts'
-import type { GradableItem } from './gradable-items.ts'
 import { CERTAINTY_KEYS } from './question.ts'
 import { currentQuizItem, type QuizState } from './quiz-state.ts'
+import type { ResolvedQuizItem } from './resolved-items.ts'
 
 const INSTRUCTIONS = {
   single: 'answer',
@@ -56,15 +56,15 @@ const TypedNumber = ({
   item,
 }: {
   readonly quiz: QuizState
-  readonly item: Extract<GradableItem, { kind: 'estimate' }>
+  readonly item: Extract<ResolvedQuizItem, { kind: 'estimate' }>
 }): ReactNode => (
   <StyledText style="accent">{`${quiz.question.typed}${quiz.question.phase === 'answer' ? '_' : ''} ${item.unit}`}</StyledText>
 )
 
-const codeOf = (item: GradableItem): readonly string[] =>
+const codeOf = (item: ResolvedQuizItem): readonly string[] =>
   'code' in item && item.code ? item.code.trimEnd().split('\n') : []
 
-const needsStage = (item: GradableItem): boolean => item.figure !== undefined || codeOf(item).length > 0
+const needsStage = (item: ResolvedQuizItem): boolean => item.figure !== undefined || codeOf(item).length > 0
 
 /** The greatest width of a question's prose, because longer lines are hard to read. */
 const MAX_COLUMNS = 100
@@ -105,24 +105,26 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
 interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
-  /** Whether a prediction's run is on the stage. The explanations are then held back until after it. */
-  readonly hasRun?: boolean
+  /** Whether the stage is showing a prediction's run. The explanations are held back as long as it does. */
+  readonly isRunOnStage?: boolean
   /**
-   * The rows available. The default is what a lesson leaves below its heading: at 80x24 if `isSideBySide`, and
-   * otherwise at 60x18.
+   * The rows available. The default is what the smallest terminal for the layout leaves below a lesson's heading: 17
+   * rows at 80x24 (side by side), and 12 at 60x18.
    */
   readonly rows?: number
 }
 
 /**
- * A question and its options. Once it is answered, each explanation goes below its option, except while a prediction's
- * run is shown, or when a figure or code is beside the prose: `drawQuestionStage` then draws them. A "choose a line"
- * question has its options on the stage, so it shows only the explanations here.
+ * A question and its options. Once it is answered, each option has its explanation below it, with these exceptions:
+ *
+ * - While a prediction's run is on the stage, the explanations are held back.
+ * - If a figure or code is beside the prose, `drawQuestionStage` draws the explanations.
+ * - A "choose a line" question has its options on the stage, so only the explanations appear here.
  */
 export const QuestionProse = ({
   quiz,
   isSideBySide,
-  hasRun = false,
+  isRunOnStage = false,
   rows = isSideBySide ? 17 : 12,
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
@@ -137,7 +139,8 @@ export const QuestionProse = ({
         <Answers quiz={quiz} />
       </Box>
     )
-  const parts = item.kind === 'line' ? 'reasons' : hasRun || (isSideBySide && needsStage(item)) ? 'options' : 'both'
+  const parts =
+    item.kind === 'line' ? 'reasons' : isRunOnStage || (isSideBySide && needsStage(item)) ? 'options' : 'both'
   const lines = drawAnsweredQuestion(quiz, parts, { columns, rows }, theme)
   return <Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
 }
@@ -145,7 +148,7 @@ export const QuestionProse = ({
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
   quiz: QuizState,
-  item: Extract<GradableItem, { kind: 'line' }>,
+  item: Extract<ResolvedQuizItem, { kind: 'line' }>,
   theme: Theme,
 ): readonly Line[] => {
   const choosable = new Map(item.options.map((option, index) => [option.line, index]))
@@ -158,7 +161,7 @@ const drawCodeChoices = (
     return [
       { text: digit, style: 'key' },
       graded === undefined ? { text: '  ' } : optionMarkOf(graded, quiz, theme),
-      { text: sanitizeLine(text), style: isPicked ? 'strong' : option === undefined ? 'old' : 'plain' },
+      { text: sanitizeLine(text), style: isPicked ? 'strong' : option === undefined ? 'dim' : 'plain' },
     ]
   })
 }

@@ -1,5 +1,5 @@
 import type { Answer, Certainty } from '../../course/quiz/grade.ts'
-import { FAIRLY_SURE, GUESS, SURE } from '../../course/quiz/grade.ts'
+import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESS, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 
 /** How a question is answered: choose one option, mark several, put steps in order, or type a number. */
 export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
@@ -13,13 +13,10 @@ export interface QuestionState {
   readonly picked: readonly number[]
   /** The text typed so far, in a question that asks for a number. */
   readonly typed: string
-  /** `FAIRLY_SURE`, unless the learner marks the answer as sure or as a guess before submitting it. */
+  /** `CERTAINTY_FAIRLY_SURE`, unless the learner marks the answer as sure or as a guess before submitting it. */
   readonly certainty: Certainty
-  /**
-   * `answer` while the learner is still answering. `stored` once the answer has been submitted, though it may not be on
-   * disk yet; keys then no longer change it.
-   */
-  readonly phase: 'answer' | 'stored'
+  /** A submitted answer can no longer be changed, though it may not be on disk yet. */
+  readonly phase: 'answer' | 'submitted'
 }
 
 /** The question's state after a key. `answered` is null unless that key submitted the answer. */
@@ -33,7 +30,7 @@ export const createQuestionState = (form: QuestionForm, displayOrder: readonly n
   displayOrder,
   picked: [],
   typed: '',
-  certainty: FAIRLY_SURE,
+  certainty: CERTAINTY_FAIRLY_SURE,
   phase: 'answer',
 })
 
@@ -53,13 +50,13 @@ const withoutAnswer = (question: QuestionState): QuestionUpdate => ({ question, 
 const submit = (question: QuestionState): QuestionUpdate => {
   const answer = answerOf(question)
   if (answer === null) return withoutAnswer(question)
-  return { question: { ...question, phase: 'stored' }, answered: { answer, certainty: question.certainty } }
+  return { question: { ...question, phase: 'submitted' }, answered: { answer, certainty: question.certainty } }
 }
 
 /** The keys that mark how certain an answer is. A second press removes the mark. */
 export const CERTAINTY_KEYS = [
-  { key: 's', label: 'sure', certainty: SURE },
-  { key: 'g', label: 'a guess', certainty: GUESS },
+  { key: 's', label: 'sure', certainty: CERTAINTY_SURE },
+  { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESS },
 ] as const
 
 const pickOption = (question: QuestionState, digit: number): QuestionUpdate => {
@@ -76,15 +73,15 @@ const pickOption = (question: QuestionState, digit: number): QuestionUpdate => {
 }
 
 /**
- * Handles a key in a question. A single choice or a completed order is submitted at once; the other forms wait for
- * enter.
+ * Handles a key press in a question. A single choice is submitted at once, and so is an ordering question when its last
+ * step is placed. The other forms wait for enter.
  */
 export const onQuestionKey = (question: QuestionState, key: string): QuestionUpdate => {
   const { phase, form } = question
-  if (phase === 'stored') return withoutAnswer(question)
+  if (phase === 'submitted') return withoutAnswer(question)
   const mark = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
   if (mark !== undefined)
-    return withoutAnswer({ ...question, certainty: mark === question.certainty ? FAIRLY_SURE : mark })
+    return withoutAnswer({ ...question, certainty: mark === question.certainty ? CERTAINTY_FAIRLY_SURE : mark })
   if (key === 'enter') return submit(question)
   if (key === 'backspace')
     return withoutAnswer({ ...question, typed: question.typed.slice(0, -1), picked: question.picked.slice(0, -1) })

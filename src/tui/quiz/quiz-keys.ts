@@ -8,17 +8,17 @@ import { onQuestionKey } from './question.ts'
 import { countItemAttempts, currentQuizItem, isAnswerRecorded, type QuizState, showFeedback } from './quiz-state.ts'
 import {
   advanceToNextQuestion,
+  canStartQuizRound,
   firstTryResults,
   lessonIdForAnswer,
   mistakesOf,
-  offersRound,
   requestQuestion,
-  resumeRound,
+  resumeQuizRound,
   retryMistakes,
   stopTopicQuiz,
   type TopicQuiz,
 } from './topic-quiz.ts'
-import { paginateWeakTopics } from './topic-result.ts'
+import { paginateWeakLessons } from './topic-result.ts'
 
 /**
  * Handles a key in the current item. Returns the next state and, once the item is answered, the event to record, under
@@ -45,7 +45,7 @@ export const onQuizItemKey = (
   }
 }
 
-/** The key that starts or resumes a round: a short quiz of `QUESTIONS_PER_ROUND` of the topic's questions. */
+/** The key that starts or resumes a quiz round, which asks only `QUESTIONS_PER_ROUND` questions. */
 export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again, on the result screen. */
 export const QUIZ_RETRY_KEY = '!'
@@ -56,9 +56,9 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
   if (action === 'next' || action === 'back') return { state, leaves: 'back' }
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
     return withQuestionRequest(retryMistakes(state, context.progress))
-  const { pages, current } = paginateWeakTopics(state, context)
-  const weakTopicsPage = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
-  if (weakTopicsPage !== current && weakTopicsPage in pages) return { state: { ...state, weakTopicsPage } }
+  const { pages, current } = paginateWeakLessons(state, context)
+  const weakLessonsPage = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
+  if (weakLessonsPage !== current && weakLessonsPage in pages) return { state: { ...state, weakLessonsPage } }
   const page = /^[1-9]$/.test(id) ? pages[current]?.[Number(id) - 1]?.page : undefined
   return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position }] : [] }
 }
@@ -67,8 +67,8 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
 export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   const { id, action } = key
   const { course, progress } = context
-  if (id === QUIZ_ROUND_KEY && offersRound(state))
-    return withQuestionRequest(resumeRound(state.topic, course, progress))
+  if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
+    return withQuestionRequest(resumeQuizRound(state.topic, course, progress))
   if (state.source === null) return onResultKey(state, key, context)
   if (action === 'back') {
     // Leaving a quiz first shows the score, if anything has been answered.

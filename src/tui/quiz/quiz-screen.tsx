@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { QUESTIONS_PER_ROUND } from '../../course/quiz/quiz-topic.ts'
-import { topicOfQuestion } from '../../course/quiz/scores.ts'
+import { teachingLessonOf } from '../../course/quiz/scores.ts'
 import { describeReviewStatus } from '../../course/review/due.ts'
 import { drawLessonStage } from '../lesson/lesson-screen.tsx'
 import { currentPageOf } from '../lesson/lesson-state.ts'
@@ -19,27 +19,29 @@ import {
   submitKeyHints,
 } from './question-screen.tsx'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
-import { firstTryResults, mistakesOf, offersRound, type TopicQuiz } from './topic-quiz.ts'
-import { drawTopicQuizResult, paginateWeakTopics } from './topic-result.ts'
+import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuiz } from './topic-quiz.ts'
+import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
 
 /**
- * The screen's title. A lesson's title often gives away the answers, so a quiz on a single lesson is just "Quiz" until
- * its result screen.
+ * The screen's title. A lesson's title often gives away the answers, so a quiz on a single lesson is called just "Quiz"
+ * while it has a current question (`source`).
  */
 const titleOf = ({ topic, source, firstTry }: TopicQuiz): string => {
   if (source !== null && firstTry !== undefined) return 'Your mistakes again'
-  return source !== null && topic.lessons.length === 1 ? 'Quiz' : topic.title
+  return source !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
 }
 
-/** Names the lesson that an answered question comes from. */
-const originOf = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
+/**
+ * Names the lesson that teaches the current question. Null until the question is answered, and if no page teaches it.
+ */
+const describeTeachingLesson = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
   if (source === null || !quiz?.feedback) return null
-  const { title, page } = topicOfQuestion(course, source)
+  const { title, page } = teachingLessonOf(course, source)
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
 }
 
 const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyHint[] => {
-  const { pages, current } = paginateWeakTopics(state, context)
+  const { pages, current } = paginateWeakLessons(state, context)
   const last = (pages[current] ?? []).findLastIndex(({ page }) => page !== undefined) + 1
   return [
     ...(last === 0 ? [] : [{ key: last === 1 ? '1' : `1-${last}`, label: 'read the page' }]),
@@ -50,7 +52,7 @@ const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyH
 
 const fixedKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
   const { quiz, source, predictionPage } = state
-  const round = offersRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
+  const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (source === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
   if (quiz === null) return [stop]
@@ -66,14 +68,14 @@ const roundLabel = (state: TopicQuiz): string => {
 
 /** The screen of a quiz outside the lessons, including the review: the current question or, at the end, the result. */
 export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
-  const { quiz, source, sources, topic, predictionPage, at } = state
+  const { quiz, source, sources, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
-  const position = `question ${at + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
+  const position = `question ${questionIndex + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
   const common = {
     context,
     title: titleOf(state),
-    indicator: source === null ? null : <StyledText style="old">{position}</StyledText>,
+    indicator: source === null ? null : <StyledText style="dim">{position}</StyledText>,
     fixedKeys: fixedKeyHintsOf(state),
   }
   if (source === null)
@@ -88,7 +90,7 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
       />
     )
   if (quiz === null)
-    return <Screen {...common} prose={<StyledText style="old">Preparing the run.</StyledText>} keys={[]} />
+    return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
   return (
     <Screen
       {...common}
@@ -97,11 +99,15 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
           quiz={quiz}
           isSideBySide={layout.isSideBySide}
           rows={layout.rows}
-          hasRun={predictionPage !== undefined}
+          isRunOnStage={predictionPage !== undefined}
         />
       }
       proseColumns={predictionPage ? layout.proseColumns : questionColumns(quiz, layout)}
-      aside={predictionPage?.task.kind === 'predict' ? predictionPage.task.switches : originOf(state, context)}
+      aside={
+        predictionPage?.task.kind === 'predict'
+          ? predictionPage.task.knobSummary
+          : describeTeachingLesson(state, context)
+      }
       stage={
         predictionPage
           ? drawLessonStage(predictionPage, currentPageOf(predictionPage), size, theme)

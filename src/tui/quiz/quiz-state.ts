@@ -5,88 +5,88 @@ import { type Answer, type AnswerGrade, type Certainty, gradeAnswer, optionTexts
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import type { GradableItem } from './gradable-items.ts'
 import { createQuestionState, type QuestionState } from './question.ts'
+import type { ResolvedQuizItem } from './resolved-items.ts'
 
 /** A quiz in progress. It shows one item at a time, with immediate feedback. */
 export interface QuizState {
-  readonly items: readonly GradableItem[]
-  /** The index of the current item. */
-  readonly at: number
+  readonly items: readonly ResolvedQuizItem[]
+  readonly itemIndex: number
   /**
-   * How often each item was asked before, which determines the order of its options; a missing entry counts as 0. Null
-   * until that has been looked up in the learner's progress.
+   * How many times each item was asked before; a missing entry counts as 0. The count seeds the shuffle of the item's
+   * options, so that a repeated question looks different. Null until the counts have been read from the learner's
+   * progress.
    */
-  readonly repeats: readonly number[] | null
+  readonly timesAsked: readonly number[] | null
   /**
-   * The quiz id that is saved with each answer: the id of a topic or of one of its rounds, `review` or `retry`. Absent
-   * when a lesson asks its own questions, except in a retry.
+   * The quiz id that is saved with each answer: `review`, `retry`, a topic's id, or the id of a round (a short quiz
+   * drawn from a topic). Absent on the first pass through a lesson's own questions.
    */
   readonly id?: string
   readonly question: QuestionState
   /** The answer while it is being saved; feedback waits until it is on disk. */
   readonly saving: { readonly answer: Answer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
-  /** The results of the items answered so far. */
   readonly results: readonly ItemResult[]
 }
 
 /** Whether an answer was right, and how sure the learner was of it. */
 export interface ItemResult {
-  readonly item: GradableItem
+  readonly item: ResolvedQuizItem
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-const formOf = (item: GradableItem): QuestionState['form'] => {
+const formOf = (item: ResolvedQuizItem): QuestionState['form'] => {
   if (item.kind === 'order') return 'order'
   if (item.kind === 'estimate') return 'number'
   return item.kind === 'multiple' ? 'multiple' : 'single'
 }
 
 /**
- * The display order of an item's options, as indexes into them. It is the same for everybody, and changes with
- * `repeats`, the number of times that the item was asked before. Where possible, it differs from the previous order (at
- * first, from that on the prediction's lesson page), and does not nearly solve an ordering question. Lines of code keep
- * their order.
+ * Shuffles an item's options for display, and returns their indexes. The order depends only on the item and on
+ * `timesAsked`, so it is the same for everybody. Lines of code are not shuffled.
+ *
+ * Where possible, the shuffle avoids the order that the learner saw last, and an order that gives away most of the
+ * answer to an ordering question.
  */
-export const optionOrderOf = (item: GradableItem, repeats = 0): readonly number[] => {
+export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly number[] => {
   const count = optionTexts(item).length
   if (item.kind === 'line')
     return item.options.toSorted((a, b) => a.line - b.line).map(option => item.options.indexOf(option))
-  const onPage =
+  const orderOnLessonPage =
     item.sourcePrediction && item.id === predictionQuestionId(item.sourcePrediction.id)
       ? shuffledOrder(count, item.sourcePrediction.id)
       : []
-  const before = repeats === 0 ? onPage : optionOrderOf(item, repeats - 1)
+  const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(item, timesAsked - 1)
   // Whether more than half of the steps already follow their predecessor.
   const isNearlySolved = (order: readonly number[]): boolean =>
     item.kind === 'order' && 2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
-  const shuffled = shuffledOrder(count, repeats === 0 ? item.id : `${repeats} ${item.id}`)
+  const shuffled = shuffledOrder(count, timesAsked === 0 ? item.id : `${timesAsked} ${item.id}`)
   const rotated = [...shuffled.slice(1), ...shuffled.slice(0, 1)]
   const candidates = [shuffled, shuffled.toReversed(), rotated, rotated.toReversed()]
-  return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, before)) ?? shuffled
+  return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
 /**
- * Starts a quiz or, given the state `from`, continues it at the item `from.at`, unanswered. Undefined if there is no
- * such item.
+ * Starts a quiz or, given the state `from`, continues it at `from.itemIndex`, with that item unanswered. Undefined if
+ * there is no such item.
  */
-export const startQuiz = (items: readonly GradableItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
-  const { at = 0, repeats = null, results = [] } = from
-  const item = items[at]
+export const startQuiz = (items: readonly ResolvedQuizItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
+  const { itemIndex = 0, timesAsked = null, results = [] } = from
+  const item = items[itemIndex]
   if (item === undefined) return undefined
-  const question = createQuestionState(formOf(item), optionOrderOf(item, repeats?.[at]))
-  return { ...from, items, at, repeats, results, question, saving: null, feedback: null }
+  const question = createQuestionState(formOf(item), optionOrderOf(item, timesAsked?.[itemIndex]))
+  return { ...from, items, itemIndex, timesAsked, results, question, saving: null, feedback: null }
 }
 
 /** How many times the learner has answered this item of the lesson with the id `lesson`. */
-export const countItemAttempts = (progress: Progress, lesson: string, { id }: GradableItem): number =>
+export const countItemAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuizItem): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
-export const currentQuizItem = (quiz: QuizState): GradableItem => {
-  const item = quiz.items[quiz.at]
-  if (!item) throw new Error(`a quiz of ${quiz.items.length} items stands at ${quiz.at}`)
+export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
+  const item = quiz.items[quiz.itemIndex]
+  if (!item) throw new Error(`a quiz of ${quiz.items.length} items stands at ${quiz.itemIndex}`)
   return item
 }
 
@@ -94,7 +94,7 @@ export const currentQuizItem = (quiz: QuizState): GradableItem => {
 export const isAnswerRecorded = (quiz: QuizState, events: readonly NewProgressEvent[]): boolean =>
   quiz.saving !== null && events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
-/** Grades the answer that was being saved, and shows the feedback. */
+/** Grades the submitted answer and shows the feedback. Call it once the answer is on disk. */
 export const showFeedback = (quiz: QuizState): QuizState => {
   if (!quiz.saving) return quiz
   const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.saving.answer)
@@ -109,4 +109,4 @@ export const showFeedback = (quiz: QuizState): QuizState => {
 
 /** Moves to the next item. Undefined after the last one. */
 export const advanceToNextItem = (quiz: QuizState): QuizState | undefined =>
-  startQuiz(quiz.items, { ...quiz, at: quiz.at + 1 })
+  startQuiz(quiz.items, { ...quiz, itemIndex: quiz.itemIndex + 1 })

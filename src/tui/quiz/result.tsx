@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { SURE } from '../../course/quiz/grade.ts'
+import { CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 import { type Line, line } from '../line.ts'
 import { WrappedText } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -8,11 +8,11 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapHanging } from '../wrap-text.ts'
-import type { GradableItem } from './gradable-items.ts'
 import { joinWithBlankRows, takeBlocksThatFit } from './line-blocks.ts'
 import type { ItemResult } from './quiz-state.ts'
+import type { ResolvedQuizItem } from './resolved-items.ts'
 
-export const wronglyAnsweredItems = (results: readonly ItemResult[]): readonly GradableItem[] =>
+export const wronglyAnsweredItems = (results: readonly ItemResult[]): readonly ResolvedQuizItem[] =>
   results.flatMap(({ item, right }) => (right ? [] : [item]))
 
 export const formatScore = (results: readonly Pick<ItemResult, 'right'>[]): string =>
@@ -20,7 +20,7 @@ export const formatScore = (results: readonly Pick<ItemResult, 'right'>[]): stri
 
 /** The score for a lesson's questions. */
 export const QuizScore = ({ results }: { readonly results: readonly ItemResult[] }): ReactNode => {
-  const sure = results.filter(({ certainty }) => certainty === SURE)
+  const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (
     <Box flexDirection="column" rowGap={1}>
       <StyledText style="strong">{`${formatScore(results)} right`}</StyledText>
@@ -33,7 +33,7 @@ export const QuizScore = ({ results }: { readonly results: readonly ItemResult[]
   )
 }
 
-const rightAnswerOf = (item: GradableItem): string => {
+const rightAnswerOf = (item: ResolvedQuizItem): string => {
   if (item.kind === 'estimate') return `${item.answer} ${item.unit}`
   if (item.kind === 'order') return item.steps.map(({ say }, index) => `${index + 1}. ${say}`).join(' ')
   if (item.kind === 'line') return item.options.find(({ right }) => right)?.why ?? ''
@@ -45,22 +45,22 @@ const rightAnswerOf = (item: GradableItem): string => {
  * out first, and then the last questions.
  */
 export const drawCorrectItems = (
-  items: readonly GradableItem[],
+  items: readonly ResolvedQuizItem[],
   { columns, rows }: Size,
   theme: Theme,
 ): readonly Line[] => {
-  const stemOf = ({ stem }: GradableItem) =>
+  const stemOf = ({ stem }: ResolvedQuizItem) =>
     wrapHanging(line(`${theme.glyph.ok} `, 'ok'), line(sanitizeLine(stem)), columns)
-  const answerOf = (item: GradableItem) =>
+  const answerOf = (item: ResolvedQuizItem) =>
     wrapHanging(line('  '), line(sanitizeLine(rightAnswerOf(item)), 'strong'), columns)
-  const heading = [line('What you got right', 'old')]
+  const heading = [line('What you got right', 'dim')]
   const answered = [heading, ...items.map(item => [...stemOf(item), ...answerOf(item)])]
   const brief = [heading, ...items.map(stemOf)]
   const fullList = [joinWithBlankRows(answered), answered.flat(), joinWithBlankRows(brief), brief.flat()].find(
     lines => lines.length <= rows,
   )
   if (items.length === 0) return []
-  return fullList ?? takeBlocksThatFit([[line('Some of what you got right', 'old')], ...items.map(stemOf)], rows).flat()
+  return fullList ?? takeBlocksThatFit([[line('Some of what you got right', 'dim')], ...items.map(stemOf)], rows).flat()
 }
 
 /** Lists the lesson's questions that were answered wrongly or, if there are none, all of them. */
@@ -78,6 +78,6 @@ export const drawLessonQuizResult = (
       { columns, rows },
       theme,
     )
-  const blocks = [[line('these went wrong', 'old')], ...wrong]
+  const blocks = [[line('these went wrong', 'dim')], ...wrong]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }

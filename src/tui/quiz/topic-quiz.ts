@@ -2,8 +2,8 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { type AnswerEvent, answersTo, latestQuizPass } from '../../course/quiz/latest-pass.ts'
 import {
-  generatedLessonId,
   generatedQuestionAt,
+  pseudoLessonIdFor,
   type QuestionSource,
   type QuizTopic,
   remainingTopicQuestions,
@@ -12,46 +12,50 @@ import { currentRound } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScoredAnswer, toScoredAnswer } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
-import type { GradableItem } from './gradable-items.ts'
 import { isQuestionUntouched } from './question.ts'
 import { countItemAttempts, currentQuizItem, type QuizState, startQuiz } from './quiz-state.ts'
+import type { ResolvedQuizItem } from './resolved-items.ts'
 
 /**
- * An item that is ready to be asked. A prediction comes with its lesson page, whose stage is shown beside the question.
+ * A quiz question that is ready to be asked. For a prediction, `predictionPage` is the lesson opened at the page that
+ * asks it, so that the run can be shown beside the question.
  */
-export type LoadedItem = GradableItem & { readonly predictionPage?: LessonState }
+export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: LessonState }
 
 /** The state of a quiz outside the lessons, which loads one question at a time. */
 export interface TopicQuiz {
   readonly topic: QuizTopic
   /**
-   * The quiz id that is saved with each answer: the id of the topic or of a round (a short selection of its questions),
-   * or `retry`.
+   * The quiz id that is saved with each answer: the topic's id in a full quiz, the round's id in a round (a short quiz
+   * drawn from the topic), or `retry`.
    */
   readonly id: string
   /** The questions from lessons, in order. Empty in an endless quiz of generated questions. */
   readonly sources: readonly QuestionSource[]
-  /** The index of the current question. */
-  readonly at: number
+  readonly questionIndex: number
   /** Where the current question comes from; null once the quiz is over. */
   readonly source: QuestionSource | null
-  /** The current question; null while it is loading, and once the quiz is over. */
+  /** The current question, as a quiz of one item. Null while it is loading, and once the topic quiz is over. */
   readonly quiz: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
-   * The results of the questions that the learner has moved past. During and after a retry, only those of the retry.
+   * The results of the questions that the learner has moved past. They start afresh when the learner retries the
+   * mistakes.
    */
   readonly results: readonly TopicResult[]
   /** The results of the first try. Set during a retry of the mistakes, and afterwards. */
   readonly firstTry?: readonly TopicResult[]
-  /** Which screenful of weak topics the result screen shows, counting from 0. */
-  readonly weakTopicsPage: number
+  /** The index of the page of weak lessons that the result screen shows. */
+  readonly weakLessonsPage: number
 }
 
-/** The result of one question. An answer from before the quiz was resumed has no `item` or `misconceptions`. */
+/**
+ * The result of one question. Results that are rebuilt from saved progress, when a quiz is resumed, have no `item` or
+ * `misconceptions`.
+ */
 interface TopicResult extends ScoredAnswer {
-  readonly item?: GradableItem
+  readonly item?: ResolvedQuizItem
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
   readonly misconceptions?: readonly string[]
 }
@@ -81,8 +85,8 @@ export const startTopicQuiz = (
   topic,
   id: topic.id,
   sources,
-  at: 0,
-  weakTopicsPage: 0,
+  questionIndex: 0,
+  weakLessonsPage: 0,
   source: sourceAt(topic, sources, 0, progress),
   quiz: null,
   results: [],
@@ -96,12 +100,12 @@ const resumeWithAnswers = (
 ): TopicQuiz => {
   const results = done.map(toScoredAnswer)
   const sources = [...results.map(({ source }) => source), ...remaining]
-  return { ...startTopicQuiz(topic, progress, remaining), sources, at: done.length, results }
+  return { ...startTopicQuiz(topic, progress, remaining), sources, questionIndex: done.length, results }
 }
 
 /** Starts a quiz of all the topic's questions, or resumes it if it was left unfinished. */
 export const resumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
-  const pass = latestQuizPass(topic.lessons, topic.id, progress)
+  const pass = latestQuizPass(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
     topic,
     progress,
@@ -112,27 +116,30 @@ export const resumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz 
     : resumeWithAnswers(topic, progress, pass, remaining)
 }
 
-/** Resumes an unfinished round (a short selection of the topic's questions), or else starts the next one. */
-export const resumeRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
-  const { id, done, open } = currentRound(course, topic, progress)
-  return { ...resumeWithAnswers(topic, progress, done, open), id }
+/** Resumes the learner's unfinished short quiz on a topic, or else starts the next one. */
+export const resumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+  const { id, givenAnswers, remainingQuestions } = currentRound(course, topic, progress)
+  return { ...resumeWithAnswers(topic, progress, givenAnswers, remainingQuestions), id }
 }
 
 /**
- * Opens a topic's quiz: a round, unless the topic is too short for rounds or the learner last stopped partway through
- * the full quiz.
+ * Opens a quiz on a topic. A large topic is asked in rounds of a few questions. All questions are asked in one go if
+ * the topic is small, or if the learner last stopped partway through such a full quiz.
  */
 export const resumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const all = resumeFullQuiz(topic, progress)
-  const latest = answersTo(topic.lessons, progress).findLast(({ quiz }) => quiz?.split('#')[0] === topic.id)
-  return !topic.hasRounds || (all.at > 0 && latest?.quiz === topic.id) ? all : resumeRound(topic, course, progress)
+  const latest = answersTo(topic.handWrittenSets, progress).findLast(({ quiz }) => quiz?.split('#')[0] === topic.id)
+  return !topic.hasRounds || (all.questionIndex > 0 && latest?.quiz === topic.id)
+    ? all
+    : resumeQuizRound(topic, course, progress)
 }
 
 /**
- * Whether a round (a short selection of the topic's questions) can start now. The topic must have rounds, and the
- * learner must be on the result screen, or in the full quiz at a question that they have not begun to answer.
+ * Whether to offer a round (a short quiz drawn from a large topic). The offer appears on the result screen, where
+ * `source` is null. It also appears in the full quiz, whose id is the topic's, until the learner starts to answer the
+ * current question.
  */
-export const offersRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
+export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
   (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
 
@@ -140,27 +147,30 @@ export const offersRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
 export const requestQuestion = ({ source }: TopicQuiz): readonly AppEffect[] =>
   source === null ? [] : [{ type: 'load-question', source }]
 
-/** Whether this is the question that the quiz is waiting for. */
-const isWaitingFor = (state: TopicQuiz, source: QuestionSource): boolean =>
+const isLoadingQuestion = (state: TopicQuiz, source: QuestionSource): boolean =>
   state.quiz === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const onQuestionLoaded = (
   state: TopicQuiz,
   source: QuestionSource,
-  item: LoadedItem,
+  item: LoadedQuizItem,
   progress: Progress,
 ): TopicQuiz => {
-  if (!isWaitingFor(state, source)) return state
-  const repeats = [countItemAttempts(progress, lessonIdForAnswer(source), item)]
-  return { ...state, quiz: startQuiz([item], { id: state.id, repeats }) ?? null, predictionPage: item.predictionPage }
+  if (!isLoadingQuestion(state, source)) return state
+  const timesAsked = [countItemAttempts(progress, lessonIdForAnswer(source), item)]
+  return {
+    ...state,
+    quiz: startQuiz([item], { id: state.id, timesAsked }) ?? null,
+    predictionPage: item.predictionPage,
+  }
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
 export const advanceToNextQuestion = (state: TopicQuiz, progress: Progress): TopicQuiz => {
   const { topic, sources, source, quiz } = state
   if (source === null || quiz === null) return state
-  const at = state.at + 1
+  const questionIndex = state.questionIndex + 1
   const results = quiz.results.map(result => ({
     ...result,
     source,
@@ -168,9 +178,9 @@ export const advanceToNextQuestion = (state: TopicQuiz, progress: Progress): Top
   }))
   return {
     ...state,
-    at,
+    questionIndex,
     results: [...state.results, ...results],
-    source: sourceAt(topic, sources, at, progress),
+    source: sourceAt(topic, sources, questionIndex, progress),
     quiz: null,
   }
 }
@@ -188,7 +198,7 @@ export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz =
  * for their kind.
  */
 export const lessonIdForAnswer = (source: QuestionSource): string =>
-  source.kind === 'lesson' ? source.lesson : generatedLessonId(source.generatedKind)
+  source.kind === 'lesson' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
 
 /** The results of the first try, on which the score is based. A retry does not change them. */
 export const firstTryResults = ({ firstTry, results }: TopicQuiz): readonly TopicResult[] => firstTry ?? results

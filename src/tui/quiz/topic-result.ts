@@ -1,11 +1,11 @@
-import { FAIRLY_SURE } from '../../course/quiz/grade.ts'
+import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import {
-  MIN_KNOWN_TO_SKIP,
+  type LessonScore,
+  lessonScores,
+  MIN_RIGHT_ANSWERS_TO_SKIP_LESSON,
   type ScoredAnswer,
-  skippableLessons,
-  type TopicScore,
-  topicScores,
-  weakTopics,
+  unstartedLessonsWithPerfectScore,
+  weakLessons,
 } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
@@ -22,24 +22,24 @@ import { drawCorrectItems, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuiz } from './topic-quiz.ts'
 
 /**
- * Splits the weak topics (those with a mistake, the weakest first) into screenfuls, so that each topic has a digit key:
- * nine at a time, or three on a small screen. `current` is the index of the screenful that is shown.
+ * Splits the lessons with a mistake, the weakest first, into pages for the result screen. A page has nine lessons, one
+ * for each digit key, or three on a small screen. `current` is the index of the page that is shown.
  */
-export const paginateWeakTopics = (
+export const paginateWeakLessons = (
   state: TopicQuiz,
   { course, size }: ScreenContext,
-): { readonly pages: readonly (readonly TopicScore[])[]; readonly current: number } => {
-  const weak = weakTopics(topicScores(course, firstTryResults(state)))
+): { readonly pages: readonly (readonly LessonScore[])[]; readonly current: number } => {
+  const weak = weakLessons(lessonScores(course, firstTryResults(state)))
   const pageSize = size.columns >= 80 && size.rows >= 23 ? 9 : 3
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
-  return { pages, current: Math.min(state.weakTopicsPage, Math.max(0, pages.length - 1)) }
+  return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
 }
 
 /** The score for each level of certainty. Empty if the learner marked no answer as sure or as a guess. */
 const byCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>
-  answers.every(({ certainty }) => certainty === FAIRLY_SURE)
+  answers.every(({ certainty }) => certainty === CERTAINTY_FAIRLY_SURE)
     ? []
-    : [...CERTAINTY_KEYS, { certainty: FAIRLY_SURE, label: null }].flatMap(({ certainty, label }) => {
+    : [...CERTAINTY_KEYS, { certainty: CERTAINTY_FAIRLY_SURE, label: null }].flatMap(({ certainty, label }) => {
         const matching = answers.filter(answer => answer.certainty === certainty)
         const name = label === null ? 'the rest' : `marked as ${label}`
         return matching.length === 0 ? [] : `${name}: ${formatScore(matching)}`
@@ -59,18 +59,18 @@ const drawScore = (state: TopicQuiz, columns: number): LineBlock => {
   const retried = state.firstTry && state.results.length > 0 ? [`asked again: ${formatScore(state.results)}`] : []
   return wrapHanging(
     line(`${formatScore(answers)} right   `, 'title'),
-    line([...retried, ...byCertainty(answers)].join(', '), 'old'),
+    line([...retried, ...byCertainty(answers)].join(', '), 'dim'),
     columns,
   )
 }
 
 /**
- * Lays out rows of topic, score and remark. No topic gets a tick, because some lessons have a fallacy as their title,
- * which a tick would seem to endorse.
+ * Lays out rows of lesson title, score and remark. No row gets a check mark, because some titles state a fallacy, which
+ * the mark would seem to endorse.
  */
-const createScoreTable = (scores: readonly TopicScore[], { size, theme }: ScreenContext) => {
+const createScoreTable = (scores: readonly LessonScore[], { size, theme }: ScreenContext) => {
   const columns = size.columns - 2
-  const scoreText = ({ right, asked }: TopicScore): string => `${right} of ${asked}`
+  const scoreText = ({ right, asked }: LessonScore): string => `${right} of ${asked}`
   const widest = Math.max(16, ...scores.map(({ title }) => stringWidth(sanitizeLine(title))))
   const titleColumns = Math.min(widest, Math.floor(columns / 2)) + 2
   const scoreColumns = Math.max(6, ...scores.map(score => scoreText(score).length)) + 2
@@ -79,9 +79,9 @@ const createScoreTable = (scores: readonly TopicScore[], { size, theme }: Screen
     heading: (title: string, remark: string): LineBlock => [
       theme.screenReader
         ? line(`${title}:`)
-        : [...line(pad(title, titleColumns + 2), 'strong'), ...line(pad('right', scoreColumns) + remark, 'old')],
+        : [...line(pad(title, titleColumns + 2), 'strong'), ...line(pad('right', scoreColumns) + remark, 'dim')],
     ],
-    row: (key: string, score: TopicScore, remark: string): LineBlock => {
+    row: (key: string, score: LessonScore, remark: string): LineBlock => {
       const title = sanitizeLine(score.title)
       const digit = line(key.padEnd(2), 'key')
       if (theme.screenReader || stringWidth(title) + 2 > titleColumns)
@@ -94,8 +94,8 @@ const createScoreTable = (scores: readonly TopicScore[], { size, theme }: Screen
 
 type Table = ReturnType<typeof createScoreTable>
 
-const drawWeakTopics = (state: TopicQuiz, context: ScreenContext, table: Table): LineBlock => {
-  const { pages, current } = paginateWeakTopics(state, context)
+const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table): LineBlock => {
+  const { pages, current } = paginateWeakLessons(state, context)
   const rows = (pages[current] ?? []).map((score, index) =>
     score.page ? table.row(`${index + 1}`, score, sanitizeLine(score.page.title)) : table.row('', score, ''),
   )
@@ -104,23 +104,23 @@ const drawWeakTopics = (state: TopicQuiz, context: ScreenContext, table: Table):
 }
 
 /**
- * Lists the topics without mistakes, so that these and the weak topics add up to the total score. `skips` has the
- * lessons that the learner might skip, with scores that also count answers from earlier quizzes.
+ * Lists the lessons on which every answer was right. Together with the weak lessons, they account for the total score.
+ * `skipCandidates` are the lessons that the learner might skip; their scores include answers from earlier quizzes.
  */
-const drawFlawlessTopics = (
-  scores: readonly TopicScore[],
-  skips: readonly TopicScore[],
+const drawFlawlessLessons = (
+  scores: readonly LessonScore[],
+  skipCandidates: readonly LessonScore[],
   table: Table,
   { columns, rows }: Size,
 ): LineBlock => {
-  const isSafeToSkip = ({ id }: TopicScore): boolean =>
-    skips.some(skip => skip.id === id && skip.known >= MIN_KNOWN_TO_SKIP)
+  const isSafeToSkip = ({ id }: LessonScore): boolean =>
+    skipCandidates.some(skip => skip.id === id && skip.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
   const flawless = scores.filter(({ asked, right }) => right === asked)
   const caveat =
-    skips.length > 0 && !flawless.some(isSafeToSkip)
+    skipCandidates.length > 0 && !flawless.some(isSafeToSkip)
       ? wrapHanging(
           [],
-          line('One or two right answers may be luck. Answer more before you skip a lesson.', 'old'),
+          line('One or two right answers may be luck. Answer more before you skip a lesson.', 'dim'),
           columns,
         )
       : []
@@ -132,19 +132,19 @@ const drawFlawlessTopics = (
   ]
   const room = rows - caveat.length
   const visible = takeBlocksThatFit(blocks, blocks.flat().length <= room ? room : room - 1)
-  const more = visible.length < blocks.length ? [line(`  and ${blocks.length - visible.length} more`, 'old')] : []
+  const more = visible.length < blocks.length ? [line(`  and ${blocks.length - visible.length} more`, 'dim')] : []
   return visible.length === 0 ? [] : [...visible.flat(), ...more, ...caveat]
 }
 
 /** The misconceptions behind the wrong answers, each with its correction, as many as fit. */
 const drawMisconceptions = (state: TopicQuiz, { course, theme }: ScreenContext, { columns, rows }: Size): LineBlock => {
-  const beliefs = rankedMisconceptions(state)
+  const entries = rankedMisconceptions(state)
     .flatMap(name => lookup(course.misconceptions, name) ?? [])
     .map(({ belief, fact }) => [
-      ...wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'old'), columns),
+      ...wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'dim'), columns),
       ...wrapHanging(line('  '), line(sanitizeLine(fact)), columns),
     ])
-  return takeBlocksThatFit([[line('Beliefs that often lead to such mistakes', 'strong')], ...beliefs], rows).flat()
+  return takeBlocksThatFit([[line('Beliefs that often lead to such mistakes', 'strong')], ...entries], rows).flat()
 }
 
 /** Draws the result screen: the score, what to read and what to skip, and then whatever else fits. */
@@ -152,13 +152,13 @@ export const drawTopicQuizResult = (state: TopicQuiz, context: ScreenContext): r
   const { course, progress, size, theme } = context
   const columns = size.columns - 2
   const answers = firstTryResults(state)
-  const scores = topicScores(course, answers)
-  const skips = skippableLessons(course, progress, scores)
+  const scores = lessonScores(course, answers)
+  const skipCandidates = unstartedLessonsWithPerfectScore(course, progress, scores)
   const table = createScoreTable(scores, context)
   const correctItems = answers.flatMap(({ item, right }) => (right ? (item ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [
-    () => drawWeakTopics(state, context, table),
-    room => drawFlawlessTopics(scores, skips, table, room),
+    () => drawWeakLessons(state, context, table),
+    room => drawFlawlessLessons(scores, skipCandidates, table, room),
     room => drawMisconceptions(state, context, room),
     room => drawCorrectItems(correctItems, room, theme),
   ]

@@ -14,7 +14,7 @@ export const REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
   about: `What you got wrong or only guessed comes back here, at most ${QUESTIONS_PER_REVIEW} questions at a time. That takes about two minutes. The surer you are of a right answer, the longer it stays away.`,
-  lessons: [],
+  handWrittenSets: [],
   generatedKinds: [],
 }
 
@@ -28,8 +28,8 @@ export const rescheduleReview = (context: ScreenContext): readonly AppEffect[] =
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, starts: false }] : []
 
 /**
- * The "Review" entry on the home screen, shown from the first mistake or guess on. It appears before the schedule is
- * computed, so that the menu does not shift.
+ * The "Review" entry on the home screen, shown from the learner's first mistake or guess on. The spaced-repetition
+ * schedule is computed after the first frame. The entry does not wait for it, so that the menu does not shift.
  */
 export const reviewEntries = (context: ScreenContext): MenuEntries => {
   const { schedule, nowMs } = context

@@ -1,7 +1,7 @@
 import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from '../../course/route/route.ts'
 import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { progressMarksOf } from '../home/progress-marks.ts'
+import { progressGlyphsOf } from '../home/progress-marks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
@@ -29,8 +29,8 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
 }
 
 /**
- * What follows a route's pages and summary, for the hint on enter: its quiz or, if the route is finished, the menu of
- * where to go next.
+ * The label of the enter key at the end of a route. Enter leads to the route's quiz or, if the route is finished, to
+ * the menu of where to go next.
  */
 export const labelAfterRoute = (route: Route, { progress }: ScreenContext): string =>
   routeStatus(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
@@ -45,7 +45,7 @@ export const routeEntries = (context: ScreenContext): MenuEntries => {
     return {
       value: `route ${route.id}`,
       label: sanitizeLine(route.title).padEnd(Math.max(...course.routes.map(({ title }) => title.length))),
-      mark: `${formatShortDuration(route.minutes)}${status === 'new' ? '' : ` ${progressMarksOf(theme)[status]}`}`,
+      mark: `${formatShortDuration(route.minutes)}${status === 'new' ? '' : ` ${progressGlyphsOf(theme)[status]}`}`,
       about: describeRoute(route, context),
     }
   })

@@ -6,14 +6,14 @@ import { labelAfterRoute } from './route-entries.ts'
 import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
 
 /**
- * The screen before a route's first page, which lists its stops (the lessons that it visits), or after its last, which
- * sums up what to do about the problem that each stop showed.
+ * The screen that opens and closes a route. Before the first page it lists the route's lessons. After the last page it
+ * sums up the fixes that they teach.
  */
 export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewState>): ReactNode => {
   const { route, shows } = state
   const { lines, keys } = routeOverviewWindow(state, context)
   const navigationKeys =
-    shows === 'stops'
+    shows === 'introduction'
       ? [{ key: 'enter', label: 'begin' }]
       : [
           { key: 'enter', label: `next: ${labelAfterRoute(route, context)}` },

@@ -9,23 +9,20 @@ import { layoutOf } from '../screen/layout.ts'
 import { wrapHanging, wrapText } from '../wrap-text.ts'
 
 /**
- * The state of a route's overview. Before the first page it lists the stops (the lessons that the route visits), and
- * after the last their remedies (what to do about each stop's problem).
+ * The state of the screen that opens and closes a route. The introduction lists the route's lessons, and the summary
+ * lists the fix that each one teaches.
  */
 export interface RouteOverviewState {
   readonly route: Route
-  readonly shows: 'stops' | 'remedies'
+  readonly shows: 'introduction' | 'summary'
   /** How many rows the text is scrolled down. */
   readonly scrolled: number
 }
 
 const MAX_COLUMNS = 78
 
-/**
- * Whether any stop (a lesson that the route visits) has a remedy: advice on the problem that it showed. Only then does
- * the route end with a summary.
- */
-export const hasRemedies = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
+/** Whether the route ends with a summary. It does if any of its lessons names the fix that it teaches (`remedy`). */
+export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 
 export const describeRouteLength = (route: Route): string =>
   `A route of ${formatCount(routePages(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
@@ -37,18 +34,20 @@ const inTwoColumns = (rows: readonly Line[], width: number): readonly Line[] => 
     .map((left, index) => [...left, ...line(' '.repeat(width - lineWidth(left))), ...(rows[half + index] ?? [])])
 }
 
-const drawStops = (route: Route, columns: number, { size, theme }: ScreenContext): readonly Line[] => {
+const drawIntroduction = (route: Route, columns: number, { size, theme }: ScreenContext): readonly Line[] => {
   const about = wrapText(sanitizeLine(route.about), columns)
   const length = wrapText(`${describeRouteLength(route)} You can stop at any time and continue later.`, columns)
-  const stops = route.stops.map(({ title }) => line(`  ${sanitizeLine(title)}`, 'strong'))
-  const singleColumn = joinWithBlankRows([about, stops, length])
+  const lessonTitles = route.stops.map(({ title }) => line(`  ${sanitizeLine(title)}`, 'strong'))
+  const singleColumn = joinWithBlankRows([about, lessonTitles, length])
   const width = Math.floor(columns / 2)
   const usesTwoColumns =
-    singleColumn.length > layoutOf(size).rows && !theme.screenReader && stops.every(row => lineWidth(row) <= width)
-  return usesTwoColumns ? joinWithBlankRows([about, inTwoColumns(stops, width), length]) : singleColumn
+    singleColumn.length > layoutOf(size).rows &&
+    !theme.screenReader &&
+    lessonTitles.every(row => lineWidth(row) <= width)
+  return usesTwoColumns ? joinWithBlankRows([about, inTwoColumns(lessonTitles, width), length]) : singleColumn
 }
 
-const drawRemedies = ({ stops }: Route, columns: number): readonly Line[] => [
+const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
   line('What to do about each', 'title'),
   blankLine,
   ...stops.flatMap(({ title, remedy }) =>
@@ -64,6 +63,6 @@ export const routeOverviewWindow = (
   context: ScreenContext,
 ): ScrollWindow => {
   const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
-  const lines = shows === 'stops' ? drawStops(route, columns, context) : drawRemedies(route, columns)
+  const lines = shows === 'introduction' ? drawIntroduction(route, columns, context) : drawSummary(route, columns)
   return scrollWindow(lines, context, scrolled)
 }

@@ -32,9 +32,9 @@ export const RouteProgressIndicator = ({
   const fits = stringWidth(state.lesson.title + prefix + rest) + done + PADDING_COLUMNS <= size.columns
   return (
     <Text>
-      <StyledText style="old">{fits ? prefix : ''}</StyledText>
+      <StyledText style="dim">{fits ? prefix : ''}</StyledText>
       <StyledText style="accent">{theme.glyph.event.repeat(done)}</StyledText>
-      <StyledText style="old">{rest}</StyledText>
+      <StyledText style="dim">{rest}</StyledText>
     </Text>
   )
 }

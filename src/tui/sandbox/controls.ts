@@ -13,7 +13,7 @@ import { isKnobCommand } from '../stage/lab-keys.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-type Run = Pick<Session, 'lab' | 'log' | 'settings'>
+type Run = Pick<Session, 'lab' | 'commandLog' | 'settings'>
 
 const INSTRUCTIONS = 'Press enter to choose a machine, a message or a link.'
 
@@ -31,8 +31,11 @@ export const sandboxFooterKeyHints = ({ lab, settings }: Run, { columns }: Size)
 const keyLines = (key: string, text: Line, columns: number): readonly Line[] =>
   wrapText(text, columns - 2).map((row, index) => [{ text: index === 0 ? `${key} ` : '  ', style: 'key' }, ...row])
 
-/** Draws the keys that are not in the footer, in two columns if the prose has the full width. */
-const drawKeys = (keys: readonly LabKey[], layout: Layout, theme: Theme): readonly Line[] => {
+/**
+ * Draws a list of lab keys with their labels. On a small screen, where the pane spans the full width, it uses two
+ * columns.
+ */
+const drawLabKeys = (keys: readonly LabKey[], layout: Layout, theme: Theme): readonly Line[] => {
   const half = Math.ceil(keys.length / 2)
   const draw = (columnKeys: typeof keys, width: number) => ({
     width,
@@ -59,18 +62,19 @@ const drawKnobs = ({ lab, settings }: Run, columns: number, rows: number, theme:
   return draw(collapseKnobHints(hints, candidates => draw(candidates).length <= rows))
 }
 
-/** The rows that the knobs leave free for the command log: a blank one and two entries. */
+/** The rows to keep free for the command log, below the list of knobs: a blank row and two entries. */
 const COMMAND_LOG_ROWS = 3
 
 /**
- * Draws the latest commands that fit in `rows`, such as `0.5 s cut n1 n2 | n3 n4 n5`. Leaves out knob changes, the
- * separate steps of a lab key, and commands that have not run or that ran before the lab's opening time.
+ * Draws the latest commands that fit in `rows`, such as `0.5 s cut n1 n2 | n3 n4 n5`. A press of a lab key is one
+ * entry, however many commands it stands for. Knob changes and commands from before the lab's opening time are left
+ * out.
  */
-const drawCommandLog = ({ lab, log }: Run, layout: Layout, rows: number): readonly Line[] => {
-  const entries = log
+const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number): readonly Line[] => {
+  const entries = commandLog
     .filter(
-      ({ isPartOfKey, state, atUs }) =>
-        !isPartOfKey && state === 'done' && atUs !== null && atUs >= lab.openAtMs * 1000,
+      ({ isScheduledByKeyPress, state, atUs }) =>
+        !isScheduledByKeyPress && state === 'done' && atUs !== null && atUs >= lab.openAtMs * 1000,
     )
     .filter(({ command }) => !isKnobCommand(lab, command.do))
     .slice(-layout.rows)
@@ -80,12 +84,15 @@ const drawCommandLog = ({ lab, log }: Run, layout: Layout, rows: number): readon
   return entries.flat()
 }
 
-/** Draws the sandbox's prose pane: the lab's keys and knobs and, if there is room, the command log. */
+/**
+ * Draws the pane to the left of the sandbox's stage: the lab keys that did not fit in the footer, the knobs and, if
+ * there is room, the command log.
+ */
 export const drawSandboxControls = (run: Run, size: Size, theme: Theme): readonly Line[] => {
   const layout = layoutOf(size)
   const keys = run.lab.keys.slice(sandboxFooterKeyHints(run, size).length)
   const { rows, proseColumns } = layout
-  const keyRows = drawKeys(keys, layout, theme)
+  const keyRows = drawLabKeys(keys, layout, theme)
   const controls = [...keyRows, ...drawKnobs(run, proseColumns, rows - keyRows.length - COMMAND_LOG_ROWS, theme)]
   if (controls.length > rows) return [...controls.slice(0, rows - 1), ...keyLines('?', line('more keys'), proseColumns)]
   const instructions = [...wrapText(INSTRUCTIONS, proseColumns), blankLine]

@@ -10,11 +10,11 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
-import { type LabTransition, onLabAction, pressLabLetter } from '../stage/lab-keys.ts'
-import { pauseLab, playLab, type RunningLab, withSession } from '../stage/running-lab.ts'
+import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
+import { playLab, type RunningLab, stopLabIfPlaying, withSession } from '../stage/running-lab.ts'
 import { hitTestStage } from '../stage/stage.ts'
 import type { FindingSearchMode } from './finding-search.ts'
-import { chooseFinding, seekToFinding } from './finding-search.ts'
+import { modeAfterFindingDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
   countPendingKeyCommands,
@@ -25,7 +25,7 @@ import {
   selectionChoices,
   selectionsByLetter,
 } from './sandbox-state.ts'
-import { createSweep } from './sweep.ts'
+import { createSweepMode } from './sweep.ts'
 
 type SandboxTransition = Transition<SandboxState>
 
@@ -47,9 +47,9 @@ const validSelection = (selection: MapSelection | null, running: RunningLab): Ma
     ? selection
     : null
 
-/** Presses one of the lab's letter keys. A key with several commands in sequence also starts playback. */
-export const pressSandboxLetter = (state: SandboxState, letter: string): SandboxTransition => {
-  const transition = pressLabLetter(state.running, letter)
+/** Presses a lab key. A lab key that schedules several commands in sequence also starts playback. */
+export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
+  const transition = onLabKey(state.running, letter)
   const plays = countPendingKeyCommands(transition.running) > countPendingKeyCommands(state.running)
   return applyLabTransition(state, plays ? { ...transition, running: playLab(transition.running, true) } : transition)
 }
@@ -62,7 +62,7 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   return change(state, { selection: next ?? null, menuPage: 0 })
 }
 
-/** Selects the first item of the next or previous kind, in the order machines, messages, links. */
+/** Moves the selection on the map to the next or previous kind of thing: the first machine, message or link. */
 const selectKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
   const all = selectableItems(state.running)
   const kinds = [...new Set(all.map(({ type }) => type))]
@@ -80,24 +80,24 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
 }
 
 /**
- * The index of the latest fault, which here means any command but a request; a lab key is judged by its first command.
- * If all are requests, the index of the last, and -1 if there are no commands.
+ * The index of the command to leave out first: the latest one that is not a client request, which is usually a fault. A
+ * lab key counts as a request if its first command is one. Falls back to the last command, or -1 if there are none.
  */
-const latestFaultIndex = ({ lab, commands }: Session): number => {
-  const isFault = ({ do: command }: ScheduledCommand): boolean => {
+const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
+  const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
     const first = command.verb === 'key' ? pressedKeyOf(lab, command)?.commands[0]?.do : command
     return first?.verb !== 'request'
   }
-  const index = commands.findLastIndex(isFault)
+  const index = commands.findLastIndex(isNonRequest)
   return index < 0 ? commands.length - 1 : index
 }
 
 /**
- * Shows the run as it would have gone without the command at this index. The original run is kept, so that it can be
- * restored.
+ * Shows the run as it would have gone without the command at this index, usually a fault. The original run is kept, so
+ * that it can be restored.
  */
-const omitCommand = (state: SandboxState, index: number): SandboxTransition => {
-  const original = state.omitted?.original ?? state.running
+const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
+  const original = state.leftOut?.original ?? state.running
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
   const { without, divergence } = runWithoutCommand(original.session, index)
@@ -105,17 +105,17 @@ const omitCommand = (state: SandboxState, index: number): SandboxTransition => {
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const running = pauseLab({ ...original, session: without, story: without.story })
+  const running = stopLabIfPlaying({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
-  return change(state, { selection: null, omitted: { index, original }, running }, notice)
+  return change(state, { selection: null, leftOut: { index, original }, running }, notice)
 }
 
-const onOmissionKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
-  if (state.omitted === null) return null
-  const { index, original } = state.omitted
-  if (action === 'without' || action === 'back') return change(state, { omitted: null, running: original })
-  if (action === 'up') return omitCommand(state, Math.max(0, index - 1))
-  return action === 'down' ? omitCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
+const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
+  if (state.leftOut === null) return null
+  const { index, original } = state.leftOut
+  if (action === 'without' || action === 'back') return change(state, { leftOut: null, running: original })
+  if (action === 'up') return leaveOutCommand(state, Math.max(0, index - 1))
+  return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
 }
 
 const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition | null => {
@@ -130,9 +130,9 @@ const onFindingSearchKey = (
   search: FindingSearchMode,
   { id, action }: PressedKey,
 ): SandboxTransition => {
-  if (action === 'nearest' || action === 'back') return change(state, { mode: RUN_MODE })
+  if (action === 'search-for-finding' || action === 'back') return change(state, { mode: RUN_MODE })
   if (search.kind === 'search' || !/^[0-9]$/.test(id)) return { state }
-  const mode = chooseFinding(search.page, Number(id), state.running.session)
+  const mode = modeAfterFindingDigit(search.page, Number(id), state.running.session)
   const running = mode.kind === 'search' ? seekToFinding(state.running, mode.task.finding) : null
   if (running === null) return change(state, { mode })
   const notice = `It happens in this run, at ${formatUsAsSeconds(running.session.nowUs)} s.`
@@ -143,8 +143,9 @@ const hasMenu = ({ mode, selection }: SandboxState): boolean =>
   mode.kind === 'findings' || (mode.kind === 'run' && selection !== null)
 
 /**
- * Handles a key in the sandbox. Opening a menu moves the focus to the prose, and selecting by letter moves it to the
- * stage. If a small screen is showing the stage while a menu is open, digits are ignored, because the menu is hidden.
+ * Handles a key press in the sandbox. Opening a menu moves the focus to the prose. Labelling the map's items with
+ * letters, to pick one, moves it to the stage. While a small screen shows the stage, an open menu is hidden, so its
+ * digits are ignored.
  */
 export const onSandboxKey = (
   state: SandboxState,
@@ -154,7 +155,7 @@ export const onSandboxKey = (
   const isHidden = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
-  // The timeline would cover the menu.
+  // The timeline would cover the menu, so the stage returns to its default view (`page`).
   const view = transition.state.view === 'timeline' ? 'page' : transition.state.view
   return hasMenu(transition.state)
     ? { ...transition, state: { ...transition.state, view }, focus: 'prose' }
@@ -162,8 +163,8 @@ export const onSandboxKey = (
 }
 
 /**
- * Passes a key to the handler of the current mode. Any key closes a sweep (the charts of many runs), and then acts on
- * the run, unless it is the sweep's own key or esc.
+ * Passes a key press to the handler of the current mode. While the charts of a seed sweep are shown, any key closes
+ * them. Esc and the sweep key do nothing more, and other keys go on to act on the run.
  */
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   switch (state.mode.kind) {
@@ -180,16 +181,16 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
         menuPage: 0,
       })
     case 'run':
-      return onOmissionKey(state, key) ?? onSelectionKey(state, key) ?? onRunKey(state, key)
+      return onLeftOutCommandKey(state, key) ?? onSelectionKey(state, key) ?? onRunKey(state, key)
   }
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused = { ...state, running: pauseLab(state.running) }
+  const paused = { ...state, running: stopLabIfPlaying(state.running) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'letters') return change(paused, { mode: { kind: 'letters' } })
-  if (action === 'sweep') return change(paused, { mode: createSweep(state.running.session) })
-  if (action === 'nearest') return change(paused, { selection: null, mode: { kind: 'findings', page: 0 } })
+  if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
+  if (action === 'search-for-finding') return change(paused, { selection: null, mode: { kind: 'findings', page: 0 } })
   if (action === 'back' && state.selection === null && state.view === 'page') return { state: paused, leaves: 'back' }
   if (action === 'back') return change(state, state.selection === null ? { view: 'page' } : { selection: null })
   const running = state.replacedRuns.at(-1)
@@ -198,12 +199,13 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     return change(state, { selection: null, running, replacedRuns }, 'This is your run from before the search.')
   }
   if (action === 'causes') return change(state, { showsCauses: !state.showsCauses })
-  if (action === 'without') return omitCommand(state, latestFaultIndex(state.running.session))
-  if (action === 'restart') return applyLabTransition({ ...state, omitted: null }, onLabAction(state.running, action))
-  if (action === 'copy') return { state, copies: state.running.session.code() }
+  if (action === 'without') return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
+  if (action === 'restart')
+    return applyLabTransition({ ...state, leftOut: null }, onRunControlKey(state.running, action))
+  if (action === 'copy') return { state, runCodeToShare: state.running.session.code() }
   return action === undefined
-    ? pressSandboxLetter(state, id)
-    : applyLabTransition(state, onLabAction(state.running, action))
+    ? pressSandboxLabKey(state, id)
+    : applyLabTransition(state, onRunControlKey(state.running, action))
 }
 
 const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
@@ -218,5 +220,5 @@ export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y
   const hit = hitTestStage(state.running, layout, x, y, sandboxStageOptions(state.running, state, layout))
   const selection =
     selectableItems(state.running).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
-  return { ...state, selection, menuPage: 0, running: pauseLab(state.running) }
+  return { ...state, selection, menuPage: 0, running: stopLabIfPlaying(state.running) }
 }

@@ -15,7 +15,7 @@ import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lanesOfRun } from '../stage/lanes-of-run.ts'
-import { drawStage, storyViewOf, useVisibleLab } from '../stage/stage.ts'
+import { drawStage, storyViewOf, useDrawableLab } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
@@ -66,7 +66,8 @@ const SelectionMenu = ({
   const { choices, pageCount } = selectionChoices(state)
   const facts = describeNodeState(session, selection).map(sanitizeLine).join(', ')
   const all = possibleCommands(session, selection)
-  // If there is room, all pages of the list are shown at once. The second page's first command is then labelled `0 1`.
+  // If there is room, all pages of the list are shown at once. Each command is labelled with the keys that reach it: `0
+  // 1` is 0 for the next page, and then 1.
   const showsAllPages = pageCount > 1 && state.menuPage === 0 && all.length + ROWS_ABOVE_COMMANDS <= rows
   return (
     <Box flexDirection="column" rowGap={1}>
@@ -74,7 +75,7 @@ const SelectionMenu = ({
         <StyledText style="strong">{`${glyph.pointer} ${sanitizeLine(nameOf(session, selection))}`}</StyledText>
         {facts === '' ? null : (
           <HangingIndent marker={<StyledText>{'  '}</StyledText>}>
-            <StyledText style="old">{facts}</StyledText>
+            <StyledText style="dim">{facts}</StyledText>
           </HangingIndent>
         )}
       </Box>
@@ -113,13 +114,13 @@ const filterByCausality = (story: StoryView, session: Session): StoryView => {
 }
 
 const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
-  const { running, selection, mode, omitted } = state
+  const { running, selection, mode, leftOut } = state
   const { session } = running
   if (mode.kind === 'findings') return [{ key: '0-9', label: 'choose' }]
   if (mode.kind === 'search') return [{ key: '*', label: 'stop looking' }]
   if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
   if (mode.kind === 'letters') return [{ key: 'a-z', label: 'pick by letter' }]
-  if (omitted !== null)
+  if (leftOut !== null)
     return [
       { key: 'v', label: 'the whole run again' },
       { key: '↑ ↓', label: 'leave out another' },
@@ -133,7 +134,10 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
   return sandboxFooterKeyHints(session, size)
 }
 
-/** The hints for the keys that only the sandbox has. The footer drops those that do not fit. */
+/**
+ * The hints for the keys that only the sandbox has, such as `f`, which labels the map's items with letters to pick
+ * from. The footer drops the hints that do not fit.
+ */
 const sandboxOnlyKeyHints = ({ running, showsCauses }: SandboxState): readonly KeyHint[] => [
   ...(showsCauses ? [{ key: 'l', label: 'all lines' }] : []),
   ...(running.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
@@ -145,7 +149,7 @@ const sandboxOnlyKeyHints = ({ running, showsCauses }: SandboxState): readonly K
 ]
 
 /** The list of findings to search for, or the progress of the search. */
-const FindingSearchProse = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
+const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'findings' ? (
       <>
@@ -168,11 +172,11 @@ const FindingSearchProse = ({ search }: { readonly search: FindingSearchMode }):
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
-  const { running, selection, mode, omitted, showsCauses, view } = state
+  const { running, selection, mode, leftOut, showsCauses, view } = state
   const { session } = running
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
-  const visible = useVisibleLab(running)
+  const visible = useDrawableLab(running)
   const hasNoMenu = selection === null && (mode.kind === 'run' || mode.kind === 'sweep')
   const fixedKeys: readonly KeyHint[] = [
     ...(hasNoMenu
@@ -183,8 +187,8 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
           { key: 'u', label: 'undo' },
         ]
       : []),
-    { key: 'esc', label: hasNoMenu && mode.kind === 'run' && omitted === null && view === 'page' ? 'leave' : 'close' },
-    ...(hasNoMenu && omitted === null ? sandboxOnlyKeyHints(state) : []),
+    { key: 'esc', label: hasNoMenu && mode.kind === 'run' && leftOut === null && view === 'page' ? 'leave' : 'close' },
+    ...(hasNoMenu && leftOut === null ? sandboxOnlyKeyHints(state) : []),
     ...tabHints(sandboxTabStop(state, context), view, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]
@@ -204,10 +208,10 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
       ...sandboxStageOptions(visible, { view, selection, mode, showsCauses }, layout),
     })
   }, [visible, session, layout, size, theme, selection, mode, showsCauses, view, isFullWidth])
-  const { lab, log, settings } = session
+  const { lab, commandLog, settings } = session
   const controls = useMemo(
-    () => paintLines(drawSandboxControls({ lab, log, settings }, size, theme), theme),
-    [lab, log, settings, size, theme],
+    () => paintLines(drawSandboxControls({ lab, commandLog, settings }, size, theme), theme),
+    [lab, commandLog, settings, size, theme],
   )
   if (isFullWidth) return <Screen {...common} fullWidth={rows} />
   return (
@@ -215,7 +219,7 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
       {...common}
       prose={
         mode.kind === 'findings' || mode.kind === 'search' ? (
-          <FindingSearchProse search={mode} />
+          <FindingSearchPane search={mode} />
         ) : selection === null && state.demo !== undefined && !session.canUndo ? (
           <DemoProse entry={state.demo} />
         ) : selection === null ? (

@@ -3,52 +3,53 @@ import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
 import {
-  findingShares,
+  findingProportions,
   type LabRunResults,
   latencyPercentilesOf,
-  linearizabilityViolationShare,
-  type RunShare,
+  nonLinearizableProportion,
+  type RunProportion,
   type SeedSweep,
 } from '../../lab/sweep/lab-runs.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
-import { type BarsView, type ChartBar, drawBars } from '../stage/bars.ts'
+import { type ChartBar, type ChartView, drawCharts } from '../stage/charts.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-/** The sandbox's mode while it shows a sweep: the same run repeated with many seeds. */
+/** The sandbox's state while its stage shows the charts of a sweep: the same run repeated with many seeds. */
 export interface SweepMode {
   readonly kind: 'sweep'
   readonly task: SeedSweep
-  /** The results so far; null until the first batch is done. */
+  /** The combined results of the seeds that have been run so far; null until the first batch is done. */
   readonly runs: LabRunResults | null
 }
 
 const SWEEP_RUN_COUNT = 1000
 
 /**
- * The mode for a sweep of this session's run, with all its commands, over 1,000 seeds. The runs themselves are
- * background work. Each ends at the lab's end time, or at the session's current time if that is later.
+ * The sandbox's state at the start of a sweep, which repeats this session's run, with all its commands, over 1,000
+ * seeds. The runs are done later, in the background. Each ends at the lab's end time, or at the session's current time
+ * if that is later.
  */
-export const createSweep = ({ lab, seed, initialSettings: settings, commands, nowUs }: Session): SweepMode => ({
+export const createSweepMode = ({ lab, seed, initialSettings: settings, commands, nowUs }: Session): SweepMode => ({
   kind: 'sweep',
-  task: { lab, choice: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
+  task: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
   runs: null,
 })
 
 const percent = (share: number): number => Math.round(share * 100)
 
-const barOf = (label: string, { runs, p, lo, hi }: RunShare): readonly ChartBar[] =>
+const barOf = (label: string, { runs, p, lo, hi }: RunProportion): readonly ChartBar[] =>
   runs === 0 ? [] : [{ label, value: p, valueText: `${percent(lo)} to ${percent(hi)} %` }]
 
 const findingBars = (runs: LabRunResults, violatesConsistency: boolean): readonly ChartBar[] =>
-  findingShares(runs)
+  findingProportions(runs)
     .filter(found => found.breaksPromise === violatesConsistency)
     .flatMap(found => barOf(FINDING_SUMMARIES[found.finding], found))
 
 const violationBars = (runs: LabRunResults): readonly ChartBar[] => {
-  const violations = linearizabilityViolationShare(runs)
+  const violations = nonLinearizableProportion(runs)
   const bars = [...(violations === null ? [] : barOf('not linearizable', violations)), ...findingBars(runs, true)]
   return bars.length > 0 ? bars : [{ label: 'none found', value: 0, valueText: '' }]
 }
@@ -64,7 +65,7 @@ const latencyBars = ({ readMs, writeMs }: LabRunResults): readonly ChartBar[] =>
           ],
   )
 
-const viewsOf = (runs: LabRunResults | null): readonly BarsView[] => [
+const viewsOf = (runs: LabRunResults | null): readonly ChartView[] => [
   { title: 'broken promises', bars: runs === null ? [] : violationBars(runs), max: 1 },
   { title: 'allowed even with strong consistency', bars: runs === null ? [] : findingBars(runs, false), max: 1 },
   { title: 'how long requests took', bars: runs === null ? [] : latencyBars(runs) },
@@ -84,7 +85,7 @@ const warningOf = (runs: LabRunResults | null): string | null => {
 const ROWS_PER_BAR = 2
 
 /** Trims the charts to the bars that fit in `rows`. The first chart is kept even if it has none left. */
-const fitCharts = (views: readonly BarsView[], rows: number): readonly BarsView[] => {
+const fitCharts = (views: readonly ChartView[], rows: number): readonly ChartView[] => {
   let rowsLeft = rows
   return views.flatMap((view, index) => {
     const bars = view.bars.slice(0, Math.max(0, Math.floor((rowsLeft - 1) / ROWS_PER_BAR)))
@@ -113,5 +114,5 @@ export const drawSweep = ({ task, runs }: SweepMode, { rows, stageColumns }: Lay
   }
   const room = Math.max(0, rows - warning.length)
   const progress = `${formatWithCommas(done)} of ${formatWithCommas(task.count)} runs`
-  return [...drawBars(fitCharts(views, room), progress, stageColumns, room, theme), ...warning]
+  return [...drawCharts(fitCharts(views, room), progress, stageColumns, room, theme), ...warning]
 }

@@ -17,7 +17,7 @@ export interface SandboxLabEntry {
 
 /** What every screen may read besides its own state. */
 export interface ScreenContext {
-  /** The wall-clock time of the latest message, in ms since the Unix epoch. */
+  /** The wall-clock time of the latest `AppMessage`, such as a key press, in ms since the Unix epoch. */
   readonly nowMs: number
   readonly size: Size
   readonly theme: Theme

@@ -3,8 +3,8 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
 import type { QuestionSource } from '../../course/quiz/quiz-topic.ts'
-import type { Assignment } from '../../exercise/assignment.ts'
-import type { RunPlan } from '../../exercise/run/run-plan.ts'
+import type { JudgingSetup } from '../../exercise/judging-setup.ts'
+import type { ExerciseScenario } from '../../exercise/run/scenario.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Settings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
@@ -16,11 +16,11 @@ export type AppEffect =
   | {
       readonly type: 'open-lesson'
       readonly id: string
-      /** False only loads the lesson, for the preview on the home screen (default true). */
-      readonly shows?: boolean
+      /** Whether to show the lesson (default true). If false, it is only loaded, for the preview on the home screen. */
+      readonly shouldShow?: boolean
       /** The number of the page to open, counting from 1 (default: where the learner left off). */
       readonly page?: number | undefined
-      /** Opens the lesson's excerpt for this route instead, at the page with this id. */
+      /** Opens only the pages that the route `route.id` takes from the lesson, at the page with the id `route.page`. */
       readonly route?: { readonly id: string; readonly page: string }
     }
   | { readonly type: 'open-lab'; readonly name: string }
@@ -31,8 +31,8 @@ export type AppEffect =
   /** Computes the review schedule. If `starts` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly starts: boolean }
   /**
-   * Looks up what the learner first believed in the lessons of a track, for the "Looking back" screen. `next` is the
-   * lesson that this screen leads on to.
+   * Loads the recap of a track: the questions that the learner first answered wrongly. `next` is the lesson that
+   * follows the recap.
    */
   | {
       readonly type: 'look-back'
@@ -42,7 +42,9 @@ export type AppEffect =
     }
   /** Puts a text on the clipboard. */
   | { readonly type: 'copy'; readonly text: string }
-  /** Exports the run with this run code, in this format. `views` is what the stage shows in a recording. */
+  /**
+   * Exports the run with this run code, in this format. `views` is what the stage shows if the format is a screencast.
+   */
   | {
       readonly type: 'share'
       readonly lab: Lab
@@ -54,17 +56,20 @@ export type AppEffect =
   | ExerciseEffect
   | { readonly type: 'quit' }
 
-/**
- * The side effects of a coding exercise: opening it, editing or resetting the learner's file, and recording a run to
- * replay.
- */
 export type ExerciseEffect =
   /**
-   * `folder` is where the learner chose to open the exercise, and `earlier` is an existing file there that they want to
-   * continue.
+   * `folder` is where the learner chose to open the exercise. `earlier` is the path of their file there, if they chose
+   * to continue it.
    */
   | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly earlier?: string }
-  | { readonly type: 'edit-exercise'; readonly assignment: Assignment }
-  | { readonly type: 'reset-exercise'; readonly assignment: Assignment }
-  /** Records a run of this version of the learner's file. */
-  | { readonly type: 'replay-exercise'; readonly assignment: Assignment; readonly text: string; readonly plan: RunPlan }
+  | { readonly type: 'edit-exercise'; readonly assignment: JudgingSetup }
+  | { readonly type: 'reset-exercise'; readonly assignment: JudgingSetup }
+  /**
+   * Runs this version (`text`) of the learner's file in one scenario, with tracing, so that the run can be replayed.
+   */
+  | {
+      readonly type: 'replay-exercise'
+      readonly assignment: JudgingSetup
+      readonly text: string
+      readonly scenario: ExerciseScenario
+    }

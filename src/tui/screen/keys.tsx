@@ -4,7 +4,7 @@ import { clipLine, type Line, lineWidth, paintLines, type Span } from '../line.t
 import { useTheme } from '../prose/styled-text.tsx'
 import { Rows } from '../terminal/rows.tsx'
 
-/** A key and what it does, as shown in the footer: `w book for Alice`. */
+/** A key and what it does, as shown in the footer: for example the key `w` with the label "book for Alice". */
 export interface KeyHint {
   readonly key: string
   readonly label: string
@@ -15,13 +15,19 @@ export interface KeyHint {
    * right.
    */
   readonly priority?: number
-  /** The current value of a knob. */
+  /** If the key changes one of the lab's knobs, the knob's current value. */
   readonly current?: string
-  /** All values of a knob, in the order in which its key cycles through them. */
+  /**
+   * If the key changes one of the lab's knobs, all the knob's values, in the order in which the key cycles through
+   * them.
+   */
   readonly values?: readonly string[]
 }
 
-/** The text after the key: `book for Alice`, or for a knob `calls [in turn] parallel`. */
+/**
+ * The text that follows the key in a hint: its label and, for a knob, its values with the current one in brackets, as
+ * in `replicas 1 [3] 5`.
+ */
 export const keyLabelLine = (
   { label, current, values = current === undefined ? [] : [current] }: KeyHint,
   screenReader = false,
@@ -36,8 +42,8 @@ export const keyLabelLine = (
     { text: label },
     ...values.flatMap(
       (value, index): Line => [
-        { text: index === 0 ? ' ' : separator, style: 'old' },
-        value === current ? { text: `[${value}]`, style: 'strong' } : { text: value, style: 'old' },
+        { text: index === 0 ? ' ' : separator, style: 'dim' },
+        value === current ? { text: `[${value}]`, style: 'strong' } : { text: value, style: 'dim' },
       ],
     ),
   ]
@@ -46,7 +52,7 @@ export const keyLabelLine = (
 const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line => [
   { text: hint.key, style: 'key' },
   { text: ' ' },
-  ...keyLabelLine(hint, screenReader).map((span): Span => (dimmed ? { ...span, style: 'old' } : span)),
+  ...keyLabelLine(hint, screenReader).map((span): Span => (dimmed ? { ...span, style: 'dim' } : span)),
 ]
 
 const MARGIN_COLUMNS = 1
@@ -96,8 +102,11 @@ export const layOutKeyHints = (
 }
 
 /**
- * Fits the hints for the fixed keys (the footer's bottom row) into `columns`, by shortening labels and then dropping
- * hints, though never to fewer than two. The last hint is always kept, because it is usually `?`, which lists all keys.
+ * Fits the footer's bottom row into `columns`. That row has the keys that do not depend on the page's content, such as
+ * enter and esc.
+ *
+ * Labels are shortened first, and then hints are dropped, down to two. The last hint is always kept, because it is
+ * usually `?`, which lists all keys.
  */
 export const fitFixedKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
   if (hints.length < 3 || fits(hints, columns, 2)) return hints

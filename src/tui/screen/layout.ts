@@ -2,7 +2,10 @@
 export interface Size {
   readonly columns: number
   readonly rows: number
-  /** On a projector only one pane is shown at a time, however much room there is. */
+  /**
+   * Whether the screen is the workshop instructor's, on a projector. It then shows one pane at a time, however much
+   * room there is.
+   */
   readonly isProjected?: boolean
 }
 
@@ -12,30 +15,31 @@ export interface Size {
  */
 export type Pane = 'prose' | 'stage'
 
-/** The smallest terminal that netsplit supports. */
 export const MIN_TERMINAL_SIZE: Size = { columns: 60, rows: 18 }
 
-/** Whether the terminal is narrower or shorter than `MIN_TERMINAL_SIZE`. */
 export const isTooSmall = (size: Size): boolean =>
   size.columns < MIN_TERMINAL_SIZE.columns || size.rows < MIN_TERMINAL_SIZE.rows
 
 /** How the screen is divided: prose on the left, the stage on the right, key hints at the bottom. */
 export interface Layout {
   /** The row on which the prose and the stage start, counting from 0. */
-  readonly top: number
+  readonly paneTopRow: number
   /** The number of rows between the title and the footer. */
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
-  /** False on a small screen or a projector, which shows either the prose or the stage. */
+  /** If false, either the prose or the stage is shown. That is so on a small screen, and if `Size.isProjected`. */
   readonly isSideBySide: boolean
   /**
-   * Whether the panes are side by side in at least 110x32, which leaves room for extras such as the lanes beside the
-   * story.
+   * Whether the panes are side by side in at least 110x32. The stage then has room for extras, such as a space-time
+   * diagram beside the story.
    */
-  readonly wide: boolean
-  /** Whether the panes are side by side in at least 28 rows, which leaves room for more than the page asks for. */
-  readonly tall?: boolean
+  readonly isWide: boolean
+  /**
+   * Whether the panes are side by side in at least 28 rows. The stage then fills its spare rows with views that the
+   * lesson page does not list.
+   */
+  readonly isTall?: boolean
 }
 
 /** The footer's height: one row for the notice and two for key hints. */
@@ -47,25 +51,32 @@ const PANE_GAP_COLUMNS = 3
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
 /**
- * The layout for a terminal size. The prose and the stage are side by side from 80x24. That also works in 23 rows,
- * without the blank row below the title, because tmux takes one of a terminal's 24 rows for itself.
+ * The layout for a terminal size. The prose and the stage are side by side from 80x23, which is what tmux leaves of an
+ * 80x24 terminal. Below 24 rows there is no blank row under the title.
  */
 export const layoutOf = ({ columns, rows, isProjected }: Size): Layout => {
-  const top = rows < 24 ? 1 : 2
-  const body = rows - top - FOOTER_ROWS
+  const paneTopRow = rows < 24 ? 1 : 2
+  const body = rows - paneTopRow - FOOTER_ROWS
   if (isProjected || columns < 80 || rows < 23) {
     const fullWidth = columns - 2 * MARGIN_COLUMNS
-    return { top, rows: body, proseColumns: fullWidth, stageColumns: fullWidth, isSideBySide: false, wide: false }
+    return {
+      paneTopRow,
+      rows: body,
+      proseColumns: fullWidth,
+      stageColumns: fullWidth,
+      isSideBySide: false,
+      isWide: false,
+    }
   }
-  const wide = columns >= 110 && rows >= 32
-  const proseColumns = wide ? 42 : 30 + Math.floor((columns - 80) / 4)
+  const isWide = columns >= 110 && rows >= 32
+  const proseColumns = isWide ? 42 : 30 + Math.floor((columns - 80) / 4)
   return {
-    top,
+    paneTopRow,
     rows: body,
     proseColumns,
     stageColumns: columns - proseColumns - MARGIN_COLUMNS - PANE_GAP_COLUMNS,
     isSideBySide: true,
-    wide,
-    tall: rows >= 28,
+    isWide,
+    isTall: rows >= 28,
   }
 }

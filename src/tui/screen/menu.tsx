@@ -7,7 +7,7 @@ export interface MenuEntry {
   /** Identifies the entry in a `MenuMessage`. */
   readonly value: string
   readonly label: string
-  /** Shown after the label, such as the progress in a track. */
+  /** Dimmed text after the label, such as the progress in a track. */
   readonly mark?: string
   /** Whether this is the last entry of its group, so that a blank row follows. */
   readonly endsGroup?: boolean
@@ -32,7 +32,8 @@ interface MenuProps {
 
 const Pointer = ({ isSelected = false }: { readonly isSelected?: boolean }): ReactNode => {
   const { glyph, screenReader } = useTheme()
-  // A screen reader needs no pointer, because the stage names the highlighted entry along with its description.
+  // A screen reader needs no pointer, because the pane beside a menu gives the highlighted entry's name and
+  // description.
   if (screenReader) return null
   return (
     <Box flexShrink={0}>
@@ -47,7 +48,7 @@ const Entry = (props: { readonly isSelected?: boolean; readonly label: string })
   return (
     <Box columnGap={1} height={endsGroup ? 2 : 1} flexShrink={0} overflow="hidden">
       <StyledText style={isSelected ? 'strong' : 'plain'}>{label}</StyledText>
-      {mark === undefined ? null : <StyledText style="old">{mark}</StyledText>}
+      {mark === undefined ? null : <StyledText style="dim">{mark}</StyledText>}
     </Box>
   )
 }
@@ -58,7 +59,7 @@ const fitGroupGaps = (entries: readonly MenuEntry[], rows: number): readonly Men
     ? entries
     : entries.map(entry => ({ ...entry, endsGroup: false }))
 
-/** A list to choose from with the arrows and enter. It sends a message when an entry is highlighted or chosen. */
+/** A list to choose from with the arrows and enter. It calls `send` when an entry is highlighted or chosen. */
 export const Menu = ({ entries, at, rows, send }: MenuProps): ReactNode => {
   // In an empty list ink-select-input passes undefined, despite its types.
   const notify =

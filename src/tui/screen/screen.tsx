@@ -31,14 +31,19 @@ interface ScreenProps {
   readonly edgeToEdge?: boolean
   /** A message in its own row above the key hints (default: the context's notice). */
   readonly notice?: string | null
-  /** Background information, shown above the notice if there is room. */
+  /**
+   * A less important remark, such as the lesson that a question comes from. It appears above `notice`, if there is
+   * room.
+   */
   readonly aside?: string | null
   /**
-   * Whether the page fits into this many rows. If it does, a tall footer takes rows from the page instead of the blank
-   * row below the title, so the page does not shift up.
+   * Tests whether the page's content would still fit if it had only `rows` rows.
+   *
+   * A footer that needs an extra row normally takes the blank row below the title, which shifts the page up. If the
+   * content fits without its own last row, the footer takes that row instead, and the page stays where it is.
    */
-  readonly fitsInto?: (rows: number) => boolean
-  /** The hints for this page's own keys. A menu has none, and gets their row for its entries. */
+  readonly contentFitsIn?: (rows: number) => boolean
+  /** The hints for this page's own keys. If omitted, as in a menu, their row goes to the content. */
   readonly keys?: readonly KeyHint[]
   /**
    * The hints in the dimmed bottom row, for the keys that do not depend on the page's content, such as enter and esc.
@@ -46,27 +51,27 @@ interface ScreenProps {
   readonly fixedKeys: readonly KeyHint[]
 }
 
-type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | 'fitsInto'>
+type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | 'contentFitsIn'>
 
 const NO_STAGE: readonly Line[] = []
 
 /** Lays out the footer, and computes how many rows it leaves for the page. */
-const layOutFooter = ({ context, keys, aside = null, notice = context.notice, fitsInto }: FooterProps) => {
+const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  // The notice and the key hints can take this many rows without covering the page, by using up the blank row below the
-  // title.
-  const freeRows = layout.top + 1
+  // The rows that the notice and the page's key hints may take without shrinking the page: their own two and, if the
+  // page shifts up, the blank row below the title.
+  const freeRows = layout.paneTopRow + 1
   const maxKeyRows = Math.min(2, freeRows - noticeLines.length)
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : layOutKeyHints(keys, size.columns, maxKeyRows)
   const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= freeRows ? linesOf(aside) : []
   const noticeRows = Math.max(keyLines.length < freeRows ? 1 : 0, asideLines.length + noticeLines.length)
   const spare = freeRows - noticeRows - keyLines.length
-  const wantedBlank = layout.top - 1
-  const staysPut = spare < wantedBlank && fitsInto?.(layout.rows + spare - wantedBlank)
+  const wantedBlank = layout.paneTopRow - 1
+  const staysPut = spare < wantedBlank && contentFitsIn?.(layout.rows + spare - wantedBlank)
   const blankRows = staysPut ? wantedBlank : Math.max(0, Math.min(wantedBlank, spare))
   return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: layout.rows + spare - blankRows }
 }
@@ -93,7 +98,8 @@ export const Screen = (props: ScreenProps): ReactNode => {
         ]
       : props.fixedKeys
   const showsProse = fullWidth === undefined && (showsBothPanes || focus === 'prose' || stage.length === 0)
-  // If the stage is too tall, keep its last rows, which show the latest events.
+  // A stage that is too tall keeps its last rows, which show the latest events. With `readsFullStage`, a screen reader
+  // gets all rows.
   const keptRows = theme.screenReader && props.readsFullStage ? stage.length : rows
   const painted = useMemo(
     () => paintLines(fullWidth ?? stage.slice(-keptRows), theme),
@@ -118,7 +124,8 @@ export const Screen = (props: ScreenProps): ReactNode => {
           <Rows rows={painted} width={edgeToEdge ? size.columns : size.columns - 2} height={layout.rows} />
         )}
         {showsProse ? (
-          // The progress marks of a long track may extend into the gap before the stage.
+          // Only vertical overflow is hidden, so that a long row, such as a menu entry with progress marks, can extend
+          // into the gap before the stage.
           <Box
             width={props.proseColumns ?? layout.proseColumns}
             height={Math.max(rows, layout.rows)}

@@ -3,22 +3,20 @@ import type { AppEffect } from './effect.ts'
 import type { Pane } from './layout.ts'
 
 /**
- * What a screen returns for a key or a tick: its next state, and what it wants the app to do. `Other` is the type of
- * the screens that it can open.
+ * What a screen returns for a key press or a timer tick: its next state, and what it wants the app to do. `Other` is
+ * the type of the screens that it can open.
  */
 export interface Transition<State, Other = never> {
   readonly state: State
   /** A message to show above the key hints, until the next key. */
   readonly notice?: string | null
-  /** Moves the focus to this pane. */
   readonly focus?: Pane
-  /** Events to record in the learner's progress. */
   readonly events?: readonly NewProgressEvent[]
   readonly effects?: readonly AppEffect[]
   /** A run code to copy to the clipboard and to show on the share screen. */
-  readonly copies?: string
+  readonly runCodeToShare?: string
   /** A screen to open on top of this one. */
   readonly opens?: Other
-  /** Closes this screen, and goes to the one below it or to the home screen. */
+  /** Closes this screen, and returns to the previous screen on the stack or to the home screen. */
   readonly leaves?: 'back' | 'home'
 }

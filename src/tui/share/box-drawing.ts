@@ -1,7 +1,7 @@
 /** A rectangle within a cell, in pixels: left, top, width and height. */
 export type CellRect = readonly [number, number, number, number]
 
-/** The size of one terminal cell in an exported SVG. */
+/** The width of one terminal cell in an exported SVG. */
 export const CELL_WIDTH_PX = 9
 export const CELL_HEIGHT_PX = 18
 
@@ -9,32 +9,43 @@ export const CELL_HEIGHT_PX = 18
 const CENTRE_X_PX = 4
 const CENTRE_Y_PX = 9
 
-/** The directions (up, down, left, right) of the lines of each character in `LIGHT` and `HEAVY`. */
+/**
+ * The arms of each character in `LIGHT` and `HEAVY`. An arm is a stroke from the cell's centre to one edge: `u`p,
+ * `d`own, `l`eft or `r`ight.
+ */
 const ARMS = ['lr', 'ud', 'dr', 'dl', 'ur', 'ul', 'udr', 'udl', 'dlr', 'ulr', 'udlr'] as const
 const LIGHT = '─│┌┐└┘├┤┬┴┼'
 const HEAVY = '━┃┏┓┗┛┣┫┳┻╋'
-/** The rounded corners, in the order of the square ones, which start at index 2 of `LIGHT`. */
+/** The rounded forms of `┌┐└┘`, which start at index 2 of `LIGHT`. */
 const ROUND = '╭╮╰╯'
 
 /**
- * The rectangles for the lines from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
- * `middle` is how many pixels of the centre they cover: a rounded corner passes 0, to leave it out.
+ * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
+ * Each stroke covers `centreOverlapPx` of the centre; with 0 the centre stays empty, which makes a corner look round.
  */
-const armRects = (arms: string | undefined, thickness: number, middle = thickness): readonly CellRect[] =>
+const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly CellRect[] =>
   [...(arms ?? '')].map((arm): CellRect => {
-    if (arm === 'u') return [CENTRE_X_PX, 0, thickness, CENTRE_Y_PX + middle]
+    if (arm === 'u') return [CENTRE_X_PX, 0, thickness, CENTRE_Y_PX + centreOverlapPx]
     if (arm === 'd')
       return [
         CENTRE_X_PX,
-        CENTRE_Y_PX + thickness - middle,
+        CENTRE_Y_PX + thickness - centreOverlapPx,
         thickness,
-        CELL_HEIGHT_PX - CENTRE_Y_PX - thickness + middle,
+        CELL_HEIGHT_PX - CENTRE_Y_PX - thickness + centreOverlapPx,
       ]
-    if (arm === 'l') return [0, CENTRE_Y_PX, CENTRE_X_PX + middle, thickness]
-    return [CENTRE_X_PX + thickness - middle, CENTRE_Y_PX, CELL_WIDTH_PX - CENTRE_X_PX - thickness + middle, thickness]
+    if (arm === 'l') return [0, CENTRE_Y_PX, CENTRE_X_PX + centreOverlapPx, thickness]
+    return [
+      CENTRE_X_PX + thickness - centreOverlapPx,
+      CENTRE_Y_PX,
+      CELL_WIDTH_PX - CENTRE_X_PX - thickness + centreOverlapPx,
+      thickness,
+    ]
   })
 
-/** Where a light line joins a heavy border: the arms of the border, and the arm of the line. */
+/**
+ * The characters in which a light line joins a heavy border, each with the directions of its heavy strokes and of its
+ * light stroke.
+ */
 const JOINTS = new Map([
   ['┷', ['lr', 'u']],
   ['┯', ['lr', 'd']],

@@ -1,10 +1,10 @@
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { isChatter } from '../../lab/story/chatter.ts'
+import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
 /**
@@ -26,7 +26,7 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
   // Nodes get generated ids, because a name such as `end` or `box` is a Mermaid keyword.
   const idOf = (node: NodeId): string => `p${nodes.indexOf(node) + 1}`
   const arrow = ({ from, to, info }: MessageRecord, head: string): readonly string[] =>
-    isChatter(info) || !nodes.includes(to)
+    isBackgroundTraffic(info) || !nodes.includes(to)
       ? []
       : [`${idOf(from)}${info.purpose === 'reply' ? '--' : '-'}${head}${idOf(to)}: ${escapeMermaid(info.label)}`]
   const arrows = trace.flatMap(({ index, cause, effects }) =>
@@ -41,7 +41,7 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
   const lines = [
     ...nodes.map(
       node =>
-        `${clients.includes(node) ? 'actor' : 'participant'} ${idOf(node)} as ${clients.includes(node) ? formatName(node) : node}`,
+        `${clients.includes(node) ? 'actor' : 'participant'} ${idOf(node)} as ${clients.includes(node) ? toDisplayName(node) : node}`,
     ),
     ...[...arrows, ...notes].sort((a, b) => a.index - b.index).map(({ text }) => text),
   ]
@@ -73,21 +73,22 @@ type VectorClock = { readonly [node: string]: number }
  */
 export const toShiviz = ({ trace }: RunView): string => {
   const latest = new Map<NodeId, VectorClock>()
-  /** Keyed by node and event index. */
-  const clocks = new Map<string, VectorClock>()
+  /** Each node's vector clock after each of its events, keyed by `${node} ${eventIndex}`. */
+  const clockAfterEvent = new Map<string, VectorClock>()
   const lines = [String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`, '']
   for (const event of trace) {
     const { cause, index, atUs } = event
     const activity = describeActivity(event)
-    // Skip `arrive` events, because the node has not processed the message yet.
+    // An `arrive` event means that the node could not handle the message yet. Only `deliver` counts as receiving it.
     if (cause.type === 'arrive' || activity.length === 0) continue
-    const senderClock = cause.type === 'deliver' ? clocks.get(`${cause.message.from} ${cause.message.sentAt}`) : {}
+    const senderClock =
+      cause.type === 'deliver' ? clockAfterEvent.get(`${cause.message.from} ${cause.message.sentAt}`) : {}
     for (const node of cause.type === 'act' ? cause.nodes : [cause.node]) {
       const clock = { ...latest.get(node) }
       for (const [peer, count] of Object.entries(senderClock ?? {})) clock[peer] = Math.max(clock[peer] ?? 0, count)
       clock[node] = (clock[node] ?? 0) + 1
       latest.set(node, clock)
-      clocks.set(`${node} ${index}`, clock)
+      clockAfterEvent.set(`${node} ${index}`, clock)
       lines.push(
         `${node} ${JSON.stringify(clock)}`,
         sanitizeLine(`${formatUsAsSeconds(atUs, 3)} s: ${activity.join(', ')}.`),

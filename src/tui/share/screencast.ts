@@ -1,7 +1,7 @@
+import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
-import { DEFAULT_VIEWS } from '../../course/lesson/view-choice.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { RunChoice } from '../../lab/run/run-state.ts'
+import type { RunInputs } from '../../lab/run/run-state.ts'
 import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -15,7 +15,7 @@ import {
   withSession,
 } from '../stage/running-lab.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { isStillPanel } from '../stage/wanted-panels.ts'
+import { isStaticPanel } from '../stage/wanted-panels.ts'
 import { createTheme } from '../theme.ts'
 
 /**
@@ -30,12 +30,12 @@ export interface ScreencastFrame {
 /** The size of a recording, in cells: that of a default terminal. */
 export const SCREENCAST_SIZE = { columns: 80, rows: 24 }
 const layout: Layout = {
-  top: 2,
+  paneTopRow: 2,
   rows: SCREENCAST_SIZE.rows - 2,
   proseColumns: 0,
   stageColumns: SCREENCAST_SIZE.columns,
   isSideBySide: true,
-  wide: true,
+  isWide: true,
 }
 
 /** How long the last frame stays before a recording ends or loops. */
@@ -46,18 +46,20 @@ const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
 const defaultViews = (lab: Lab): readonly ViewName[] => {
-  const first = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
+  const first = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
   return first === undefined ? DEFAULT_VIEWS : [`panel=${first}`, 'story']
 }
 
 /**
- * Plays a run on the stage until `untilUs`, and returns the frames. `pageViews` is what the stage shows; if it is
- * empty, that is the lab's first panel that changes with the run, and the story. A long run speeds up, and jumps to its
- * end after `MAX_DURATION_MS`.
+ * Plays a run on the stage until `untilUs`, and returns the frames. A long run speeds up, and jumps to its end after
+ * `MAX_DURATION_MS`.
+ *
+ * The stage shows `pageViews`. If that list is empty, the stage shows the story and the first of the lab's panels that
+ * changes with the run.
  */
 export const recordScreencast = (
   lab: Lab,
-  choice: RunChoice,
+  choice: RunInputs,
   untilUs: number,
   pageViews: readonly ViewName[],
 ): readonly ScreencastFrame[] => {
@@ -65,7 +67,7 @@ export const recordScreencast = (
   const theme = createTheme({ colour: true, unicode: true })
   const title = alignLeftAndRight(
     line(sanitizeLine(lab.title), 'title'),
-    line('netsplit', 'old'),
+    line('netsplit', 'dim'),
     SCREENCAST_SIZE.columns,
     theme,
   )
@@ -78,7 +80,7 @@ export const recordScreencast = (
   let running = playLab(createRunningLab(lab, choice))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
-    // Playback speeds up as `watchedMs` grows, so it is held at 0 at first.
+    // Playback speeds up with the time that it has played, so hide the first `NORMAL_SPEED_MS` from it.
     running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
     running = advanceWithoutStopping(running, FRAME_MS)

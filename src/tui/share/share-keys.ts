@@ -2,20 +2,18 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Transition } from '../screen/transition.ts'
 
-/**
- * The ways to share a run that the share screen offers. `say` is the text in the list, and `label` the one in the
- * footer.
- */
+/** The share screen's menu. `label` is an option's short name in the footer. */
 export const SHARE_OPTIONS = [
-  { format: 'svg', label: 'picture', say: 'Save an animation (SVG)' },
-  { format: 'cast', label: 'recording', say: 'Save a recording for asciinema' },
-  { format: 'summary', label: 'text', say: 'Copy a summary of what happened' },
+  { format: 'svg', label: 'picture', menuText: 'Save an animation (SVG)' },
+  { format: 'cast', label: 'recording', menuText: 'Save a recording for asciinema' },
+  { format: 'summary', label: 'text', menuText: 'Copy a summary of what happened' },
 ] as const
 
 /**
- * Handles a key on the share screen: an option's digit exports the run, and any other key closes the screen, as every
- * key does if there is no `lab`. `views` is what the stage shows in a recording. The next state is the run code, or
- * null to close.
+ * Handles a key press on the share screen. An option's digit exports the run, and any other key closes the screen.
+ * Without a `lab` there is no run to export, so every key closes it.
+ *
+ * `views` is what the stage shows in an exported animation. The returned state is the run code, or null to close.
  */
 export const onShareKey = (
   code: string,

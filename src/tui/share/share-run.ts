@@ -17,7 +17,7 @@ import { rowsToSvg, toAnimatedSvg } from './svg.ts'
 export type ShareFormat = 'svg' | 'cast' | 'mermaid' | 'shiviz' | 'summary'
 
 const MAX_SUMMARY_SENTENCES = 8
-const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = ['finding', 'you', 'ends', 'lost', 'asks', 'machine']
+const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = ['finding', 'action', 'ends', 'lost', 'asks', 'machine']
 
 /** The most important sentences of a story, in their original order. */
 const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
@@ -34,8 +34,8 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
 const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
 
 /**
- * Simulates a run to its end and exports it in this format. Recordings show `views`, or by default the lab's first
- * panel that changes with the run.
+ * Simulates a run to its end and exports it in this format. The animated formats, `svg` and `cast`, show `views`, which
+ * are entries of a page's `show:` such as `map`. See `recordScreencast` for the default.
  */
 export const exportRun = (
   lab: Lab,
@@ -45,7 +45,7 @@ export const exportRun = (
 ): string => {
   const { seed, settings, commands, endUs } = code
   const choice = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
-  const run = runLab(lab, choice, { trace: true, narrating: true, judging: false })
+  const run = runLab(lab, choice, { trace: true, narrating: true, incrementalChecks: false })
   if (format === 'mermaid') return toMermaid(run)
   if (format === 'shiviz') return toShiviz(run)
   const title = `netsplit: ${sanitizeLine(lab.title)}`

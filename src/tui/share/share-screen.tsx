@@ -16,7 +16,9 @@ export const ShareScreen = ({ context, state: code }: ViewProps<string>): ReactN
   const rows = Array.from({ length: Math.ceil(code.length / columns) }, (_, row) =>
     line(code.slice(row * columns, (row + 1) * columns)),
   )
-  const options = SHARE_OPTIONS.map(({ say }, index): Line => [{ text: `${index + 1} `, style: 'key' }, { text: say }])
+  const options = SHARE_OPTIONS.map(
+    ({ menuText }, index): Line => [{ text: `${index + 1} `, style: 'key' }, { text: menuText }],
+  )
   const below = [blankLine, ...wrapText(INSTRUCTIONS, columns - 2), blankLine, ...options].map(row => [
     { text: ' ' },
     ...row,

@@ -5,13 +5,12 @@ export interface Point {
 }
 
 /** A width and a height, in terminal cells. */
-export interface Extent {
+export interface BoxSize {
   readonly width: number
   readonly height: number
 }
 
-/** A rectangle of cells. */
-export type Box = Point & Extent
+export type Box = Point & BoxSize
 
 /** The box of one cell, or of a row of `width` cells that starts there. */
 export const cellBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })
@@ -37,10 +36,10 @@ const NEARBY_OFFSETS = offsetsWithin(4)
 
 /** Tracks the occupied areas of a canvas, so that nothing is drawn over them. */
 export class FreeSpace {
-  readonly #size: Extent
+  readonly #size: BoxSize
   readonly #taken: Box[]
 
-  constructor(size: Extent, taken: Iterable<Box>) {
+  constructor(size: BoxSize, taken: Iterable<Box>) {
     this.#size = size
     this.#taken = [...taken]
   }

@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Command } from '../../lab/language/command.ts'
-import { isKeyUsable } from '../../lab/session/key-usable.ts'
+import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
@@ -26,9 +26,9 @@ const withRestartNotice = (running: RunningLab, message: string): LabTransition 
 
 /**
  * Handles a key that means the same in every lab: `space`, the arrows, undo, redo, restart, and showing or hiding
- * background messages (`chatter`). Any other action changes nothing.
+ * background traffic. Any other action changes nothing.
  */
-export const onLabAction = (running: RunningLab, action: KeyAction): LabTransition => {
+export const onRunControlKey = (running: RunningLab, action: KeyAction): LabTransition => {
   const { session } = running
   if (action === 'run' && session.ended)
     return { running, notice: 'This run is over. Step back with ←, or start it again with !.' }
@@ -43,10 +43,10 @@ export const onLabAction = (running: RunningLab, action: KeyAction): LabTransiti
         : { running, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
       return withRestartNotice(restartLab(running, session.settings), 'The run starts again with the same settings.')
-    case 'chatter':
+    case 'toggle-verbose':
       return {
-        running: { ...running, chatter: !running.chatter },
-        notice: running.chatter ? 'Background messages are hidden.' : 'Background messages are shown.',
+        running: { ...running, showsBackgroundTraffic: !running.showsBackgroundTraffic },
+        notice: running.showsBackgroundTraffic ? 'Background messages are hidden.' : 'Background messages are shown.',
       }
     default:
       return { running: applyPlaybackAction(labPlaybackDriver, running, action) ?? running }
@@ -60,8 +60,8 @@ export const isKnobCommand = (lab: Lab, command: Command): boolean =>
 const RESTART_NOTICE = 'The run starts again with this setting.'
 
 /**
- * Sets a knob to its next value and restarts the run. This is for knobs that cannot change mid-run, such as those that
- * change the set of nodes, and for those whose lab asks for a restart (`restartsOnScreen`).
+ * Sets a knob to its next value and restarts the run. Some knobs cannot change mid-run, such as those that add nodes.
+ * Others could, but the lab asks for a restart whenever the learner presses their key.
  */
 const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition => {
   const { session } = running
@@ -75,22 +75,23 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
 }
 
 /**
- * Presses a letter that the lab defines, for a knob or for commands of its own. Some knobs restart the run. Otherwise
- * the run plays on, unless it was stopped on purpose (see `autoStopped`).
+ * Handles the press of a letter that the lab binds to a knob or to commands. Some knobs restart the run. Otherwise the
+ * run plays on, unless the learner had stopped it.
  *
  * The commands happen at least a microsecond after everything on the screen, because the checkers treat simultaneous
  * events as concurrent.
  */
-export const pressLabLetter = (running: RunningLab, letter: string): LabTransition => {
+export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
   const { session } = running
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
-  if (knob !== undefined && (!knob.live || knob.restartsOnScreen)) return cycleKnobAndRestart(running, knob.name)
+  if (knob !== undefined && (!knob.canChangeDuringRun || knob.restartsOnKeyPress))
+    return cycleKnobAndRestart(running, knob.name)
   const key = session.lab.keys.find(candidate => candidate.letter === letter)
   if (knob === undefined && key === undefined) return { running }
-  if (key !== undefined && !isKeyUsable(key, session.lab, [...session.servers, ...session.clients]))
+  if (key !== undefined && !isLabKeyUsable(key, session.lab, [...session.servers, ...session.clients]))
     return { running, notice: `"${key.label}" only works with other switch settings.` }
   const next = session.advanceTo(session.nowUs + 1).press(letter)
-  const entry = next.log.at(-1)
+  const entry = next.commandLog.at(-1)
   const moved = withSession(running, next)
   const pressed = running.playing || running.autoStopped ? playLab(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null

@@ -1,16 +1,16 @@
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { laneEvents } from '../../lab/story/lane-events.ts'
 import type { CutLinks } from '../../lab/story/story.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { computeLaneCuts, type Lane, type LanesView } from './lanes.ts'
-import type { VisibleLab } from './running-lab.ts'
+import type { DrawableLab } from './running-lab.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 
 /**
- * Orders the lanes, with the servers in the middle. Clients that are attached to the first half of the servers, or to
- * none, go on the left, and the others on the right.
+ * Orders the lanes, with the servers in the middle. A client goes on the right if it is located at (`at`) a server in
+ * the right half, and otherwise on the left.
  */
 const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
@@ -25,7 +25,7 @@ const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly Nod
 
 const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): LanesView => {
   const lanes = laneOrderOf(lab, servers, clients).map(
-    (id): Lane => ({ id, name: clients.includes(id) ? formatName(id) : id }),
+    (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
   )
   const serverOf = (id: string): string => lab.nodes.find(node => node.id === id)?.at ?? id
   return {
@@ -35,17 +35,18 @@ const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: read
   }
 })
 
-/** The lanes that are drawn beside the story, one for each server and client of the run. */
-export const lanesOfRun = ({ session }: VisibleLab): LanesView => lanesOf(session.lab, session.servers, session.clients)
+/** The lanes that are drawn beside the story: a vertical lifeline for each server and client of the run. */
+export const lanesOfRun = ({ session }: DrawableLab): LanesView =>
+  lanesOf(session.lab, session.servers, session.clients)
 
 /**
- * The space-time diagram of the run so far. It includes the set-up before the lab's opening time, because a prediction
- * can ask about that.
+ * The space-time diagram of the run so far. It includes the set-up that ran before the learner started watching,
+ * because a prediction can ask about that.
  */
-export const spaceTimeViewOfRun = (running: VisibleLab): SpaceTimeView => ({
+export const spaceTimeViewOfRun = (running: DrawableLab): SpaceTimeView => ({
   lanes: lanesOfRun(running).lanes.map(lane => {
-    const { kept } = running.session.details(lane.id as NodeId)
-    return kept === undefined ? lane : { ...lane, keeps: kept.length === 0 ? ['nothing'] : kept }
+    const { siblings } = running.session.details(lane.id as NodeId)
+    return siblings === undefined ? lane : { ...lane, storedValues: siblings.length === 0 ? ['nothing'] : siblings }
   }),
-  events: laneEvents(running.session.trace, running.chatter),
+  events: laneEvents(running.session.trace, running.showsBackgroundTraffic),
 })

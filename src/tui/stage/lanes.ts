@@ -15,27 +15,28 @@ export interface Lane {
   readonly name: string
 }
 
-/** The cut links, by lane index. A wall is the line that marks a full partition between the lanes on either side. */
+/** The cut links between lanes. Every number is the index of a lane. */
 interface LaneCuts {
-  /** The lane to the left of each wall. */
+  /** The network partitions. Each is drawn as a vertical line (a wall) just right of the lane with this index. */
   readonly walls: readonly number[]
-  /** The cut links that no wall accounts for, each in one direction. */
+  /** The cut links that cross no partition, with one entry for each direction. */
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
 
-/** What is needed to draw the lanes beside the story. */
+/** What is needed to draw the nodes' lifelines (lanes) beside the story. */
 export interface LanesView {
   /** Clients on the outside, servers between them. */
   readonly lanes: readonly Lane[]
-  /** The lab's replacements for the words on message arrows. */
+  /** The lab's vocabulary, which maps a protocol's label for a message to the label to show on its arrow. */
   readonly words?: { readonly [word: string]: string }
-  /** Turns the links that are cut at some moment into walls and single cuts between these lanes. */
+  /** Sorts the links that are cut at some moment into whole partitions and single cut links. */
   laneCutsOf(cuts: CutLinks): LaneCuts
 }
 
 /**
- * Places a wall wherever all links between the servers on its left and those on its right are cut. Other cuts are
- * listed one by one. `serverOf` gives the server that a client is attached to, and any other node's own id.
+ * Sorts cut links into partitions and single cuts. There is a partition between two lanes if every link from a server
+ * on the left to a server on the right is cut both ways. `serverOf` gives the server at which a client is located, and
+ * any other node's own id.
  */
 export const computeLaneCuts = (
   cuts: CutLinks,
@@ -55,7 +56,7 @@ export const computeLaneCuts = (
   const links = [...cuts].flatMap(link => {
     const [a = '', b = ''] = link.split('>')
     const [from, to] = [laneOf(a), laneOf(b)]
-    // A client is cut off together with its server, so that cut needs no mark of its own.
+    // A client's cut link needs no marker if the link between the servers at which its two ends are located is cut too.
     const isImplied = (serverOf(a) !== a || serverOf(b) !== b) && isCut(serverOf(a), serverOf(b))
     const isWalled = walls.some(wall => from <= wall !== to <= wall)
     return from < 0 || to < 0 || isImplied || isWalled ? [] : [{ from, to }]
@@ -85,12 +86,15 @@ export const minLanesWidth = (lanes: readonly Lane[]): number => {
   return (lanes.length - 1) * Math.max(5, ...steps) + ends + 1
 }
 
-/** An arrow, from its sender's column to the column of its head. A lost message ends at the first wall in its path. */
+/**
+ * A message's arrow, from the sender's column to the column of its head. A lost message ends at the first partition in
+ * its path.
+ */
 interface LaneArrow {
   readonly from: number
   readonly end: number
   readonly lost: boolean
-  readonly word: string
+  readonly label: string
 }
 
 const placeArrow = (
@@ -104,7 +108,7 @@ const placeArrow = (
   const crossed = arrow.lost ? walls.filter(wall => wall < from !== wall < to) : []
   const end = to > from ? Math.min(to - 1, ...crossed) : Math.max(to + 1, ...crossed)
   const carried = arrow.message.info.word ?? ''
-  return end === from ? [] : [{ from, end, lost: arrow.lost, word: sanitizeLine(view.words?.[carried] ?? carried) }]
+  return end === from ? [] : [{ from, end, lost: arrow.lost, label: sanitizeLine(view.words?.[carried] ?? carried) }]
 }
 
 /** Arrows can share a row, so this draws all the lines first, then the heads, and the labels that still fit in full. */
@@ -115,13 +119,13 @@ const drawArrows = (canvas: Canvas, arrows: readonly LaneArrow[], y: number, sty
   )
   for (const { from, end, lost } of arrows)
     canvas.text(Math.min(from + 1, end), y, glyph.horizontal.repeat(Math.abs(end - from)), lost ? 'bad' : style)
-  for (const { from, end, lost, word } of arrows) {
+  for (const { from, end, lost, label } of arrows) {
     const arrowStyle = lost ? 'bad' : style
     canvas.text(end, y, lost ? glyph.lost : end > from ? glyph.arrowRight : glyph.arrowLeft, arrowStyle)
-    const width = stringWidth(word)
+    const width = stringWidth(label)
     const x = end > from ? from + 2 : from - 1 - width
     if (width + 2 <= Math.abs(end - from) && space.takeFirst([{ x, y, width, height: 1 }]))
-      canvas.text(x, y, word, arrowStyle)
+      canvas.text(x, y, label, arrowStyle)
   }
 }
 
@@ -131,8 +135,8 @@ const STATUS_MARKERS = {
 } as const
 
 /**
- * Draws one machine's lane. While the machine is down or frozen, a glyph replaces the line, and a word labels it once,
- * in the first row that has room and no arrow.
+ * Draws one machine's vertical lifeline. While the machine is down or paused, a glyph replaces the line. A word names
+ * that status once, in the first row that has room and no arrow.
  */
 const drawLane = (
   canvas: Canvas,
@@ -147,7 +151,7 @@ const drawLane = (
     const y = index + 1
     if (line !== null) status = lookup(line.statuses ?? {}, id) ?? 'up'
     if (status === 'up') {
-      canvas.text(x, y, glyph.vertical, 'old')
+      canvas.text(x, y, glyph.vertical, 'dim')
       labelledStatus = status
       continue
     }
@@ -165,7 +169,8 @@ const drawLane = (
 }
 
 /**
- * The columns of a row's walls and cut links. A cut link is marked beside the receiver's lane, on the sender's side.
+ * The columns at which a row's partitions and cut links are marked. A cut link is marked beside the receiver's lane, on
+ * the sender's side.
  */
 const cutColumnsOf = (
   { walls, links }: LaneCuts,
@@ -176,9 +181,11 @@ const cutColumnsOf = (
 })
 
 /**
- * Draws the lanes beside the story, below one row with their names. Time runs downwards, and a message is a horizontal
- * arrow in the row of its sentence. `rows` has the sentence that starts in each row, or null. `current` is the sentence
- * at the cursor: its arrows are bold, and later ones are faint unless the message was lost.
+ * Draws a sequence diagram beside the story, with a named vertical lane for each node. Time runs downwards, and a
+ * message is a horizontal arrow next to the story line that mentions it.
+ *
+ * `rows` has the story line that starts in each row, or null. The arrows of the `current` story line are bold. Later
+ * arrows are dimmed, unless the message was lost.
  */
 export const drawLanes = (
   view: LanesView,
@@ -215,7 +222,7 @@ export const drawLanes = (
     for (const x of walls) canvas.text(x, row, theme.glyph.doubleVertical, 'bad')
     for (const x of links) canvas.text(x, row, theme.glyph.dashedVertical, 'bad')
     const arrows = line?.arrows.flatMap(arrow => placeArrow(arrow, view, columns, walls)) ?? []
-    drawArrows(canvas, arrows, row, isLater ? 'old' : line === current ? 'strong' : 'plain', theme)
+    drawArrows(canvas, arrows, row, isLater ? 'dim' : line === current ? 'strong' : 'plain', theme)
   }
   return canvas.lines()
 }

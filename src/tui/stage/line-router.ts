@@ -1,4 +1,4 @@
-import type { Box, Extent, Point } from './free-space.ts'
+import type { Box, BoxSize, Point } from './free-space.ts'
 
 /** Directions are numbered clockwise, so `direction ^ 2` is the opposite one. */
 export const [UP, RIGHT, DOWN, LEFT] = [0, 1, 2, 3] as const
@@ -10,66 +10,69 @@ export const directionOf = (from: Point, to: Point): number =>
   to.x > from.x ? RIGHT : to.x < from.x ? LEFT : to.y > from.y ? DOWN : UP
 
 /**
- * The arms of the path's cell at `index`: the directions of the previous and the next cell, each as the bit `1 <<
- * direction`. `index` must not be the first or last, because those cells have only one neighbour.
+ * The directions in which a path leaves its cell at `index`, as a mask with the bit `1 << direction` set for each.
+ * `index` must not be the first or last, because those cells have only one neighbour.
  */
-export const armsAt = (path: readonly Point[], index: number): number =>
+export const directionMaskAt = (path: readonly Point[], index: number): number =>
   (1 << directionOf(path[index]!, path[index - 1]!)) | (1 << directionOf(path[index]!, path[index + 1]!))
 
-/** What `armsAt` returns for a straight vertical stretch. */
-export const VERTICAL_ARMS: number = (1 << UP) | (1 << DOWN)
-/** What `armsAt` returns for a straight horizontal stretch. */
-export const HORIZONTAL_ARMS: number = (1 << LEFT) | (1 << RIGHT)
+/** The direction mask of a cell that a line passes straight through from top to bottom. */
+export const VERTICAL_MASK: number = (1 << UP) | (1 << DOWN)
+/** The direction mask of a cell that a line passes straight through from left to right. */
+export const HORIZONTAL_MASK: number = (1 << LEFT) | (1 << RIGHT)
 
-/** A cell where a line may start or end: on the border of a machine's card, or next to a client's name. */
-export interface LinePort extends Point {
-  /** The direction in which a line leaves the port. */
+/**
+ * A cell where a link's line may start or end on the map: on the border of a machine's card, or next to a client's
+ * name.
+ */
+export interface LineAnchor extends Point {
+  /** The direction in which a line leaves the anchor: `UP`, `RIGHT`, `DOWN` or `LEFT`. */
   readonly outward: number
-  /** Added to the cost of a line that uses this port, so that lines prefer cheaper ones. */
+  /** Added to the cost of a line that ends here, so that the router prefers cheaper anchors. */
   readonly cost: number
 }
 
 /**
- * The costs that make up a path's total: for a step to the next `column` or `row`, a step along a `shared` line of the
- * same net (a group of lines that may merge), a `bend`, and a `crossing` or `overlap` of another net's line. A row is
- * about twice as high as a column is wide, and an overlap is the last resort.
+ * The costs that the router minimises. A step to the next `row` costs more than one to the next `column`, because a row
+ * is about twice as high as a column is wide. A `shared` step follows an existing line of the same bundle (lines that
+ * may merge). `crossing` and `overlap` apply to lines of other bundles, and an overlap is the last resort.
  */
 export const ROUTING_COST = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
 /**
- * Returns the A* heuristic: a lower bound on the cost from a cell to the nearest port. `canShare` says that the net
- * already has a line, along which steps are cheaper.
+ * Returns the A* heuristic: a lower bound on the cost from a cell to the nearest of `targets`. `canShare` says that
+ * there is an existing line to merge with, along which steps are cheaper.
  */
-const estimateTo = (ports: readonly LinePort[], canShare: boolean): ((x: number, y: number) => number) => {
-  const [xs, ys] = [ports.map(({ x }) => x), ports.map(({ y }) => y)]
+const estimateTo = (targets: readonly LineAnchor[], canShare: boolean): ((x: number, y: number) => number) => {
+  const [xs, ys] = [targets.map(({ x }) => x), targets.map(({ y }) => y)]
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
   const [column, row] = canShare ? [ROUTING_COST.shared, ROUTING_COST.shared] : [ROUTING_COST.column, ROUTING_COST.row]
   return (x, y) => column * Math.max(0, left - x, x - right) + row * Math.max(0, top - y, y - bottom)
 }
 
 /**
- * Finds lines of horizontal and vertical segments around obstacles. A net is a named group of lines that may share
- * cells, as on a circuit board. Lines of the same net merge; others keep apart.
+ * Routes lines of horizontal and vertical segments around obstacles. Every line belongs to a named bundle. Lines of the
+ * same bundle may merge and share cells, and lines of different bundles keep apart.
  */
 export class LineRouter {
-  readonly #size: Extent
+  readonly #size: BoxSize
   readonly #blocked: Uint8Array
-  /** Two for each cell: the extra cost of entering it vertically, and horizontally. */
-  readonly #tolls: Uint16Array
-  /** For each cell: a bit mask of the directions in which lines leave it. */
-  readonly #arms: Uint8Array
-  /** Four for each cell: the net that owns each arm. */
-  readonly #nets: (string | undefined)[]
-  /** The nets that had to cross or overlap earlier ones, with the total cost of those conflicts. */
-  readonly conflicts: Map<string, number> = new Map()
+  /** The extra cost of entering a cell. Each cell has two entries: for entering vertically, then horizontally. */
+  readonly #penalties: Uint16Array
+  /** For each cell, a bit mask of the directions in which the lines routed so far leave it. */
+  readonly #directionMasks: Uint8Array
+  /** The bundle whose line leaves a cell in a given direction, at the index `4 * cell + direction`. */
+  readonly #bundleByExit: (string | undefined)[]
+  /** For each bundle of lines that had to cross or overlap earlier lines, the total cost of doing so. */
+  readonly conflictCostByBundle: Map<string, number> = new Map()
 
-  constructor(size: Extent, obstacles: readonly Box[]) {
+  constructor(size: BoxSize, obstacles: readonly Box[]) {
     const cells = size.width * size.height
     this.#size = size
     this.#blocked = new Uint8Array(cells)
-    this.#tolls = new Uint16Array(2 * cells)
-    this.#arms = new Uint8Array(cells)
-    this.#nets = new Array(4 * cells).fill(undefined)
+    this.#penalties = new Uint16Array(2 * cells)
+    this.#directionMasks = new Uint8Array(cells)
+    this.#bundleByExit = new Array(4 * cells).fill(undefined)
     for (const box of obstacles) for (const cell of this.#cellsOf(box)) this.#blocked[cell] = 1
   }
 
@@ -87,57 +90,61 @@ export class LineRouter {
   }
 
   /**
-   * Discourages lines from passing through a box. Entering one of its cells costs `vertical` more from above or below,
-   * and `horizontal` more from the side.
+   * Discourages lines from passing through a box, by adding a cost for entering any of its cells vertically or
+   * horizontally.
    */
-  addToll(box: Box, vertical: number, horizontal: number): void {
+  addPenalty(box: Box, verticalCost: number, horizontalCost: number): void {
     for (const cell of this.#cellsOf(box)) {
-      this.#tolls[2 * cell]! += vertical
-      this.#tolls[2 * cell + 1]! += horizontal
+      this.#penalties[2 * cell]! += verticalCost
+      this.#penalties[2 * cell + 1]! += horizontalCost
     }
   }
 
-  #isShared(cell: number, entry: number, exit: number, net: string): boolean {
-    return this.#nets[4 * cell + (entry ^ 2)] === net && this.#nets[4 * cell + exit] === net
+  #isShared(cell: number, entry: number, exit: number, bundle: string): boolean {
+    return this.#bundleByExit[4 * cell + (entry ^ 2)] === bundle && this.#bundleByExit[4 * cell + exit] === bundle
   }
 
-  #conflictOf(cell: number, entry: number, exit: number, net: string): number {
-    if (this.#arms[cell] === 0 || this.#isShared(cell, entry, exit, net)) return 0
-    let foreign = 0
-    for (let arm = 0; arm < 4; arm++) if ((this.#nets[4 * cell + arm] ?? net) !== net) foreign |= 1 << arm
-    if (foreign === 0) return 0
-    return entry === exit && foreign === (exit & 1 ? VERTICAL_ARMS : HORIZONTAL_ARMS)
+  #conflictOf(cell: number, entry: number, exit: number, bundle: string): number {
+    if (this.#directionMasks[cell] === 0 || this.#isShared(cell, entry, exit, bundle)) return 0
+    let otherBundlesMask = 0
+    for (let direction = 0; direction < 4; direction++)
+      if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= 1 << direction
+    if (otherBundlesMask === 0) return 0
+    return entry === exit && otherBundlesMask === (exit & 1 ? VERTICAL_MASK : HORIZONTAL_MASK)
       ? ROUTING_COST.crossing
       : ROUTING_COST.overlap
   }
 
   /** The cost of entering a cell while moving in the direction `entry`, and leaving it in the direction `exit`. */
-  #costOf(cell: number, entry: number, exit: number, net: string): number {
-    if (this.#arms[cell] !== 0 && this.#isShared(cell, entry, exit, net)) return ROUTING_COST.shared
+  #costOf(cell: number, entry: number, exit: number, bundle: string): number {
+    if (this.#directionMasks[cell] !== 0 && this.#isShared(cell, entry, exit, bundle)) return ROUTING_COST.shared
     const step = (exit & 1 ? ROUTING_COST.column : ROUTING_COST.row) + (entry === exit ? 0 : ROUTING_COST.bend)
-    return step + this.#tolls[2 * cell + (entry & 1)]! + this.#conflictOf(cell, entry, exit, net)
+    return step + this.#penalties[2 * cell + (entry & 1)]! + this.#conflictOf(cell, entry, exit, bundle)
   }
 
   /**
-   * A* with a bucket queue. A state is `4 * cell + the direction in which it was entered`. Returns the states of the
-   * cheapest path, without its starting port, or none if there is no path.
+   * Finds the cheapest path from any of `starts` to any of `ends`, by A* with a bucket queue. A state is `4 * cell +
+   * the direction in which it was entered`. Returns the path's states after its starting cell, or none if there is no
+   * path.
    */
-  #search(starts: readonly LinePort[], ends: readonly LinePort[], net: string): readonly number[] {
+  #search(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly number[] {
     const { width } = this.#size
-    const goals = new Map(ends.map(({ x, y, outward, cost }) => [4 * this.#cellAt(x, y) + (outward ^ 2), cost]))
-    const costs = new Int32Array(4 * this.#arms.length).fill(2 ** 30)
+    const costByEndState = new Map(
+      ends.map(({ x, y, outward, cost }) => [4 * this.#cellAt(x, y) + (outward ^ 2), cost]),
+    )
+    const costs = new Int32Array(4 * this.#directionMasks.length).fill(2 ** 30)
     const previous = new Int32Array(costs.length)
     const buckets: number[][] = []
     const isDone = new Uint8Array(costs.length)
-    const estimate = estimateTo(ends, this.#nets.includes(net))
+    const estimate = estimateTo(ends, this.#bundleByExit.includes(bundle))
     let bucket = 0
     const reach = (x: number, y: number, direction: number, cost: number, from: number): void => {
       const cell = this.#cellAt(x + DX[direction]!, y + DY[direction]!)
       if (cell < 0) return
       const state = 4 * cell + direction
-      // Ports lie in blocked cells, and such a cell can be entered only as a goal. The first step (`from < 0`) may not
-      // do so, because a line needs at least one cell between its ports for a message to travel on.
-      const total = cost + (this.#blocked[cell] ? ((from < 0 ? undefined : goals.get(state)) ?? 2 ** 30) : 0)
+      // Anchors lie in blocked cells, so a blocked cell can be entered only to end the line there. A line cannot end on
+      // its first step (`from < 0`), because it needs at least one cell for a message to travel on.
+      const total = cost + (this.#blocked[cell] ? ((from < 0 ? undefined : costByEndState.get(state)) ?? 2 ** 30) : 0)
       if (total >= costs[state]! || isDone[state]) return
       costs[state] = total
       previous[state] = from
@@ -159,18 +166,24 @@ export class LineRouter {
         }
         for (let exit = 0; exit < 4; exit++)
           if (exit !== ((state & 3) ^ 2))
-            reach(cell % width, Math.floor(cell / width), exit, cost + this.#costOf(cell, state & 3, exit, net), state)
+            reach(
+              cell % width,
+              Math.floor(cell / width),
+              exit,
+              cost + this.#costOf(cell, state & 3, exit, bundle),
+              state,
+            )
       }
     return []
   }
 
   /**
-   * Adds the cheapest line from any of `starts` to any of `ends` to `net`, and returns its cells, including both ports.
-   * Returns an empty path if obstacles block every route.
+   * Routes the cheapest line from any of `starts` to any of `ends`, and returns its cells, including both ends. The
+   * line may merge with earlier lines of the same `bundle`. Returns an empty path if obstacles block every way.
    */
-  connect(starts: readonly LinePort[], ends: readonly LinePort[], net: string): readonly Point[] {
+  connect(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly Point[] {
     const { width } = this.#size
-    const states = ends.length === 0 ? [] : this.#search(starts, ends, net)
+    const states = ends.length === 0 ? [] : this.#search(starts, ends, bundle)
     if (states.length === 0) return []
     const path = states.map(state => ({ x: (state >> 2) % width, y: Math.floor((state >> 2) / width) }))
     const outward = states[0]! & 3
@@ -178,10 +191,10 @@ export class LineRouter {
     for (let index = 1; index < path.length - 1; index++) {
       const cell = states[index - 1]! >> 2
       const [entry, exit] = [states[index - 1]! & 3, states[index]! & 3]
-      const conflict = this.#conflictOf(cell, entry, exit, net)
-      if (conflict > 0) this.conflicts.set(net, (this.conflicts.get(net) ?? 0) + conflict)
-      this.#arms[cell]! |= armsAt(path, index)
-      for (const arm of [entry ^ 2, exit]) this.#nets[4 * cell + arm] ??= net
+      const conflict = this.#conflictOf(cell, entry, exit, bundle)
+      if (conflict > 0) this.conflictCostByBundle.set(bundle, (this.conflictCostByBundle.get(bundle) ?? 0) + conflict)
+      this.#directionMasks[cell]! |= directionMaskAt(path, index)
+      for (const direction of [entry ^ 2, exit]) this.#bundleByExit[4 * cell + direction] ??= bundle
     }
     return path
   }

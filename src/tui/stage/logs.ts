@@ -9,22 +9,28 @@ const requestOf = (cause: TraceCause): string | undefined =>
   cause.type === 'invoke' ? cause.request.id : cause.type === 'deliver' ? cause.message.info.op : undefined
 
 /**
- * Rewrites the story so far as the machines' logs, merged by timestamp, with each line stamped by its machine's own
- * clock. What no machine would log, such as the learner's actions, lost messages and findings, is left out. With
- * `withIds`, the lines are grouped by request instead, in the order of its steps.
+ * Rewrites the story so far as the machines' log files, merged by timestamp. Each line is stamped by its machine's own
+ * clock. What no machine would log is left out, such as the learner's actions, lost messages and findings.
+ *
+ * With `groupByRequest`, lines carry their request's id, and are grouped by it in the order in which they happened.
  */
-const asLogs = (story: StoryView, { trace, lab }: Session, withIds: boolean): StoryView => {
+const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))
   const logged = story.lines.slice(0, story.current + 1).flatMap(line => {
     const cause = causes.get(line.index)
-    if (cause === undefined || cause.type === 'act' || ['you', 'lost', 'finding'].includes(line.kind)) return []
+    if (cause === undefined || cause.type === 'act' || ['action', 'lost', 'finding'].includes(line.kind)) return []
     const { offsetUs = 0, ratePpm = 0 } = lab.nodes.find(({ id }) => id === cause.node)?.clock ?? {}
-    const id = withIds ? requestOf(cause) : undefined
+    const id = groupByRequest ? requestOf(cause) : undefined
     const atUs = offsetUs + line.atUs * (1 + ratePpm / 1e6)
     return [{ ...line, atUs, id: id ?? '', text: id === undefined ? line.text : `[${id}] ${line.text}` }]
   })
-  const lines = logged.toSorted((a, b) => (withIds ? a.id.localeCompare(b.id) : a.atUs - b.atUs))
-  return { ...story, title: `all logs, by ${withIds ? 'request' : 'timestamp'}`, lines, current: lines.length - 1 }
+  const lines = logged.toSorted((a, b) => (groupByRequest ? a.id.localeCompare(b.id) : a.atUs - b.atUs))
+  return {
+    ...story,
+    title: `all logs, by ${groupByRequest ? 'request' : 'timestamp'}`,
+    lines,
+    current: lines.length - 1,
+  }
 }
 
 /**
@@ -40,8 +46,10 @@ const markCausalPast = (story: StoryView, { trace }: Session, mark: string): Sto
 }
 
 /**
- * Adapts the story to the entries of a page's `show:`. With `logs` it becomes the machines' logs, grouped by request if
- * there is also `ids`. Otherwise `causes` marks the sentences that may have caused the one at the cursor.
+ * Adapts the story to the entries of a page's `show:`.
+ *
+ * - `logs` turns the story into the machines' log files, and `ids` groups those by request id.
+ * - Without `logs`, `causes` marks the story lines that may have caused the current one.
  */
 export const storyForViews = (
   views: readonly ViewName[],

@@ -5,25 +5,27 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { formatKeyCopy } from '../../lab/panels/value-text.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
-/** Matches as many whole words as fit in ten columns. `{entries|wrap}` breaks the line after each match. */
+/** Matches as many whole words as fit on one line of a card (ten columns), for wrapping a long value. */
 const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
 
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in a line of a card's template from a node's view. `translate` gives the lab's own word for a value.
+ * Fills in the placeholders in one line of a card's template. `translate` looks a text up in the lab file's `words`,
+ * which replace texts on the screen.
  *
- * - `{x}` is the value stored under the key `x`, or else the node's fact with the label `x`. `{role}` is its role.
- * - A fact with the label `x?` is uncertain. It wins over both, and is shown with a question mark.
- * - A missing value is shown as the lab's word for `no x` if it has one, or else as its word for `nothing`.
+ * - `{x}` is the value that the node stores under the key `x`, or else the entry `x` of `view.facts` (what the protocol
+ *   reports about the node, such as `queue`). `{role}` is the node's role.
+ * - A fact labelled `x?` is an uncommitted value of `x`. It takes precedence, and is shown with a question mark.
+ * - If `x` is missing, the text is the entry `no x` of `words`, or else the translation of `nothing`.
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
  */
 export const fillCardTemplate = (template: string, view: NodeView, translate: (of: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
     const copy = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
-    const unsure = view.facts.find(({ label }) => label === `${name}?`)
-    if (unsure !== undefined) return `${translate(unsure.value)}?`
+    const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
+    if (uncommitted !== undefined) return `${translate(uncommitted.value)}?`
     const none = `no ${name}`
     const missing = translate(none) === none ? translate('nothing') : translate(none)
     const value = copy
@@ -38,8 +40,8 @@ export const fillCardTemplate = (template: string, view: NodeView, translate: (o
   })
 
 /**
- * Whether a template line should be hidden, because it refers to a value or fact that the machine does not have, and
- * the lab's `words` translate its absence to the empty string: `{no price: ""}`.
+ * Whether to hide a line of a card's template because a value in it is missing. A lab file opts in for each value: the
+ * entry `no price: ""` in its `words` hides a line with `{price}` while the machine has no price.
  */
 const isHiddenLine = (template: string, view: NodeView, translate: (of: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
@@ -50,7 +52,8 @@ const isHiddenLine = (template: string, view: NodeView, translate: (of: string) 
   )
 
 /**
- * A card's lines if the lab has no template for it: the machine's values, its term, its first two facts and its role.
+ * A card's lines if the lab has no template for it: the machine's stored values, its term, the first two statistics
+ * that its protocol reports (`facts`), and its role.
  */
 const defaultCardLines = (view: NodeView, translate: (of: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
@@ -77,11 +80,11 @@ const cardLinesCache = new WeakMap<
 >()
 
 /**
- * The text of a machine's card. It comes from the templates in `cards` for the role that the lab gives the machine or,
- * if there are none, from its state. `cards` is passed apart from the lab because a page can choose other templates.
+ * The text in a machine's card on the map. It comes from the templates for the machine's role or, if there are none,
+ * straight from its state. `templatesByRole` can differ from `lab.cards`, because a page can choose other templates.
  */
-export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, cards: Lab['cards']): readonly string[] => {
-  const templates = cards[lab.nodes.find(node => node.id === id)?.role ?? '']
+export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRole: Lab['cards']): readonly string[] => {
+  const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
   const cached = cardLinesCache.get(view)
   if (cached !== undefined && cached.templates === templates) return cached.lines
   const translate = wordTranslatorOf(lab)
@@ -93,19 +96,21 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, cards: Lab['ca
   return lines
 }
 
-/** The lines to reserve for a role that has no template. */
+/** The lines of text to reserve on a machine's card if the lab file does not say what the card shows. */
 const DEFAULT_CARD_LINES = 5
-/** The lines to reserve for a template that uses `|wrap`. */
-const WRAPPED_LINES = 3
+/** The lines of text to reserve on a card for a wrapped value, which a lab file writes as `{entries|wrap}`. */
+const LINES_PER_WRAPPED_VALUE = 3
 
 /**
- * How many lines to reserve on a card. It is estimated from the templates and the lab's words, not from the machines'
- * state, so that the map keeps its height during a run.
+ * How many lines of text to reserve on each card. The estimate ignores the machines' state, so that the map keeps its
+ * height during a run. It counts the template lines, and the line breaks in the lab's replacement texts (`words`).
  */
-export const maxCardLines = ({ nodes, words }: Lab, cards: Lab['cards']): number => {
+export const maxCardLines = ({ nodes, words }: Lab, templatesByRole: Lab['cards']): number => {
   const breaks = Math.max(0, ...Object.values(words).map(word => word.split('\n').length - 1))
   const count = (role: string): number =>
-    cards[role]?.reduce((sum, line) => sum + (line.includes('|wrap}') ? WRAPPED_LINES : 1), breaks) ??
-    DEFAULT_CARD_LINES
+    templatesByRole[role]?.reduce(
+      (sum, line) => sum + (line.includes('|wrap}') ? LINES_PER_WRAPPED_VALUE : 1),
+      breaks,
+    ) ?? DEFAULT_CARD_LINES
   return Math.max(1, ...nodes.filter(({ kind }) => kind === 'server').map(({ role }) => count(role)))
 }

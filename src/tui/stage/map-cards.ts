@@ -4,8 +4,8 @@ import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { Box, Point } from './free-space.ts'
 import { directionOf } from './line-router.ts'
-import { type MapSheet, writeColoured } from './map-sheet.ts'
-import type { MapCard, MapPerson, MapView } from './map-view.ts'
+import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
+import type { MapCard, MapClient, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
 /**
@@ -17,7 +17,7 @@ const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph 
   const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
   if (fitting.length > 0) return fitting
   const [first = ''] = lines
-  // Drop the label of a long count instead of truncating it, because part of a number would read as a different number.
+  // Shorten a text such as `12345 waiting` to its number, because a truncated number would read as a different one.
   const count = /^[a-z ]*?(\S*\d\S*)[a-z ]*$/i.exec(first)?.[1]
   if (count !== undefined && stringWidth(count) <= room) return [count]
   return [`${plainText(wrapText([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]
@@ -27,9 +27,9 @@ const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph 
 const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
 const FIRST_JOINT_INDEX = 6
 
-/** Draws the border of a machine's card or of a zone's frame, in the outermost cells of the box. */
+/** Draws a border in the outermost cells of the box, for a machine's card or for the frame around a group of nodes. */
 export const drawMapBorder = (
-  { canvas }: MapSheet,
+  { canvas }: MapDrawContext,
   { x, y, width, height }: Box,
   kind: keyof typeof BORDERS,
   style: Style,
@@ -44,40 +44,40 @@ export const drawMapBorder = (
   }
 }
 
-const nameStyle = ({ lit, faint }: MapView, id: string): Style =>
-  lit?.includes(id) ? 'lit' : faint?.includes(id) ? 'old' : 'title'
+const nameStyle = ({ highlightedIds, dimmedIds }: MapView, id: string): Style =>
+  highlightedIds?.includes(id) ? 'highlight' : dimmedIds?.includes(id) ? 'dim' : 'title'
 
 const statusGlyphOf = ({ selected, fault, isLeader }: MapCard, { glyph }: Theme): string => {
   if (selected) return glyph.pointer
-  if (fault !== null) return { down: glyph.crashed, paused: glyph.paused, wrong: glyph.bad }[fault]
+  if (fault !== null) return { down: glyph.crashed, paused: glyph.paused, misbehaving: glyph.bad }[fault]
   return isLeader ? glyph.star : ''
 }
 
-const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { lit }: MapView): Style => {
+const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedIds }: MapView): Style => {
   if (selected) return 'accent'
   if (fault !== null) return 'bad'
-  return isLeader ? 'ok' : lit?.includes(id) ? 'lit' : 'old'
+  return isLeader ? 'ok' : highlightedIds?.includes(id) ? 'highlight' : 'dim'
 }
 
 /**
- * Draws a machine's card on the map: its border with the joints of its links, its name and status, and the text that
- * fits.
+ * Draws a machine's card on the map: the border, with a junction such as `├` wherever a link meets it, the name and
+ * status, and the text that fits.
  */
-export const drawMapCard = (sheet: MapSheet, card: MapCard, box: Box): void => {
-  const { canvas, theme, view, routes, placement } = sheet
+export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): void => {
+  const { canvas, theme, view, drawnLinks, placement } = context
   const { x, y } = box
   const statusGlyph = statusGlyphOf(card, theme)
   const kind = statusGlyph === '' ? 'light' : 'heavy'
   const style = borderStyle(card, view)
-  drawMapBorder(sheet, box, kind, style)
-  for (const { from, to, path } of routes.values()) {
-    const [port, next] = from === card.id ? path : to === card.id ? [path.at(-1), path.at(-2)] : []
-    if (port && next)
-      canvas.text(port.x, port.y, BORDERS[kind].charAt(FIRST_JOINT_INDEX + directionOf(port, next)), style)
+  drawMapBorder(context, box, kind, style)
+  for (const { from, to, path } of drawnLinks.values()) {
+    const [anchor, next] = from === card.id ? path : to === card.id ? [path.at(-1), path.at(-2)] : []
+    if (anchor && next)
+      canvas.text(anchor.x, anchor.y, BORDERS[kind].charAt(FIRST_JOINT_INDEX + directionOf(anchor, next)), style)
   }
   const mark = card.letter ?? statusGlyph
   writeColoured(
-    sheet,
+    context,
     { x: x + 1, y },
     mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
     nameStyle(view, card.id),
@@ -86,24 +86,33 @@ export const drawMapCard = (sheet: MapSheet, card: MapCard, box: Box): void => {
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))
   if (zone && !placement.frames.some(({ label }) => label === zone.label))
-    writeColoured(sheet, { x: x + 1, y: y + box.height - 1 }, takeColumns(zone.label, box.width - 2), 'plain')
+    writeColoured(context, { x: x + 1, y: y + box.height - 1 }, takeColumns(zone.label, box.width - 2), 'plain')
   const textStyle: Style =
-    card.fault === 'down' || view.faint?.includes(card.id) ? 'old' : card.fresh ? 'fresh' : 'plain'
+    card.fault === 'down' || view.dimmedIds?.includes(card.id) ? 'dim' : card.hasJustChanged ? 'fresh' : 'plain'
   for (const [row, line] of fitCardLines(card.lines, box, theme).entries())
-    writeColoured(sheet, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
+    writeColoured(context, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
 }
 
 /**
- * Draws a client on the map: its name, and its status text (`person.says`). `statusAt` is undefined if the text found
- * no room.
+ * Draws a client on the map: its name and its status text. `statusAt` is undefined if there is no room for the status.
  */
-export const drawMapPerson = (sheet: MapSheet, person: MapPerson, nameAt: Point, statusAt: Point | undefined): void => {
-  writeColoured(sheet, nameAt, person.name, person.selected ? ['title', 'accent'] : nameStyle(sheet.view, person.id))
-  // A line that leaves downwards passes through the row of the status, which may be blank.
-  const ends = [...sheet.routes.values()].map(({ from, to, path }) =>
-    from === person.id ? path[0] : to === person.id ? path.at(-1) : undefined,
+export const drawMapClient = (
+  context: MapDrawContext,
+  client: MapClient,
+  nameAt: Point,
+  statusAt: Point | undefined,
+): void => {
+  writeColoured(
+    context,
+    nameAt,
+    client.name,
+    client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id),
+  )
+  // A link that leaves downwards starts in the status row. Draw its first cell, so that a blank status leaves no gap.
+  const ends = [...context.drawnLinks.values()].map(({ from, to, path }) =>
+    from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )
   const below = ends.find(end => end?.y === nameAt.y + 1)
-  if (below) sheet.canvas.text(below.x, below.y, sheet.theme.glyph.vertical, 'old')
-  if (statusAt) writeColoured(sheet, statusAt, person.says, person.style)
+  if (below) context.canvas.text(below.x, below.y, context.theme.glyph.vertical, 'dim')
+  if (statusAt) writeColoured(context, statusAt, client.statusText, client.style)
 }

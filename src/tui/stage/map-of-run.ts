@@ -1,6 +1,6 @@
-import { formatName } from '../../check/format.ts'
+import { toDisplayName } from '../../check/format.ts'
+import { labViewNames } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
-import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isOpen, isRead, type Operation } from '../../kernel/operation.ts'
@@ -11,15 +11,15 @@ import type { Lab, Zone } from '../../lab/definition/lab.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
 import type { MapSelection } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { isChatter } from '../../lab/story/chatter.ts'
+import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { outcomeKeyOf } from '../../lab/story/default-sentences.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
-import type { MapCard, MapMessage, MapPerson, MapView, NodePair } from './map-view.ts'
+import type { MapCard, MapClient, MapMessage, MapView, NodePair } from './map-view.ts'
 import { networkOfRun } from './network-of-run.ts'
-import { currentStoryLineIndex, openingUs, type VisibleLab } from './running-lab.ts'
+import { currentStoryLineIndex, type DrawableLab, openingUs } from './running-lab.ts'
 
 const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)
@@ -27,21 +27,22 @@ const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   const state = session.world.nodes[id]
   const misbehaves =
     state?.byzantine !== undefined || (state?.sendOmission ?? 0) > 0 || (state?.receiveOmission ?? 0) > 0
-  return misbehaves ? 'wrong' : null
+  return misbehaves ? 'misbehaving' : null
 }
 
 /**
- * What is selected on the map, and what each letter key would select. `letters` is empty while no letters are shown.
+ * The learner's selection on the map. While the sandbox lets the learner select by typing a letter, `letters` says what
+ * each letter selects. Otherwise it is empty.
  */
-export interface MapMarks {
+export interface MapSelectionState {
   readonly selection: MapSelection | null
   readonly letters: ReadonlyMap<string, MapSelection>
 }
 
-const NO_MARKS: MapMarks = { selection: null, letters: new Map() }
+const NOTHING_SELECTED: MapSelectionState = { selection: null, letters: new Map() }
 
-const markOf = (
-  { selection, letters }: MapMarks,
+const selectionStateOf = (
+  { selection, letters }: MapSelectionState,
   target: MapSelection,
 ): { readonly selected: boolean; readonly letter: string | null } => {
   if (selection === null && letters.size === 0) return { selected: false, letter: null }
@@ -51,8 +52,8 @@ const markOf = (
 }
 
 /**
- * Adds the error of a machine's clock to its facts, because the machine itself cannot know it. Only machines that
- * synchronise their clocks, and so report a correction, get this fact.
+ * Adds the error of a machine's clock to the values that its card can show, because the machine itself cannot know that
+ * error. This applies only to machines that synchronise their clocks, and so report a correction.
  */
 const viewWithClock = (session: Session, id: NodeId): NodeView => {
   const view = session.view(id)
@@ -63,12 +64,12 @@ const viewWithClock = (session: Session, id: NodeId): NodeView => {
   return { ...view, facts: [{ label: 'clock', value }, ...view.facts] }
 }
 
-/** Adds the messages in a frozen machine's inbox to its queue length, because the machine cannot count them itself. */
+/** Adds the messages in a paused machine's inbox to its queue length, because the machine cannot count them itself. */
 const withUnread = (view: NodeView, session: Session, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const unread = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // A value that is more than the bare number shows a limit. Such a queue might not accept all of them, so it is left
-  // unchanged.
+  // Change only a queue that is shown as a plain number. Any other text includes a limit, and a bounded queue might not
+  // accept every unread message.
   const addUnread = (fact: Fact): Fact =>
     fact.label === 'queue' && fact.amount !== undefined && fact.value === `${fact.amount}`
       ? numberFact(fact.label, fact.amount + unread)
@@ -79,13 +80,18 @@ const withUnread = (view: NodeView, session: Session, id: NodeId): NodeView => {
 /** The text of a card that has nothing else to show. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
-const cardOf = (session: Session, id: NodeId, marks: MapMarks, cards: Lab['cards']): MapCard => {
+const cardOf = (
+  session: Session,
+  id: NodeId,
+  selectionState: MapSelectionState,
+  cardTemplates: Lab['cards'],
+): MapCard => {
   const { lab, event } = session
   const view = withUnread(viewWithClock(session, id), session, id)
   const fault = faultOf(session, id)
   const status = session.status(id)
   // A crashed machine does not show its data.
-  const lines = fault === 'down' ? cleanCardLines([lab.words.down ?? '']) : cardLinesOf(lab, id, view, cards)
+  const lines = fault === 'down' ? cleanCardLines([lab.words.down ?? '']) : cardLinesOf(lab, id, view, cardTemplates)
   return {
     id,
     name: id,
@@ -93,8 +99,8 @@ const cardOf = (session: Session, id: NodeId, marks: MapMarks, cards: Lab['cards
     lines: lines.length > 0 ? lines : [sanitizeLine(lab.words[status] || STATUS_TEXTS[status])],
     isLeader: view.authority !== undefined,
     fault,
-    fresh: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
-    ...markOf(marks, { type: 'node', node: id }),
+    hasJustChanged: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
+    ...selectionStateOf(selectionState, { type: 'node', node: id }),
   }
 }
 
@@ -109,7 +115,10 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
   unanswered: 'no answer',
 }
 
-/** A client's pending request, or else its latest one. Requests that completed during the lab's set-up are ignored. */
+/**
+ * A client's pending request, or else its latest one. Requests that completed before the learner started watching are
+ * ignored.
+ */
 const latestRequestOf = ({ lab, history }: Session, client: string): Operation | undefined => {
   const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > openingUs(lab))
   return clientOps.findLast(isOpen) ?? clientOps.at(-1)
@@ -119,35 +128,40 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isOpen(op) ? 'waits' : outcomeKeyOf(op)
 
-const personOf = (session: Session, id: NodeId, marks: MapMarks, cards: Lab['cards']): MapPerson => {
+const mapClientOf = (
+  session: Session,
+  id: NodeId,
+  selectionState: MapSelectionState,
+  cardTemplates: Lab['cards'],
+): MapClient => {
   const { lab } = session
   const node = lab.nodes.find(candidate => candidate.id === id)
   const op = latestRequestOf(session, id)
   const state = requestStateOf(op)
-  const template = cards[node?.role ?? '']?.[0]
-  const word = wordTranslatorOf(lab)
-  // If the lab displays a missing value as `""`, a read can return no text to show.
-  const readValue = op?.outcome === 'ok' && isRead(op) ? word(formatStoredValue(op.output)) : ''
-  const readText = readValue === '' ? undefined : `${word('reads')} ${readValue}`
+  const template = cardTemplates[node?.role ?? '']?.[0]
+  const translate = wordTranslatorOf(lab)
+  // This is empty unless the request is a successful read. It is also empty if the lab translates the value to `""`.
+  const readValue = op?.outcome === 'ok' && isRead(op) ? translate(formatStoredValue(op.output)) : ''
+  const readText = readValue === '' ? undefined : `${translate('reads')} ${readValue}`
   const isStale = readValue !== '' && session.findingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
-  const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), word)
+  const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), translate)
   return {
     id,
-    name: formatName(id),
+    name: toDisplayName(id),
     spot: lab.map[id] ?? { x: 0, y: 0.5 },
-    beside: node?.at ?? null,
-    says:
+    homeServer: node?.at ?? null,
+    statusText:
       session.status(id) === 'paused'
         ? 'frozen'
         : sanitizeLine(lab.words[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state))),
     style: isStale ? 'bad' : (REQUEST_STATE_STYLES[state] ?? 'plain'),
-    ...markOf(marks, { type: 'node', node: id }),
+    ...selectionStateOf(selectionState, { type: 'node', node: id }),
   }
 }
 
 /**
- * The client that represents this one on the map: the first of the clients that share its position in `lab.map`. A
- * machine's id is normally returned unchanged.
+ * The id under which a node appears on the map. Clients at the same position are drawn as one, under the id of the
+ * first. A node that shares its position with no client keeps its own id.
  */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
@@ -155,21 +169,25 @@ const representativeOf = ({ lab, clients }: Session, id: string): string => {
 }
 
 /**
- * The clients as the map shows them. Clients that share a position become one person, whose status says how many of
- * them wait.
+ * The clients as the map shows them. Clients at the same position on the map are merged into one, whose status says how
+ * many of them are waiting.
  */
-const peopleOf = (session: Session, marks: MapMarks, cards: Lab['cards']): readonly MapPerson[] => {
+const mapClientsOf = (
+  session: Session,
+  selectionState: MapSelectionState,
+  cardTemplates: Lab['cards'],
+): readonly MapClient[] => {
   const representatives = session.clients.filter(id => representativeOf(session, id) === id)
   return representatives.map(first => {
     const crowd = session.clients.filter(id => representativeOf(session, id) === first)
-    const person = personOf(session, first, marks, cards)
-    if (crowd.length === 1) return person
+    const mapClient = mapClientOf(session, first, selectionState, cardTemplates)
+    if (crowd.length === 1) return mapClient
     const waiting = crowd.filter(id => requestStateOf(latestRequestOf(session, id)) === 'waits').length
     return {
-      ...person,
+      ...mapClient,
       name: session.lab.called[first] ?? `${first}-${crowd.at(-1)}`,
-      says: waiting === 0 ? 'idle' : formatCount(waiting, 'waits', 'wait'),
-      style: waiting > 0 ? 'plain' : 'old',
+      statusText: waiting === 0 ? 'idle' : formatCount(waiting, 'waits', 'wait'),
+      style: waiting > 0 ? 'plain' : 'dim',
     }
   })
 }
@@ -189,41 +207,41 @@ const DEFAULT_MESSAGE_LABELS: { readonly [purpose in MessagePurpose]: string } =
 const messageLabelOf = ({ lab }: Session, { word, purpose }: MessageInfo): string =>
   sanitizeLine(wordTranslatorOf(lab)(word ?? DEFAULT_MESSAGE_LABELS[purpose]))
 
-/** A lost message stays on the map until the story has advanced by this many sentences. */
-const LOST_MESSAGE_SENTENCES = 2
+/** A lost message stays on the map until the story has advanced by this many lines. */
+const LOST_MESSAGE_STORY_LINES = 2
 
-const lostMessagesOf = (running: VisibleLab): readonly MapMessage[] => {
+const lostMessagesOf = (running: DrawableLab): readonly MapMessage[] => {
   const current = currentStoryLineIndex(running)
   return running.story
-    .slice(Math.max(0, current + 1 - LOST_MESSAGE_SENTENCES), current + 1)
+    .slice(Math.max(0, current + 1 - LOST_MESSAGE_STORY_LINES), current + 1)
     .flatMap(({ arrows }) => arrows.filter(({ lost }) => lost))
     .map(({ from, to, message }) => ({
       id: message.id,
       from,
       to,
-      part: 0.5,
-      word: messageLabelOf(running.session, message.info),
+      progress: 0.5,
+      label: messageLabelOf(running.session, message.info),
       state: 'lost',
       selected: false,
       letter: null,
     }))
 }
 
-const messagesOf = (running: VisibleLab, marks: MapMarks): readonly MapMessage[] => {
-  const { session, chatter } = running
+const messagesOf = (running: DrawableLab, selectionState: MapSelectionState): readonly MapMessage[] => {
+  const { session, showsBackgroundTraffic } = running
   const { nowUs } = session
   const travelling = session.messagesInFlight
-    .filter(({ message }) => chatter || !isChatter(message.info))
+    .filter(({ message }) => showsBackgroundTraffic || !isBackgroundTraffic(message.info))
     .map(({ message, arrivesUs }): MapMessage => {
       const latencyUs = arrivesUs === null ? 0 : arrivesUs - message.sentUs
       return {
         id: message.id,
         from: message.from,
         to: message.to,
-        part: latencyUs > 0 ? Math.max(0, Math.min(1, (nowUs - message.sentUs) / latencyUs)) : 0.5,
-        word: messageLabelOf(session, message.info),
+        progress: latencyUs > 0 ? Math.max(0, Math.min(1, (nowUs - message.sentUs) / latencyUs)) : 0.5,
+        label: messageLabelOf(session, message.info),
         state: arrivesUs === null ? 'held' : 'in-flight',
-        ...markOf(marks, { type: 'message', message: message.id }),
+        ...selectionStateOf(selectionState, { type: 'message', message: message.id }),
       }
     })
   return [...lostMessagesOf(running), ...travelling]
@@ -236,32 +254,32 @@ const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
 }
 
 /**
- * The machines to dim. If the page's text highlights a node (`lit` has the highlighted names), these are the other
- * healthy machines that have neither sent nor been sent anything. Otherwise there are none.
+ * The machines to dim. While the page's text highlights a node, these are the other healthy machines that have neither
+ * sent nor been sent anything. Otherwise there are none.
  */
-const dimmedMachinesOf = (session: Session, lit: readonly string[]): readonly string[] => {
+const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
-  if (!lab.nodes.some(({ id }) => lit.includes(id))) return []
+  if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
   const active = Object.entries(counters.linkBytes).flatMap(([from, receivers]) => [from, ...Object.keys(receivers)])
-  return servers.filter(id => !lit.includes(id) && !active.includes(id) && faultOf(session, id) === null)
+  return servers.filter(id => !highlightedNames.includes(id) && !active.includes(id) && faultOf(session, id) === null)
 }
 
 /**
- * What the map shows of a run at its cursor. `marks` is the learner's selection. Of the page's `views`, only `cards=`
- * matters, which chooses other templates for the cards. `lit` has the names that the page's text highlights.
+ * What the map shows of a run at its current moment. If the page's `views` include `cards=NAME`, the lab's card set of
+ * that name decides what the machines' cards say. `highlightedNames` are the names that the page's text highlights.
  */
 export const mapOfRun = (
-  running: VisibleLab,
-  marks: MapMarks = NO_MARKS,
+  running: DrawableLab,
+  selectionState: MapSelectionState = NOTHING_SELECTED,
   views: readonly ViewName[] = [],
-  lit: readonly string[] = [],
+  highlightedNames: readonly string[] = [],
 ): MapView => {
   const { session } = running
   const { lab, servers } = session
-  const [cardSet] = chosenViewNames(views, 'cards')
-  const cards = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
+  const [cardSet] = labViewNames(views, 'cards')
+  const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { wires, cuts } = networkOfRun(session, running.chatter)
+  const { workingLinks, cuts } = networkOfRun(session, running.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends NodePair>(link: Link): Link => ({
@@ -270,22 +288,22 @@ export const mapOfRun = (
     to: shownAs(link.to),
   })
   return {
-    cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, marks, cards)),
-    people: peopleOf(session, marks, cards),
-    messages: messagesOf(running, marks).map(withRepresentatives),
-    wires: wires.map(withRepresentatives),
+    cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, selectionState, cardTemplates)),
+    clients: mapClientsOf(session, selectionState, cardTemplates),
+    messages: messagesOf(running, selectionState).map(withRepresentatives),
+    workingLinks: workingLinks.map(withRepresentatives),
     cuts: cuts.map(withRepresentatives),
-    links: servers.flatMap((from, index) =>
+    selectableLinks: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {
-        const { selected, letter } = markOf(marks, { type: 'link', from, to })
+        const { selected, letter } = selectionStateOf(selectionState, { type: 'link', from, to })
         return selected || letter !== null ? [{ from, to, letter }] : []
       }),
     ),
-    titles: lab.titles,
+    placeNames: lab.titles,
     zones: zonesOf(session),
-    lit: lit.map(shownAs),
-    faint: dimmedMachinesOf(session, lit),
+    highlightedIds: highlightedNames.map(shownAs),
+    dimmedIds: dimmedMachinesOf(session, highlightedNames),
     colours: lab.definition.colours ?? {},
-    maxCardLines: maxCardLines(lab, cards),
+    maxCardLines: maxCardLines(lab, cardTemplates),
   }
 }

@@ -5,21 +5,21 @@ import { stringWidth } from '../width.ts'
 import { drawMap, hitTestMap } from './map.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
-import { countCardLevels, minMapRows } from './place-cards.ts'
+import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
-/** The lines to allow for on a card if the view has no `maxCardLines`. */
+/** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
 /**
- * With more selectable links than this, some are likely to share a line, so their letters are listed in a legend below
- * the map.
+ * The most links that show their selection letter on their line. With more, some are likely to share a line, so a
+ * legend below the map lists the letters instead.
  */
 const MAX_LETTERS_ON_LINES = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */
 const drawMapMemoized = memoizeLast(drawMap, isDeepStrictEqual)
 
-const legendOf = ({ links }: MapView, width: number): readonly Line[] => {
-  const entries = links.flatMap(({ letter, from, to }) =>
+const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] => {
+  const entries = selectableLinks.flatMap(({ letter, from, to }) =>
     letter === null ? [] : [{ letter, name: ` ${from}–${to}  ` }],
   )
   if (entries.length <= MAX_LETTERS_ON_LINES) return []
@@ -41,22 +41,24 @@ const splitOffLegend = (
   height: number,
 ): { readonly map: MapView; readonly mapRows: number; readonly legend: readonly Line[] } => {
   const legend = legendOf(view, width).slice(0, height)
-  const links = view.links.filter(({ letter }) => letter === null || legend.length === 0)
-  return { map: { ...view, links }, mapRows: height - legend.length, legend }
+  const selectableLinks = view.selectableLinks.filter(({ letter }) => letter === null || legend.length === 0)
+  return { map: { ...view, selectableLinks }, mapRows: height - legend.length, legend }
 }
 
 /**
- * The map as a panel. It needs enough rows to show `minCardLines` lines of each card, and grows from there up to
- * `maxRows`, plus the legend of link letters. `reservedRows` overrides the minimum height that it asks for.
+ * The map as a panel. Its minimum height shows `minCardLines` lines of text on each card, unless `reservedRows`
+ * overrides that minimum. It can grow to `maxRows`.
+ *
+ * A legend of the letters that select links may follow the map. Its rows come on top of `minCardLines` and `maxRows`.
  */
 export const mapPanel = (view: MapView, maxRows: number, reservedRows?: number, minCardLines = 1): Panel => ({
   heightRange: width => {
-    const levels = countCardLevels(view)
-    const lines = view.maxCardLines ?? DEFAULT_CARD_LINES
+    const cardRowCount = countRowsOfCards(view)
+    const textLinesPerCard = view.maxCardLines ?? DEFAULT_CARD_LINES
     const oneLineRows = minMapRows(view, width)
-    const legibleRows = oneLineRows + levels * Math.max(0, Math.min(lines, minCardLines) - 1)
-    // Room for all lines of the cards, plus a row on either side of a link for message labels.
-    const fullRows = oneLineRows + levels * (lines - 1) + 2 * Math.max(1, levels - 1)
+    const legibleRows = oneLineRows + cardRowCount * Math.max(0, Math.min(textLinesPerCard, minCardLines) - 1)
+    // The height that fits all text on every card, plus room above and below a link for message labels.
+    const fullRows = oneLineRows + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
     const max = Math.max(legibleRows, Math.min(fullRows, maxRows))
     const legend = legendOf(view, width).length
     return { min: Math.min(max + legend, reservedRows ?? legibleRows + legend), max: max + legend }

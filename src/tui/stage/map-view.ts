@@ -1,5 +1,5 @@
 import type { MapPosition, Zone } from '../../lab/definition/lab.ts'
-import type { Hue } from '../../lab/panels/label.ts'
+import type { NeutralColour } from '../../lab/panels/label.ts'
 import type { Style } from '../theme.ts'
 
 /** A machine on the map, drawn as a card with the state that matters for the page. */
@@ -10,31 +10,31 @@ export interface MapCard {
   /** The card's text, most important line first. A small card leaves out the last lines, and any that are too wide. */
   readonly lines: readonly string[]
   /**
-   * Whether the machine is in charge. Its card then has a heavy green border and a star, unless it is selected or
-   * faulty.
+   * Whether the machine claims to be in charge, for example as a leader or primary. Its card then has a heavy green
+   * border and a star, unless it is selected or faulty.
    */
   readonly isLeader: boolean
-  /** The machine's fault, if any. `wrong` means that it is Byzantine or omits messages. */
-  readonly fault: 'down' | 'paused' | 'wrong' | null
-  /** Whether to highlight the card's text, because the machine's state has just changed. */
-  readonly fresh: boolean
+  /** The machine's fault, if any. A `misbehaving` machine is Byzantine or omits messages. */
+  readonly fault: 'down' | 'paused' | 'misbehaving' | null
+  /** Whether the machine's state has just changed, which emphasises the card's text. */
+  readonly hasJustChanged: boolean
   readonly selected: boolean
-  /** The key that selects this card, while letters are shown. */
+  /** The letter that selects this card. Null unless the learner is selecting by letter in the sandbox. */
   readonly letter: string | null
 }
 
 /** A client of the cluster, drawn as a name with a status below it. */
-export interface MapPerson {
+export interface MapClient {
   readonly id: string
   readonly name: string
   readonly spot: MapPosition
-  /** The id of the machine that this client is attached to, if any. */
-  readonly beside: string | null
-  /** The status text below the name, such as `waits` or `booked ✓`. */
-  readonly says: string
+  /** The id of the server at which this client is located, if any. A partition keeps the two on the same side. */
+  readonly homeServer: string | null
+  /** The text below the name, such as `waits` or `booked ✓`. */
+  readonly statusText: string
   readonly style: Style
   readonly selected: boolean
-  /** The key that selects this person, while letters are shown. */
+  /** The letter that selects this client. Null unless the learner is selecting by letter in the sandbox. */
   readonly letter: string | null
 }
 
@@ -44,13 +44,13 @@ export interface MapMessage {
   readonly from: string
   readonly to: string
   /** How far the message has travelled, from 0 to 1. */
-  readonly part: number
-  /** The message's label: one or two words. */
-  readonly word: string
+  readonly progress: number
+  /** One or two words. */
+  readonly label: string
   /** `held` means that the message has no arrival time yet. */
   readonly state: 'in-flight' | 'lost' | 'held'
   readonly selected: boolean
-  /** The key that selects this message, while letters are shown. */
+  /** The letter that selects this message. Null unless the learner is selecting by letter in the sandbox. */
   readonly letter: string | null
 }
 
@@ -62,42 +62,42 @@ export interface NodePair {
 
 /** A link that is cut in the direction from `from` to `to`. */
 export interface MapCut extends NodePair {
-  /** Whether the two nodes would not talk to each other anyway. */
-  readonly isUnused?: boolean
+  /** Whether the two nodes would not talk to each other even without the cut. */
+  readonly isLinkUnused?: boolean
 }
 
-/** A working link between two nodes that talk to each other. */
-export interface MapWire extends NodePair {
+/** A link that is not cut, between two nodes that talk to each other. */
+export interface WorkingLink extends NodePair {
   /** Whether the link has carried a message recently. */
   readonly isInUse?: boolean
   /** The one-way delay of a slow link: `75 ms`, `2–250 ms`. */
   readonly delay?: string | undefined
 }
 
-/** A link with the key that selects it. `letter` is null for the selected link while no letters are shown. */
-interface MapLink extends NodePair {
+/** A link that the learner can select by typing `letter`, or, if `letter` is null, the link that is selected. */
+interface SelectableLink extends NodePair {
   readonly letter: string | null
 }
 
 /** Everything that the map of the cluster shows at one moment, before it is laid out. */
 export interface MapView {
   readonly cards: readonly MapCard[]
-  readonly people: readonly MapPerson[]
+  readonly clients: readonly MapClient[]
   readonly messages: readonly MapMessage[]
   readonly cuts: readonly MapCut[]
-  readonly wires: readonly MapWire[]
-  /** The selected link, and the links that a letter can select. */
-  readonly links: readonly MapLink[]
-  /** Names of places, spread over the upper edge from left to right. */
-  readonly titles: readonly string[]
+  readonly workingLinks: readonly WorkingLink[]
+  /** The selected link, and any links that are labelled with a letter that the learner can type to select them. */
+  readonly selectableLinks: readonly SelectableLink[]
+  /** Geographical labels, such as cities, spread along the upper edge from left to right. */
+  readonly placeNames: readonly string[]
   /** Named groups of nodes, each drawn with a frame around it if there is room. */
   readonly zones?: readonly Zone[]
-  /** The ids that the page's text mentions, which are highlighted. */
-  readonly lit?: readonly string[]
-  /** The ids of the machines that play no part, which are dimmed. */
-  readonly faint?: readonly string[]
+  /** The nodes that the page's text mentions. */
+  readonly highlightedIds?: readonly string[]
+  /** The machines that play no part in the run so far. */
+  readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
-  readonly colours?: { readonly [value: string]: Hue }
+  readonly colours?: { readonly [value: string]: NeutralColour }
   /** How many lines to reserve on each card, so that the map keeps its height during the run. */
   readonly maxCardLines?: number
 }

@@ -2,15 +2,15 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { isChatter } from '../../lab/story/chatter.ts'
-import { percentileMs } from '../../sim/distribution.ts'
-import { simPlanOf } from '../../sim/plan.ts'
+import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import { compileSpec } from '../../sim/compiled-spec.ts'
+import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { pairKey } from './map-nets.ts'
-import type { MapCut, MapView, MapWire } from './map-view.ts'
+import { pairKey } from './link-bundles.ts'
+import type { MapCut, MapView, WorkingLink } from './map-view.ts'
 
-type Network = Pick<MapView, 'wires' | 'cuts'>
+type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
 
 /**
  * The nodes in a configuration's `via` option, which lists the hops of a path in the order in which a message passes
@@ -20,9 +20,10 @@ const hopsIn = (config: Json | undefined): readonly unknown[] =>
   Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' ? value : []))
 
 /**
- * The values in a configuration that can name a neighbour, such as the machines behind a gateway. Of the hops in `via`,
- * only the first is a neighbour. The option `name` is left out, because it says whom a client expects to reach, not
- * where it sends its messages.
+ * The values in a node's configuration that may be the id of a neighbour, such as the machines behind a gateway.
+ *
+ * Two options of the web protocols are special. `via` lists the hops of a path, and only the first is a neighbour.
+ * `name` says whom a client expects to reach, not where it sends its messages.
  */
 const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => [
   ...Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' || option === 'name' ? [] : value)),
@@ -44,17 +45,18 @@ const configurableNeighboursOf = memoizeLast((lab: Session['lab'], spec: Session
 const SLOW_LINK_MS = 30
 
 const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): Distribution =>
-  world.links[from]?.[to]?.set?.latencyMs ?? simPlanOf(spec).link(from, to).spec.latencyMs
+  world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
  * The delay label of a link, given its latency in each direction, or undefined if neither median reaches
  * `SLOW_LINK_MS`.
  *
- * Constant and uniform latencies give their full range: `75 ms` or `2–250 ms`. Others give `about 75 ms` or, if the
- * 99th percentile is at least 1.5 times the first, `delay varies`.
+ * Constant and uniform latencies give their full range: `75 ms` or `2–250 ms`. Others give `about 75 ms` if they vary
+ * little (p99 < 1.5 × p1), and otherwise `delay varies`.
  */
 export const formatLinkDelay = (latencies: readonly Distribution[]): string | undefined => {
-  const percentilesMs = (share: number): readonly number[] => latencies.map(latency => percentileMs(latency, share))
+  const percentilesMs = (share: number): readonly number[] =>
+    latencies.map(latency => distributionQuantileMs(latency, share))
   if (Math.max(...percentilesMs(0.5)) < SLOW_LINK_MS) return undefined
   const [min, max] = [Math.max(0, Math.min(...percentilesMs(1e-6))), Math.max(...percentilesMs(1 - 1e-6))]
   const isBounded = latencies.every(
@@ -71,36 +73,41 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
 /** A link counts as in use for this long after a message, so that it does not flicker under load. */
 const IN_USE_US = 1_000_000
 /**
- * A session keeps at least this many of the latest events in its trace (`MIN_EVENTS` in recording.ts). Looking no
- * further back gives the same map, however the session reached its cursor.
+ * How many of the latest events to search for messages. A session always keeps this many (`MIN_EVENTS` in
+ * recording.ts). Whether it keeps more depends on how the learner got to this moment, which must not affect the map.
  */
 const RECENT_EVENTS = 256
 
 /**
- * The `pairKey` of each pair that has a message in flight, or has sent one within `IN_USE_US`. Messages from before the
- * latest reconfiguration of a machine count only while in flight, and background messages only with `chatter`.
+ * The `pairKey` of each pair of nodes that has a message in flight, or has sent one within `IN_USE_US`. Reconfiguring a
+ * machine can remove links, so messages from before that count only while in flight.
  */
-const pairsInUse = ({ trace, nowUs, messagesInFlight }: Session, chatter: boolean): ReadonlySet<string> => {
+const pairsInUse = (
+  { trace, nowUs, messagesInFlight }: Session,
+  includesBackgroundTraffic: boolean,
+): ReadonlySet<string> => {
   const messages = messagesInFlight.map(({ message }) => message)
   for (const { atUs, effects, cause } of trace.slice(-RECENT_EVENTS).reverse()) {
     if (atUs < nowUs - IN_USE_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }
-  return new Set(messages.filter(({ info }) => chatter || !isChatter(info)).map(pairKey))
+  return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(pairKey))
 }
 
 /**
  * Whether a machine belongs to a group whose members can all talk to one another, even if they have had no reason to
- * yet. A term shows that it is in a replication group such as Raft's, whether it is leader or follower at the moment.
+ * yet. Any machine with an election `term` is in such a group, whether it is leader or follower.
  */
 const isPeer = ({ role, term }: NodeView): boolean => term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The links that the map draws at the session's cursor: the working ones (`wires`) and the cut ones. Two nodes are
- * linked if they are peers, if a configuration connects them, or if they have exchanged messages. With `chatter`,
- * heartbeats and other background messages also count as recent use of a link.
+ * The working and the cut links that the map draws at the session's current moment. Two nodes are linked if they are
+ * peers, if a configuration connects them, or if they have exchanged messages.
+ *
+ * A link that has just carried a message is marked `isInUse`. Heartbeats and the like count for this only with
+ * `includesBackgroundTraffic`.
  */
-export const networkOfRun = (session: Session, chatter: boolean): Network => {
+export const networkOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
   const nodes = new Map(lab.nodes.map(node => [node.id, node]))
   const configured = new Map(
@@ -109,27 +116,31 @@ export const networkOfRun = (session: Session, chatter: boolean): Network => {
   const paths = spec.nodes.map(({ id, config }) => hopsIn(world.nodes[id]?.config ?? config))
   const follows = (a: NodeId, b: NodeId): boolean =>
     paths.some(hops => hops.some((hop, at) => hop === a && hops[at + 1] === b))
-  const configurable = configurableNeighboursOf(lab, spec)
-  const inUse = pairsInUse(session, chatter)
+  const neighboursUnderAnySetting = configurableNeighboursOf(lab, spec)
+  const inUse = pairsInUse(session, includesBackgroundTraffic)
   const peerRoles = new Set(servers.filter(id => isPeer(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const areLinked = (a: NodeId, b: NodeId): boolean => {
     if (nodes.get(a)?.role === nodes.get(b)?.role && peerRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (follows(a, b) || follows(b, a)) return true
-    // A link that a knob has removed from the configuration is not shown, even if it has carried messages.
-    return (hasSent(a, b) || hasSent(b, a)) && !configurable.get(a)?.has(b) && !configurable.get(b)?.has(a)
+    // Past messages also show a link, unless another knob setting configures it. That link is switched off at present.
+    return (
+      (hasSent(a, b) || hasSent(b, a)) &&
+      !neighboursUnderAnySetting.get(a)?.has(b) &&
+      !neighboursUnderAnySetting.get(b)?.has(a)
+    )
   }
-  const wires: MapWire[] = []
+  const workingLinks: WorkingLink[] = []
   const cuts: MapCut[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const isInUse = inUse.has(pairKey({ from, to }))
-    const isUnused = !isLinked && !isInUse
-    if (isForwardCut) cuts.push({ from, to, isUnused })
-    if (isBackwardCut) cuts.push({ from: to, to: from, isUnused })
-    if (!isUnused && !isForwardCut && !isBackwardCut)
-      wires.push({
+    const isLinkUnused = !isLinked && !isInUse
+    if (isForwardCut) cuts.push({ from, to, isLinkUnused })
+    if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
+    if (!isLinkUnused && !isForwardCut && !isBackwardCut)
+      workingLinks.push({
         from,
         to,
         isInUse,
@@ -138,8 +149,10 @@ export const networkOfRun = (session: Session, chatter: boolean): Network => {
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // A wire starts at the caller, so that a machine's callers and the machines behind it do not share a line.
-      const [from, to] = configurable.get(b)?.has(a) && !configurable.get(a)?.has(b) ? [b, a] : [a, b]
+      // Point the link from caller to callee: the caller's configuration names the callee. The map bundles links that
+      // share a `from` or a `to`, so this keeps a machine's incoming and outgoing links on separate lines.
+      const [from, to] =
+        neighboursUnderAnySetting.get(b)?.has(a) && !neighboursUnderAnySetting.get(a)?.has(b) ? [b, a] : [a, b]
       add(from, to, areLinked(a, b))
     }
   for (const client of clients) {
@@ -151,5 +164,5 @@ export const networkOfRun = (session: Session, chatter: boolean): Network => {
   }
   for (const [index, a] of clients.entries())
     for (const b of clients.slice(index + 1)) if (hasSent(a, b) || hasSent(b, a)) add(a, b, true)
-  return { wires, cuts }
+  return { workingLinks, cuts }
 }

@@ -1,88 +1,93 @@
+import { labViewNames } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
-import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import type { PanelViewpoint } from '../../lab/panels/source.ts'
+import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
-import { barsOfRun, barsPanel } from './bars.ts'
+import { chartsOfRun, chartsPanel } from './charts.ts'
 import { minLanesWidth } from './lanes.ts'
 import { lanesOfRun, spaceTimeViewOfRun } from './lanes-of-run.ts'
-import { type MapMarks, mapOfRun } from './map-of-run.ts'
+import { type MapSelectionState, mapOfRun } from './map-of-run.ts'
 import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { picturePanel } from './picture-panel.ts'
-import type { VisibleLab } from './running-lab.ts'
+import type { DrawableLab } from './running-lab.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
 import { storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
 import { tradeoffOfRun, tradeoffPanel } from './tradeoff.ts'
-import { isMainPanel, type PanelName, requestedPanels, requiredPanels, showsRun } from './wanted-panels.ts'
+import { isDiagramOrChart, type PanelKind, requestedPanels, requiredPanels, showsRun } from './wanted-panels.ts'
 
 /** What the stage's panels are built from: a run, and how a screen wants it shown. */
 export interface StageContext {
-  readonly running: VisibleLab
+  readonly running: DrawableLab
   readonly layout: Layout
   readonly story: StoryView
   /** The entries of the page's `show:`, such as `map` or `panel=log`. */
   readonly views: readonly ViewName[]
-  /** The names that the page's text highlights. */
-  readonly lit: readonly string[]
-  /** What is selected on the map, and the letters that select something. */
-  readonly marks?: MapMarks
+  /** The names of nodes and values that the page's text highlights. The panels highlight them too. */
+  readonly highlightedNames: readonly string[]
+  /** What the learner has selected on the map, and the letters that they can type to select something else. */
+  readonly selectionState?: MapSelectionState
   /**
-   * Whether to use spare rows for the story and, beside a diagram or chart, the map, even if the page did not ask for
-   * them (default: `layout.tall`).
+   * Whether spare rows go to panels that the page did not ask for (default: `layout.tall`). That adds the story. If the
+   * page shows a diagram or chart, it also adds the map.
    */
   readonly fillsSpareRows?: boolean
   /** The rows that the story keeps, even if other panels have to shrink for it. */
   readonly minStoryRows?: number
 }
 
-/** A panel with its kind. Every picture that a page asks for with `panel=` has the name `panel`. */
-export interface NamedPanel extends Panel {
-  readonly name: PanelName
+/** A panel, tagged with the kind of content that it shows. */
+export interface StagePanel extends Panel {
+  readonly kind: PanelKind
 }
 
-const asksFor = ({ views }: StageContext, name: PanelName): boolean => requestedPanels(views).includes(name)
-const hasMainPanel = ({ views }: StageContext): boolean => requestedPanels(views).some(isMainPanel)
+const asksFor = ({ views }: StageContext, kind: PanelKind): boolean => requestedPanels(views).includes(kind)
+const hasMainPanel = ({ views }: StageContext): boolean => requestedPanels(views).some(isDiagramOrChart)
 
-/** The height of the map at 80x24. The texts on cards are written to fit it. */
+/** The height of the map at 80x24. The texts in the machines' cards are written to fit it. */
 const DEFAULT_MAP_ROWS = 11
 
 /** A taller map would only have longer links. */
 const MAX_MAP_ROWS = 21
 
 /**
- * The rows that a map needs above a chart for two lines on each card. A level is a distinct height at which cards or
- * people stand, and takes four rows with its borders.
+ * The height at which a map can show two lines of text on each card. Each row of nodes takes four terminal rows: two of
+ * text and two of border.
  */
-const rowsForCards = ({ cards, people }: MapView): number => {
-  const levels = new Set([...cards, ...people].map(({ spot }) => spot.y)).size
-  return Math.min(DEFAULT_MAP_ROWS, 4 * levels + 1)
+const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
+  const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
+  return Math.min(DEFAULT_MAP_ROWS, 4 * nodeRowCount + 1)
 }
 
 const maxMapRows = (context: StageContext, view: MapView): number => {
   const { rows } = context.layout
   if (asksFor(context, 'panel')) return Math.max(DEFAULT_MAP_ROWS, Math.round(rows / 3))
-  if (hasMainPanel(context)) return Math.max(Math.round(rows / 3), rowsForCards(view))
+  if (hasMainPanel(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
 const MIN_STORY_ROWS = 4
 
 /**
- * The map's minimum height on a screen too small to show prose and stage together: every row that the story can spare.
- * Undefined on larger screens or beside a diagram or chart, where the map works out its own minimum.
+ * Overrides the map's minimum height on a screen too small to show prose and stage side by side. There the map takes
+ * the whole stage except `MIN_STORY_ROWS`. Undefined means no override: the screen is larger, or the map shares the
+ * stage with a diagram or chart.
  */
 const reservedMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasMainPanel(context) || asksFor(context, 'lanes')
     ? undefined
     : context.layout.rows - MIN_STORY_ROWS
 
-const viewpointOf = ({ running: { fromUs, session }, lit }: StageContext): PanelViewpoint => ({
-  fromUs,
-  colourOf: name => lookup(session.lab.definition.colours ?? {}, name) ?? (lit.includes(name) ? 'lit' : undefined),
+const viewpointOf = ({
+  running: { fromUs: setupEndUs, session },
+  highlightedNames,
+}: StageContext): PanelPageContext => ({
+  setupEndUs,
+  colourOf: name =>
+    lookup(session.lab.definition.colours ?? {}, name) ?? (highlightedNames.includes(name) ? 'highlight' : undefined),
 })
 
 /** Silences a panel for screen readers while the run plays, because its numbers change with every frame. */
@@ -90,43 +95,44 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
   running.playing ? { ...panel, describe: () => [] } : panel
 
 /** Everything that a page can show, from top to bottom. */
-const PANELS: { readonly [name in PanelName]: (context: StageContext) => readonly Panel[] } = {
+const PANELS: { readonly [name in PanelKind]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
-    const view = mapOfRun(context.running, context.marks, context.views, context.lit)
-    // The last argument is the lines that a card needs. A map that the page did not ask for needs two, because it is
-    // better left out than shown with half of its cards' text.
+    const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
+    // A panel is left out if its minimum height does not fit. A map that the page did not ask for is only worth adding
+    // with two lines of text on each card. A requested map makes do with one.
     return [mapPanel(view, maxMapRows(context, view), reservedMapRows(context), asksFor(context, 'map') ? 1 : 2)]
   },
   panel: context =>
-    chosenViewNames(context.views, 'panel')
+    labViewNames(context.views, 'panel')
       .flatMap(name => context.running.session.picture(name, viewpointOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, picturePanel(picture))),
   lanes: ({ running }) => [spaceTimePanel(spaceTimeViewOfRun(running))],
   tradeoff: ({ running }) => [tradeoffPanel(tradeoffOfRun(running.session))],
   bars: context => {
     const { session } = context.running
-    const charts = barsOfRun(session, chosenViewNames(context.views, 'chart'))
-    return [silentWhilePlaying(context, barsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
+    const charts = chartsOfRun(session, labViewNames(context.views, 'chart'))
+    return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {
     const { running, story, layout } = context
     if (context.views.includes('logs')) return [storyPanel(story, null)]
     const lanes = lanesOfRun(running)
-    const isAlone = PANEL_NAMES.every(name => name === 'story' || !asksFor(context, name))
-    const hasRoom = layout.wide && minLanesWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
+    const isAlone = PANEL_KINDS.every(kind => kind === 'story' || !asksFor(context, kind))
+    const hasRoom = layout.isWide && minLanesWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
     return [storyPanel(story, isAlone || hasRoom ? lanes : null, context.minStoryRows)]
   },
 }
 
-const PANEL_NAMES = Object.keys(PANELS) as readonly PanelName[]
+const PANEL_KINDS = Object.keys(PANELS) as readonly PanelKind[]
 
 /**
- * The panels to add to those that the page asks for, if it shows the run at all. A large screen adds the story and,
- * beside a diagram or chart, the map. A screen reader gets the story, because the map has no description, unless the
- * space-time diagram already lists the events.
+ * The panels to add to those that the page asks for. A page that does not show the run gets none.
+ *
+ * A large screen adds the story, and also the map if there is a diagram or chart. A screen reader cannot describe the
+ * map, so it gets the story, unless the space-time diagram (`lanes`) already lists the events.
  */
-const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly PanelName[] => {
-  const { views, running, layout, fillsSpareRows = layout.tall } = context
+const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly PanelKind[] => {
+  const { views, running, layout, fillsSpareRows = layout.isTall } = context
   if (!showsRun(views, running.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
@@ -134,27 +140,28 @@ const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly P
 }
 
 /**
- * Lower ranks get their rows first, and the story comes last. A picture (`panel=`) outranks the map. Charts shrink more
- * gracefully than cards, so they outrank the map only on a small screen.
+ * The order in which panels get their rows, lowest first. The story comes last. A diagram that the lab defines
+ * (`panel=NAME`) comes before the map. Charts shrink more gracefully than the map, so they come before it only on a
+ * small screen.
  */
-const rankOf = (context: StageContext, name: PanelName): number => {
-  if (name === 'story') return 2
-  return name === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
+const rankOf = (context: StageContext, kind: PanelKind): number => {
+  if (kind === 'story') return 2
+  return kind === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
 }
 
 /**
  * The panels for the stage, from top to bottom: those that the page asks for, and any that a large screen or a screen
  * reader adds. `layOutStack` decides which of them fit.
  */
-export const createStagePanels = (context: StageContext, screenReader: boolean): readonly NamedPanel[] => {
+export const createStagePanels = (context: StageContext, screenReader: boolean): readonly StagePanel[] => {
   const required = requiredPanels(context.views)
   const wanted = [...requestedPanels(context.views), ...addedPanelsOf(context, screenReader)]
-  return PANEL_NAMES.filter(name => wanted.includes(name)).flatMap(name =>
-    PANELS[name](context).map(panel => ({
+  return PANEL_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
+    PANELS[kind](context).map(panel => ({
       ...panel,
-      name,
-      rank: rankOf(context, name),
-      isExtra: !required.includes(name),
+      kind,
+      rank: rankOf(context, kind),
+      isExtra: !required.includes(kind),
     })),
   )
 }

@@ -6,8 +6,8 @@ export interface HeightRange {
   /** With fewer rows the panel is not useful. */
   readonly min: number
   /**
-   * The panel gets this many rows before a panel of a later rank grows (default: `max`, capped at the stage's height at
-   * 80x24).
+   * The height that is enough. Every panel reaches this height before any grows beyond it (default: `max`, capped at
+   * the stage's height at 80x24).
    */
   readonly ideal?: number
   /** More rows would show nothing more. Infinite for a panel that takes whatever is left. */
@@ -16,11 +16,9 @@ export interface HeightRange {
 
 /** Anything that can be shown on the stage. */
 export interface Panel {
-  /**
-   * Set if the page can do without this panel. It then appears only if the required panels can have their ideal height.
-   */
+  /** Marks an optional panel, which appears only if the required panels can have their ideal height. */
   readonly isExtra?: boolean
-  /** Panels get their rows in ascending order of rank (default 0), and then from the top. */
+  /** The order in which panels are given rows: lower ranks first (default 0). On a tie, the upper panel goes first. */
   readonly rank?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */

@@ -28,8 +28,8 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
 const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (shape: Shape) => Panel)(shape)
 
 /**
- * The panel for a picture, which is what a page asks for with `panel=`: a heading, with the picture's shapes stacked
- * below it.
+ * Turns a `Picture` (the content of a diagram, independent of size) into a panel that can be drawn: a heading, with the
+ * picture's shapes stacked below it.
  */
 export const picturePanel = (picture: Picture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]

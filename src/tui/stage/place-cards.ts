@@ -1,7 +1,7 @@
 import type { MapPosition } from '../../lab/definition/lab.ts'
 import { createKeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, boxesOverlap, type Extent, expandBox, FreeSpace } from './free-space.ts'
+import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 
 /** The number of columns that a card has for text, inside its borders and padding. */
@@ -13,13 +13,13 @@ interface ZoneFrame {
   readonly box: Box
 }
 
-/** The positions of the cards, people and zone frames on the map. */
+/** The positions of the servers' cards, the clients and the zones' frames on the map. */
 export interface MapPlacement {
   /** The part of the stage that the map uses. On a wide screen it is narrower than the stage. */
-  readonly size: Extent
+  readonly size: BoxSize
   readonly cards: ReadonlyMap<string, Box>
-  /** Each box covers a person's name and the status row below it. */
-  readonly people: ReadonlyMap<string, Box>
+  /** Each box covers a client's name and the status row below it. */
+  readonly clients: ReadonlyMap<string, Box>
   /**
    * The frames around zones (named groups of nodes). A frame that would overlap another, or a node outside its zone, is
    * left out.
@@ -27,12 +27,12 @@ export interface MapPlacement {
   readonly frames: readonly ZoneFrame[]
 }
 
-/** The size of a person on the map: a name, and below it a status such as `booked ✓`. */
-export const PERSON_SIZE: Extent = { width: 9, height: 2 }
+/** The size of a client on the map: a name, and below it a status such as `booked ✓`. */
+export const MAP_CLIENT_SIZE: BoxSize = { width: 9, height: 2 }
 
 /**
- * The widths of a card, in columns. A card is wider than `default` or `roomy` only if there is room for the larger gap
- * that `gapFor` then demands.
+ * The widths of a card, in columns. Space between cards comes first: a card grows beyond `default`, and again beyond
+ * `roomy`, only if a larger gap fits too (see `gapFor`).
  */
 const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
 
@@ -57,22 +57,23 @@ const boundsOf = (boxes: readonly Box[]): Box => {
 }
 
 /**
- * The rows that the map needs above and below its cards: one if it has titles, and two if it has frames around zones.
+ * The total rows that the map needs above and below its cards: one for place names along the top, and two for frames
+ * around zones.
  */
-export const mapMarginRows = ({ titles, zones = [] }: MapView): number =>
-  (titles.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
+export const mapMarginRows = ({ placeNames, zones = [] }: MapView): number =>
+  (placeNames.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
 
-/** The number of levels on the map, that is, of distinct heights at which cards stand (at least 1). */
-export const countCardLevels = ({ cards }: MapView): number =>
+/** The number of rows of cards on the map (at least 1). */
+export const countRowsOfCards = ({ cards }: MapView): number =>
   Math.max(1, new Set(cards.map(({ spot }) => spot.y)).size)
 
 /** Positions everything on the map, given the size of a card. */
-const arrange = (view: MapView, size: Extent, card: Extent): MapPlacement => {
+const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const { zones = [] } = view
   const inset = zones.length > 0 ? 1 : 0
   const padding = size.width < 58 ? inset : 2 * inset
   const top = mapMarginRows(view) - inset
-  const boxAt = (spot: MapPosition, extent: Extent): Box => ({
+  const boxAt = (spot: MapPosition, extent: BoxSize): Box => ({
     x: padding + Math.round(spot.x * Math.max(0, size.width - 2 * padding - extent.width)),
     y: top + Math.round(spot.y * Math.max(0, size.height - mapMarginRows(view) - extent.height)),
     ...extent,
@@ -82,98 +83,104 @@ const arrange = (view: MapView, size: Extent, card: Extent): MapPlacement => {
     { x: 0, y: 0, width: size.width, height: top },
     ...[...cards.values()].map(box => expandBox(box, 2, 0)),
   ])
-  const people = new Map(
-    view.people.map(({ id, name, spot }) => {
-      const box = { ...boxAt(spot, PERSON_SIZE), width: stringWidth(name) }
-      // A name goes in the same row as the first text line of the card beside it, so that the link between them is
+  const clients = new Map(
+    view.clients.map(({ id, name, spot }) => {
+      const box = { ...boxAt(spot, MAP_CLIENT_SIZE), width: stringWidth(name) }
+      // Align a client's name with the first line of text in the card beside it, so that the link between them is
       // straight.
       const wanted = view.cards.some(otherCard => otherCard.spot.y === spot.y)
         ? { ...box, y: boxAt(spot, card).y + 1 }
         : box
       const place = space.takeNear(wanted) ?? wanted
-      space.take(expandBox({ ...place, width: Math.max(place.width, PERSON_SIZE.width - 2) }, 2, 0))
+      space.take(expandBox({ ...place, width: Math.max(place.width, MAP_CLIENT_SIZE.width - 2) }, 2, 0))
       return [id, place]
     }),
   )
   const frames = zones.flatMap(zone => {
-    const members = zone.nodes.flatMap(id => cards.get(id) ?? people.get(id) ?? [])
+    const members = zone.nodes.flatMap(id => cards.get(id) ?? clients.get(id) ?? [])
     if (members.length === 0) return []
     const box = expandBox(
-      boundsOf(members.map(member => ({ ...member, width: Math.max(member.width, PERSON_SIZE.width) }))),
+      boundsOf(members.map(member => ({ ...member, width: Math.max(member.width, MAP_CLIENT_SIZE.width) }))),
       padding,
       1,
     )
     const width = Math.min(size.width, Math.max(box.width, stringWidth(zone.label) + 4))
     return [{ ...zone, box: { ...box, x: Math.max(0, Math.min(box.x, size.width - width)), width } }]
   })
-  return { size, cards, people, frames }
+  return { size, cards, clients, frames }
 }
 
-/** Whether a frame overlaps no other frame, and no card or person outside its zone. */
-const isClean = (frame: ZoneFrame, { cards, people, frames }: MapPlacement): boolean =>
+/** Whether the frame around a group of nodes overlaps neither another frame nor a node outside the group. */
+const isFrameUnobstructed = (frame: ZoneFrame, { cards, clients, frames }: MapPlacement): boolean =>
   frames.every(other => other === frame || !boxesOverlap(frame.box, other.box)) &&
-  [...cards, ...people].every(([id, box]) => frame.nodes.includes(id) || !boxesOverlap(frame.box, box))
+  [...cards, ...clients].every(([id, box]) => frame.nodes.includes(id) || !boxesOverlap(frame.box, box))
 
-const hasCleanFrames = (placement: MapPlacement): boolean => placement.frames.every(frame => isClean(frame, placement))
+const areFramesUnobstructed = (placement: MapPlacement): boolean =>
+  placement.frames.every(frame => isFrameUnobstructed(frame, placement))
 
 /** Whether lines can pass between the cards, and nothing overlaps. */
 const isLegible = (placement: MapPlacement): boolean =>
   areApart([...placement.cards.values()], 1, 1) &&
-  areApart([...placement.cards.values(), ...placement.people.values()], 0, 0)
+  areApart([...placement.cards.values(), ...placement.clients.values()], 0, 0)
 
-/** Whether there is a free row for the link between a card and a person above or below it. */
-const hasRoomForClientLinks = ({ cards, people }: MapPlacement): boolean =>
-  [...people.values()].every(person => [...cards.values()].every(card => areApart([person, card], 0, 1)))
+/** Whether there is a free row for the link between a card and a client above or below it. */
+const hasRoomForClientLinks = ({ cards, clients }: MapPlacement): boolean =>
+  [...clients.values()].every(client => [...cards.values()].every(card => areApart([client, card], 0, 1)))
 
 const descending = (max: number, min: number): readonly number[] =>
   Array.from({ length: max - min + 1 }, (_, step) => max - step)
 
 /**
- * Chooses the size of the cards: first as wide as their neighbours allow, then as tall, up to `lines` lines of text.
+ * Lays out the map with the largest cards that fit. It maximises their width first, and then their height, up to
+ * `lines` lines of text.
  */
-const findBestPlacement = (view: MapView, size: Extent, lines: number): MapPlacement => {
+const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlacement => {
   const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: 3 })
-  const needsFrames = hasCleanFrames(withOneLineCards(CARD_WIDTH.min))
-  const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || hasCleanFrames(placement)
+  const needsFrames = areFramesUnobstructed(withOneLineCards(CARD_WIDTH.min))
+  const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || areFramesUnobstructed(placement)
   const widest = Math.max(CARD_WIDTH.roomy, Math.min(CARD_WIDTH.max, Math.floor(size.width / 4)))
   const width =
     descending(widest, CARD_WIDTH.min).find(columns => {
       const placement = withOneLineCards(columns)
       const cards = [...placement.cards.values()]
-      const crowdsPeople =
-        columns > CARD_WIDTH.roomy && [...placement.people.values()].some(box => !areApart([box, ...cards], 7, 0))
-      return areApart(cards, gapFor(columns), 0) && !crowdsPeople && keepsFrames(placement)
+      const crowdsClients =
+        columns > CARD_WIDTH.roomy && [...placement.clients.values()].some(box => !areApart([box, ...cards], 7, 0))
+      return areApart(cards, gapFor(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // If all cards are in one row, a link that skips a card has to pass above or below it, which takes two rows from the
-  // cards. As a heuristic, such links are expected only if there are several people.
-  const bypass = countCardLevels(view) === 1 && view.cards.length > 1 && view.people.length > 1 ? 2 : 0
-  const tallest = Math.min(lines + 2, Math.floor((size.height - mapMarginRows(view) - bypass) / countCardLevels(view)))
+  // If all cards stand side by side, a link to a far card has to pass above or below a nearer one, which takes two
+  // rows. As a heuristic, such links are expected only if there are several clients.
+  const bypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1 ? 2 : 0
+  const tallest = Math.min(lines + 2, Math.floor((size.height - mapMarginRows(view) - bypass) / countRowsOfCards(view)))
   const placement =
     descending(tallest, 4)
       .map(height => arrange(view, size, { width, height }))
       .find(candidate => isLegible(candidate) && keepsFrames(candidate)) ?? withOneLineCards(width)
-  return { ...placement, frames: placement.frames.filter(frame => isClean(frame, placement)) }
+  return { ...placement, frames: placement.frames.filter(frame => isFrameUnobstructed(frame, placement)) }
 }
 
 /**
- * More columns than this would only make the links longer. The numbers are heuristics: 24 columns for each card or
- * person of the fullest level, and at least 74.
+ * The map's maximum width, beyond which only the links would get longer. The numbers are heuristics: 24 columns for
+ * each node in the fullest row of nodes, and at least 74.
  */
-const maxWidthOf = ({ cards, people }: MapView): number => {
-  const spots = [...cards, ...people].map(({ spot }) => spot)
+const maxWidthOf = ({ cards, clients }: MapView): number => {
+  const spots = [...cards, ...clients].map(({ spot }) => spot)
   return Math.max(74, ...spots.map(({ y }) => 24 * spots.filter(other => other.y === y).length))
 }
 
-const placementKey = ({ cards, people, zones, titles }: MapView): string =>
-  JSON.stringify([[cards, people].map(all => all.map(({ id, name, spot }) => [id, name, spot])), zones, titles.length])
+const placementKey = ({ cards, clients, zones, placeNames }: MapView): string =>
+  JSON.stringify([
+    [cards, clients].map(all => all.map(({ id, name, spot }) => [id, name, spot])),
+    zones,
+    placeNames.length,
+  ])
 
 const placementCache = createKeyedCache<MapPlacement>()
 
 /**
- * Positions the cards, people and zone frames on a map of at most this size. It returns the same object for the same
- * layout, because `routeLinks` caches its routes under that object.
+ * Positions the servers' cards, the clients and the zones' frames on a map of at most this size. It returns the same
+ * object for the same layout, because `routeLinks` uses that object as a cache key.
  */
-export const placeCards = (view: MapView, { width, height }: Extent): MapPlacement => {
+export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
   const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
   return placementCache(`${width} ${height} ${lines} ${placementKey(view)}`, () =>
     findBestPlacement(view, { width: Math.min(width, maxWidthOf(view)), height }, lines),
@@ -185,19 +192,22 @@ const minRowsCache = createKeyedCache<number>()
 /** The fewest rows in which the map is legible, with one line on each card. */
 export const minMapRows = (view: MapView, width: number): number =>
   minRowsCache(`${width} ${placementKey(view)}`, () => {
-    const personLevels = new Set(
-      view.people.map(({ spot }) => spot.y).filter(y => view.cards.every(({ spot }) => spot.y !== y)),
+    const clientOnlyRows = new Set(
+      view.clients.map(({ spot }) => spot.y).filter(y => view.cards.every(({ spot }) => spot.y !== y)),
     )
-    const levels = countCardLevels(view)
-    // Lines cannot pass between the cards of a full row, so they need a second row above and below it. As a heuristic,
-    // a row with more than three cards counts as full.
-    const isFull = view.cards.some(card => view.cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
-    const gaps = (levels - 1) * (isFull ? 2 : 1)
-    const min = Math.max(4, 3 * levels + gaps + mapMarginRows(view) + (levels > 2 ? 0 : 2 * personLevels.size))
+    const rowsOfCards = countRowsOfCards(view)
+    // With many cards side by side, links cannot pass between them, and need an extra terminal row to go round. As a
+    // heuristic, more than three count as many.
+    const hasCrowdedRow = view.cards.some(card => view.cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
+    const gaps = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
+    const min = Math.max(
+      4,
+      3 * rowsOfCards + gaps + mapMarginRows(view) + (rowsOfCards > 2 ? 0 : 2 * clientOnlyRows.size),
+    )
     const fits = (height: number): boolean => {
       const size = { width: Math.min(width, maxWidthOf(view)), height }
       const placement = arrange(view, size, { width: CARD_WIDTH.min, height: 3 })
-      return hasCleanFrames(placement) && (levels > 1 || hasRoomForClientLinks(placement))
+      return areFramesUnobstructed(placement) && (rowsOfCards > 1 || hasRoomForClientLinks(placement))
     }
     return descending(min + 4, min).findLast(fits) ?? min
   })

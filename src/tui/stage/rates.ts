@@ -1,7 +1,7 @@
 import type { LabChart } from '../../lab/definition/lab.ts'
 import { matchingNodes } from '../../lab/language/node-set.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { MAX_CHART_INTERVALS } from '../../lab/story/tallies.ts'
+import { MAX_CHART_INTERVALS } from '../../lab/story/rate-counts.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
@@ -16,38 +16,41 @@ interface Series {
   readonly counts: readonly number[]
 }
 
-/** The data of a chart of rates over time. All series share one scale. */
+/**
+ * The data of a chart of rates over time. Events are counted in time buckets (intervals), and all series share one
+ * scale.
+ */
 export interface RatesView {
   readonly intervalUs: number
   /**
-   * The number of intervals from the start of the run to the end of `counts`. It stops growing during a long idle
-   * stretch.
+   * The number of the interval that follows the last one in `counts`, counting from 0 at the start of the run. It
+   * follows the run's clock, except that it halts in a long idle period to keep the last events in view.
    */
-  readonly startedIntervals: number
-  /** The number of intervals in a full run. */
+  readonly endInterval: number
+  /** The number of time buckets that the run fills if it lasts for the lab's whole duration. */
   readonly plannedIntervals: number
   readonly series: readonly Series[]
 }
 
 /**
- * The data of a chart's rates at the run's cursor, for at most `MAX_CHART_INTERVALS` intervals. They end at the cursor
- * or, after a long idle stretch, half that many intervals after the last event.
+ * The data of a chart's rates, for a window of at most `MAX_CHART_INTERVALS` intervals. The window normally ends at the
+ * session's current time. In a long idle period it stops moving, so that the last events stay in view.
  */
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
-  const latest = Math.max(0, ...rates.map(rate => session.tallies.get(rate)?.at(-1)?.interval ?? 0))
-  // An idle stretch must not push the last events out of the kept intervals.
-  const startedIntervals = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
-  const first = Math.max(0, startedIntervals - MAX_CHART_INTERVALS)
+  const latest = Math.max(0, ...rates.map(rate => session.rateCounts.get(rate)?.at(-1)?.interval ?? 0))
+  // Move the window no further than would put the last event in its middle.
+  const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
+  const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
-    const nodes = rate.of.of ? matchingNodes(rate.of.of, session) : [...session.servers, ...session.clients]
-    const counts = new Array<number>(startedIntervals - first).fill(0)
-    for (const tally of session.tallies.get(rate) ?? [])
+    const nodes = rate.measure.of ? matchingNodes(rate.measure.of, session) : [...session.servers, ...session.clients]
+    const counts = new Array<number>(endInterval - first).fill(0)
+    for (const tally of session.rateCounts.get(rate) ?? [])
       if (tally.interval >= first)
         counts[tally.interval - first] = nodes.reduce((sum, node) => sum + (tally.counts.get(node) ?? 0), 0)
-    const isBad = ['fail', 'unserved', 'lost'].includes(rate.of.name)
-    return { label: rate.say, isBad, total: session.measure(rate.of) ?? 0, counts }
+    const isBad = ['fail', 'unserved', 'lost'].includes(rate.measure.name)
+    return { label: rate.label, isBad, total: session.measure(rate.measure) ?? 0, counts }
   })
-  return { intervalUs, startedIntervals, plannedIntervals: Math.ceil(session.lab.untilUs / intervalUs), series }
+  return { intervalUs, endInterval, plannedIntervals: Math.ceil(session.lab.untilUs / intervalUs), series }
 }
 
 const DESCRIBED_INTERVALS = 20
@@ -63,20 +66,23 @@ export const describeRates = ({ series, intervalUs }: RatesView): readonly strin
 
 const MAX_SERIES_ROWS = 5
 
-/** Stops the scrolling half a width after the last event, so that a long idle stretch does not leave an empty chart. */
+/**
+ * Trims a long idle period from the end, so that the chart does not scroll until it is empty. The last event gets no
+ * further left than the middle.
+ */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
-  const excess = Math.min(idle - Math.floor(width / 2), view.startedIntervals - Math.max(width, view.plannedIntervals))
+  const excess = Math.min(idle - Math.floor(width / 2), view.endInterval - Math.max(width, view.plannedIntervals))
   if (excess <= 0) return view
   const series = view.series.map(oneSeries => ({ ...oneSeries, counts: oneSeries.counts.slice(0, -excess) }))
-  return { ...view, startedIntervals: view.startedIntervals - excess, series }
+  return { ...view, endInterval: view.endInterval - excess, series }
 }
 
 /** A column chart for each series, above one time axis. It scrolls when the run outgrows the width. */
 export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
-  const { series, startedIntervals, plannedIntervals, intervalUs } = withoutIdleTail(view, width)
-  const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(plannedIntervals, startedIntervals))
-  const first = Math.max(0, startedIntervals - slots)
+  const { series, endInterval, plannedIntervals, intervalUs } = withoutIdleTail(view, width)
+  const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(plannedIntervals, endInterval))
+  const first = Math.max(0, endInterval - slots)
   const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-slots)))
   const rows = Math.max(1, Math.min(MAX_SERIES_ROWS, Math.floor((height - 1) / series.length) - 1))
   const blocks = verticalBarGlyphs(theme.unicode)
@@ -86,16 +92,16 @@ export const drawRates = (view: RatesView, width: number, height: number, theme:
       const eighths = Math.ceil((count * rows * 8) / Math.max(1, peak)) - level * 8
       return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(slot + 1) - edge(slot))
     })
-    // The unfinished interval is faint, so that it is not taken for a drop.
+    // The unfinished interval is dimmed, so that it is not taken for a drop.
     return [
       { text: cells.slice(0, -1).join(''), style: isBad ? 'bad' : 'accent' },
-      { text: cells.at(-1) ?? '', style: 'old' },
+      { text: cells.at(-1) ?? '', style: 'dim' },
     ]
   }
   const [from, to] = [`${(first * intervalUs) / 1e6} s `, ` ${((first + slots) * intervalUs) / 1e6} s`]
   const scale = `peak ${Number(((peak * 1e6) / intervalUs).toPrecision(3))} a second`
   const totalOf = ({ total }: Series): string => `${total} in all`
-  // The peak is named above the series that has it or, if there is no room, on the axis.
+  // The peak rate is printed above the series that reaches it or, if there is no room, on the axis.
   const highest = series.find(
     oneSeries =>
       peak > 0 &&
@@ -109,12 +115,12 @@ export const drawRates = (view: RatesView, width: number, height: number, theme:
     ...series.flatMap(oneSeries => [
       alignLeftAndRight(
         line(oneSeries.label),
-        [...(oneSeries === highest ? line(`${scale}, `, 'old') : []), ...line(totalOf(oneSeries), 'strong')],
+        [...(oneSeries === highest ? line(`${scale}, `, 'dim') : []), ...line(totalOf(oneSeries), 'strong')],
         width,
         theme,
       ),
       ...Array.from({ length: rows }, (_, row) => rowOf(oneSeries, rows - 1 - row)),
     ]),
-    line(`${from}${rule.slice(0, half)}${middle}${rule.slice(half)}${to}`, 'old'),
+    line(`${from}${rule.slice(0, half)}${middle}${rule.slice(half)}${to}`, 'dim'),
   ]
 }

@@ -7,6 +7,6 @@ export const rowsPanel = (rows: readonly Line[]): Panel => ({
   draw: (_, height) =>
     rows.length <= height
       ? rows
-      : [...rows.slice(0, height - 1), line(`and ${rows.length - height + 1} more lines`, 'old')],
+      : [...rows.slice(0, height - 1), line(`and ${rows.length - height + 1} more lines`, 'dim')],
   describe: () => rows,
 })

@@ -11,8 +11,8 @@ import { headingRule } from './story-rows.ts'
 
 /** The data of a space-time diagram (a Lamport diagram): a vertical lane for each node, and the events on the lanes. */
 export interface SpaceTimeView {
-  /** `keeps` lists the values that the node stores. They are shown at the foot of its lane, one per row. */
-  readonly lanes: readonly (Lane & { readonly keeps?: readonly string[] })[]
+  /** Each lane's `storedValues` are shown at its foot, one per row. */
+  readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly LaneEvent[]
 }
 
@@ -42,8 +42,8 @@ const MAX_LANE_COLUMNS = 24
 const labelOf = ({ name, stamp }: LaneEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
 
 /**
- * Each message bends as close to its receiver as it can while touching the fewest labels and other messages. `gap` is
- * the number of columns between lanes.
+ * Finds a path for each message. Its vertical segment goes in the column that touches the fewest labels and other
+ * messages. On a tie, the column closest to the receiver wins. `gap` is the number of columns between lanes.
  */
 const pathsOf = (
   placed: readonly PlacedEvent[],
@@ -119,7 +119,9 @@ const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number):
   }
   return [
     ...events.slice(-maxEvents).map(event => [describeEvent(event), labelOf(event)].filter(Boolean).join(': ')),
-    ...lanes.flatMap(({ name, keeps }) => (keeps === undefined ? [] : `${name} stores ${keeps.join(' and ')}`)),
+    ...lanes.flatMap(({ name, storedValues }) =>
+      storedValues === undefined ? [] : `${name} stores ${storedValues.join(' and ')}`,
+    ),
   ].map(text => line(sanitizeLine(text)))
 }
 
@@ -136,7 +138,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   const columnOf = (id: string): number => Math.floor((lanes.findIndex(lane => lane.id === id) + 0.5) * gap)
   const leftOf = (id: string, text: string): number =>
     Math.max(0, Math.min(width - stringWidth(text), columnOf(id) - Math.floor(stringWidth(text) / 2)))
-  const footerRows = Math.max(...lanes.map(({ keeps = [] }) => keeps.length))
+  const footerRows = Math.max(...lanes.map(({ storedValues = [] }) => storedValues.length))
   const [header, footer] = [new Canvas(width, 1, theme), new Canvas(width, footerRows, theme)]
   const body = new Canvas(width, height - 1 - (footerRows === 0 ? 0 : footerRows + 1), theme)
   // The last row is reserved for messages still in flight. If events have scrolled off the top, the first row says so.
@@ -151,10 +153,10 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   const paths = pathsOf(placed, columnOf, gap)
   for (const { start, bend, bottom } of paths)
     for (let y = Math.max(0, start.y); y < bottom; y++) body.text(bend, y, glyph.dashedVertical, 'message')
-  for (const { id, name, keeps = [] } of lanes) {
+  for (const { id, name, storedValues = [] } of lanes) {
     header.text(leftOf(id, name), 0, name, 'title')
-    for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'old')
-    for (const [y, word] of keeps.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
+    for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'dim')
+    for (const [y, word] of storedValues.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
   }
   for (const path of paths) drawEnds(body, path, gap, theme)
   for (const { event, left, y } of placed) {
@@ -162,7 +164,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])
   }
   if (hidden > 0)
-    body.text(0, 0, `${formatCount(hidden, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'old')
+    body.text(0, 0, `${formatCount(hidden, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')
   const rule = footerRows === 0 ? [] : [headingRule('what each one stores', '', width, theme)]
   return [...header.lines(), ...body.lines(), ...rule, ...footer.lines()]
 }

@@ -22,7 +22,7 @@ export const stackHeightRange = (panels: readonly Panel[], width: number): Heigh
   }
 }
 
-/** The height of the stage at 80x24, for which pictures are designed. */
+/** The height of the stage in an 80x24 terminal. The lessons' diagrams are designed to fit it. */
 const DEFAULT_ROWS = 19
 
 interface HeightRequest<P extends Panel> extends Required<HeightRange> {
@@ -30,7 +30,7 @@ interface HeightRequest<P extends Panel> extends Required<HeightRange> {
   height: number
 }
 
-const requestOf = <P extends Panel>(panel: P, width: number): HeightRequest<P> => {
+const heightRequestOf = <P extends Panel>(panel: P, width: number): HeightRequest<P> => {
   const { min, max, ideal = Math.min(max, DEFAULT_ROWS) } = panel.heightRange(width)
   return { panel, min, ideal: Math.max(min, ideal), max, height: min }
 }
@@ -39,10 +39,14 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
   Number(a.isExtra ?? false) - Number(b.isExtra ?? false) || (a.rank ?? 0) - (b.rank ?? 0)
 
 /**
- * The requests that fit, most important first. The first is always admitted, even if it has to be cut. An optional
- * panel (`isExtra`) must also leave room for the required panels' ideal heights, and for a blank row after each panel.
+ * Chooses the panels that fit, most important first. The first always gets a place, even if it has to be cropped. An
+ * optional panel (`isExtra`) must also leave room for the required panels' ideal heights, and for a blank row after
+ * each panel.
  */
-const admit = <P extends Panel>(requests: readonly HeightRequest<P>[], rows: number): readonly HeightRequest<P>[] => {
+const selectFittingPanels = <P extends Panel>(
+  requests: readonly HeightRequest<P>[],
+  rows: number,
+): readonly HeightRequest<P>[] => {
   const admitted: HeightRequest<P>[] = []
   for (const request of requests.toSorted(byPriority)) {
     const taken = admitted.map(({ panel, min, ideal }) =>
@@ -55,16 +59,18 @@ const admit = <P extends Panel>(requests: readonly HeightRequest<P>[], rows: num
 
 /**
  * Shares out the rows among panels that stand one below the other: first each panel's minimum, then a blank row between
- * them, then each panel's ideal, then its maximum. Required panels are served first, by rank, and those that do not fit
- * are left out. The slots keep the order of `panels`.
+ * panels, then each panel's ideal, then its maximum.
+ *
+ * Required panels are served before optional ones, and lower `Panel.rank` values first. Even a required panel is left
+ * out if its minimum no longer fits. The slots keep the order of `panels`.
  */
 export const layOutStack = <P extends Panel>(
   panels: readonly P[],
   width: number,
   rows: number,
 ): readonly PanelSlot<P>[] => {
-  const requests = panels.map(panel => requestOf(panel, width))
-  const admitted = admit(requests, rows)
+  const requests = panels.map(panel => heightRequestOf(panel, width))
+  const admitted = selectFittingPanels(requests, rows)
   let spare = rows - sum(admitted.map(({ min }) => min))
   const gap = spare >= admitted.length - 1 ? 1 : 0
   spare -= gap * (admitted.length - 1)

@@ -1,26 +1,29 @@
 import { useMemo } from 'react'
+import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
-import { DEFAULT_VIEWS } from '../../course/lesson/view-choice.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { mapOfRun } from './map-of-run.ts'
-import { createStagePanels, type NamedPanel, type StageContext } from './panel-table.ts'
-import { cardTextWidth, placeCards } from './place-cards.ts'
-import { currentStoryLineIndex, type RunningLab, type VisibleLab } from './running-lab.ts'
+import { createStagePanels, type StageContext, type StagePanel } from './panel-table.ts'
+import { cardTextWidth, layOutMap } from './place-cards.ts'
+import { currentStoryLineIndex, type DrawableLab, type RunningLab } from './running-lab.ts'
 import { drawStack, layOutStack, type PanelSlot } from './stack.ts'
 import type { StoryView } from './story-rows.ts'
 
 /**
- * A hook that picks the fields of a lab that affect what is drawn. It returns the same object until one of them
- * changes, so that a tick that changes only the playback counters redraws nothing.
+ * Picks the fields of a running lab that are needed to draw it. This hook returns the same object until one of them
+ * changes, so that a tick that only advances the playback timers redraws nothing.
  */
-export const useVisibleLab = ({ session, story, playing, chatter, fromUs }: RunningLab): VisibleLab =>
-  useMemo(() => ({ session, story, playing, chatter, fromUs }), [session, story, playing, chatter, fromUs])
+export const useDrawableLab = ({ session, story, playing, showsBackgroundTraffic, fromUs }: RunningLab): DrawableLab =>
+  useMemo(
+    () => ({ session, story, playing, showsBackgroundTraffic, fromUs }),
+    [session, story, playing, showsBackgroundTraffic, fromUs],
+  )
 
 /** The run's story, as the story panel and the timeline show it. */
-export const storyViewOf = (running: VisibleLab, title = 'what happened'): StoryView => ({
+export const storyViewOf = (running: DrawableLab, title = 'what happened'): StoryView => ({
   title,
   lines: running.story,
   current: currentStoryLineIndex(running),
@@ -31,17 +34,17 @@ export const storyViewOf = (running: VisibleLab, title = 'what happened'): Story
 /** How a screen wants a run shown. By default that is the whole story and `DEFAULT_VIEWS`, with nothing highlighted. */
 export type StageOptions = Partial<Omit<StageContext, 'running' | 'layout'>>
 
-const stageContextOf = (running: VisibleLab, layout: Layout, options: StageOptions): StageContext => ({
+const stageContextOf = (running: DrawableLab, layout: Layout, options: StageOptions): StageContext => ({
   running,
   layout,
   story: storyViewOf(running),
   views: DEFAULT_VIEWS,
-  lit: [],
+  highlightedNames: [],
   ...options,
 })
 
 /** Draws the panels of a run, one below the other. */
-export const drawStage = (running: VisibleLab, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
+export const drawStage = (running: DrawableLab, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
   drawStack(
     createStagePanels(stageContextOf(running, layout, options), theme.screenReader),
     layout.stageColumns,
@@ -51,21 +54,21 @@ export const drawStage = (running: VisibleLab, layout: Layout, theme: Theme, opt
 
 /** Where `drawStage` puts each panel. */
 export const stageSlots = (
-  running: VisibleLab,
+  running: DrawableLab,
   layout: Layout,
   options: StageOptions,
-): readonly PanelSlot<NamedPanel>[] =>
+): readonly PanelSlot<StagePanel>[] =>
   layOutStack(createStagePanels(stageContextOf(running, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
-export const mapHeightOf = (running: VisibleLab, layout: Layout, options: StageOptions): number =>
-  stageSlots(running, layout, options).find(({ panel }) => panel.name === 'map')?.height ?? 0
+export const mapHeightOf = (running: DrawableLab, layout: Layout, options: StageOptions): number =>
+  stageSlots(running, layout, options).find(({ panel }) => panel.kind === 'map')?.height ?? 0
 
 /**
  * The machines whose card is too narrow for its first line, each with that line (`text`) and the columns that the card
  * has for it (`room`). Empty if the map is not shown.
  */
-export const cardsWithoutRoom = (
+export const cardsWithOverlongText = (
   running: RunningLab,
   layout: Layout,
   views: readonly ViewName[],
@@ -73,7 +76,7 @@ export const cardsWithoutRoom = (
   const height = mapHeightOf(running, layout, { views })
   if (height === 0) return []
   const view = mapOfRun(running, undefined, views)
-  const { cards } = placeCards(view, { width: layout.stageColumns, height })
+  const { cards } = layOutMap(view, { width: layout.stageColumns, height })
   return view.cards.flatMap(({ id, lines: [text = ''] }) => {
     const box = cards.get(id)
     return box !== undefined && stringWidth(text) > cardTextWidth(box) ? [{ id, text, room: cardTextWidth(box) }] : []
@@ -85,7 +88,7 @@ export const cardsWithoutRoom = (
  * stage was drawn with, because views and marks move things on the map.
  */
 export const hitTestStage = (
-  running: VisibleLab,
+  running: DrawableLab,
   layout: Layout,
   x: number,
   y: number,

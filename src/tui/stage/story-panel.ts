@@ -6,10 +6,10 @@ import type { Panel } from './panel.ts'
 import { describeStory, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
 
 /**
- * The widest that sentences get. On a wide screen this keeps them close to their arrows, and the lanes get the spare
- * columns.
+ * The maximum width of the story's text. On a wide screen this keeps each line close to its arrow in the sequence
+ * diagram beside it, and the diagram gets the spare columns.
  */
-const MAX_SENTENCE_COLUMNS = 56
+const MAX_STORY_TEXT_COLUMNS = 56
 const MAX_LANE_COLUMNS = 14
 
 const drawTimelineRows = memoizeLast(
@@ -22,7 +22,7 @@ const drawTimelineRows = memoizeLast(
     theme: Theme,
   ): Line[] => {
     const minWidth = Math.min(minLanesWidth(lanes.lanes), Math.floor(0.6 * width))
-    const textColumns = Math.min(MAX_SENTENCE_COLUMNS, width - minWidth - 1)
+    const textColumns = Math.min(MAX_STORY_TEXT_COLUMNS, width - minWidth - 1)
     const laneColumns = Math.max(minWidth, Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * lanes.lanes.length))
     const rows = storyRows({ lines, current }, textColumns, height - 1, theme)
     const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)

@@ -8,7 +8,10 @@ import { wrapText } from '../wrap-text.ts'
 export interface StoryView {
   readonly title: string
   readonly lines: readonly StoryLine[]
-  /** The index of the sentence that the map shows, or -1 before the first. Later sentences are faint. */
+  /**
+   * The index of the latest line that has happened at the moment on the screen, or -1 if none has. Later lines are
+   * dimmed.
+   */
   readonly current: number
   /** The simulated time, which the heading shows as `1.03 s`. */
   readonly nowUs: number
@@ -20,7 +23,7 @@ export const headingRule = (title: string, end: string, width: number, theme: Th
   const used = title.length + end.length + 2
   return line(
     `${title} ${theme.glyph.horizontal.repeat(Math.max(1, width - used))}${end === '' ? '' : ` ${end}`}`,
-    'old',
+    'dim',
   )
 }
 
@@ -35,7 +38,7 @@ const MIN_TIME_COLUMNS = 5
 
 const styleOf = (sentence: StoryLine, index: number, current: number): Style =>
   index > current || sentence.kind === 'aside'
-    ? 'old'
+    ? 'dim'
     : index === current || sentence.kind === 'finding'
       ? 'strong'
       : 'plain'
@@ -53,12 +56,12 @@ const rowsOf = (
   const mark = index === current ? theme.glyph.now : ' '
   const findingMark: Line =
     sentence.kind === 'finding'
-      ? [{ text: `${theme.glyph.note} `, style: index > current ? 'old' : sentence.good ? 'ok' : 'bad' }]
+      ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : sentence.good ? 'ok' : 'bad' }]
       : []
   const texts = wrapText([{ text: sentence.text, style }], width - timeColumns - 2 - lineWidth(findingMark))
   const head: Line = [
     { text: mark, style: 'accent' },
-    { text: (sentence.kind === 'aside' ? '' : formatUsAsSeconds(sentence.atUs)).padStart(timeColumns), style: 'old' },
+    { text: (sentence.kind === 'aside' ? '' : formatUsAsSeconds(sentence.atUs)).padStart(timeColumns), style: 'dim' },
     { text: ' ' },
     ...findingMark,
   ]
@@ -72,8 +75,9 @@ interface StoryRow {
 }
 
 /**
- * The rows of as many whole sentences as fit in `height`, scrolled so that the sentence at the cursor is visible. After
- * a step back, a third of the rows or more can show later sentences.
+ * The rows of as many whole story lines as fit in `height`, scrolled so that the current line is visible. After a step
+ * back, up to a third of the height is reserved for later lines. They also fill any rows that earlier lines leave
+ * empty.
  */
 export const storyRows = (
   view: Pick<StoryView, 'lines' | 'current'>,

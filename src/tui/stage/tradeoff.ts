@@ -10,7 +10,7 @@ import type { Panel } from './panel.ts'
 import { headingRule } from './story-rows.ts'
 
 interface ShownPoint extends TradeoffPoint {
-  /** Whether the knob is currently set to this value. */
+  /** Whether this point stands for the current setting of the knob that the chart varies. */
   readonly isChosen: boolean
 }
 
@@ -21,7 +21,7 @@ interface ShownPoint extends TradeoffPoint {
 export const tradeoffOfRun = ({ lab, settings }: Session): readonly ShownPoint[] =>
   tradeoffPoints(lab, settings).map(point => ({
     ...point,
-    isChosen: point.value === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
+    isChosen: point.knobValue === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
   }))
 
 const formatStaleShare = (share: number): string => formatPercent(Number(share.toFixed(2)))
@@ -29,16 +29,17 @@ const formatStaleShare = (share: number): string => formatPercent(Number(share.t
 const formatWait = (ms: number): string => `${Math.round(ms)} ms`
 
 /**
- * Formats a point as its knob value, its share of stale reads, and the median latency of a write plus that of a read:
- * `2 copies: 50 % stale, 42 ms`.
+ * Formats a point, as in `2 copies: 50 % stale, 42 ms`. The parts are the knob's value, the share of stale reads, and
+ * the time to write and then read (the sum of the two median latencies).
  */
-export const formatTradeoffPoint = ({ label, stale, waitMs }: TradeoffPoint): string =>
-  `${label}: ${formatStaleShare(stale)} stale, ${formatWait(waitMs)}`
+export const formatTradeoffPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffPoint): string =>
+  `${label}: ${formatStaleShare(staleFraction)} stale, ${formatWait(writePlusReadMs)}`
 
 /** The columns to the left of the vertical axis, enough for `100 %`. */
 const AXIS_LABEL_COLUMNS = 5
 
-interface Place {
+/** The cells that a point or a label occupies in the scatter plot. A point is one column wide. */
+interface PlotArea {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -47,22 +48,19 @@ interface Place {
 /** The minimum number of columns between two labels, so that they do not read as one. */
 const LABEL_GAP_COLUMNS = 3
 
-/**
- * Whether two places in the same row are too close together. A place one column wide is a point, and a wider one is a
- * label.
- */
-const overlap = (a: Place, b: Place): boolean => {
+/** Whether two points or labels are in the same row without enough space between them. */
+const areTooClose = (a: PlotArea, b: PlotArea): boolean => {
   const gap = a.width > 1 && b.width > 1 ? LABEL_GAP_COLUMNS : 1
   return a.y === b.y && a.x < b.x + b.width + gap && b.x < a.x + a.width + gap
 }
 
 /** Finds a place beside, above or below a point where a label of this width covers nothing. */
 const findLabelPlace = (
-  point: Place,
+  point: PlotArea,
   width: number,
   bounds: { readonly left: number; readonly right: number; readonly bottom: number },
-  taken: readonly Place[],
-): Place | undefined => {
+  taken: readonly PlotArea[],
+): PlotArea | undefined => {
   const { x, y } = point
   // A label above or below its point ends at that point, to leave room for the label of the next point to the right.
   const across = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
@@ -78,7 +76,7 @@ const findLabelPlace = (
       place.x + width <= bounds.right &&
       place.y >= 0 &&
       place.y <= bounds.bottom &&
-      !taken.some(other => other !== point && overlap(place, other)),
+      !taken.some(other => other !== point && areTooClose(place, other)),
   )
 }
 
@@ -90,28 +88,28 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
   const { glyph } = theme
   const bounds = { left: AXIS_LABEL_COLUMNS + 2, right: width, bottom: height - 4 }
   const canvas = new Canvas(width, height - 1, theme)
-  const longest = Math.max(1, ...points.map(({ waitMs }) => waitMs))
+  const longest = Math.max(1, ...points.map(({ writePlusReadMs }) => writePlusReadMs))
   const yOf = (share: number): number => Math.round((1 - share) * bounds.bottom)
-  for (let y = 0; y <= bounds.bottom; y++) canvas.text(AXIS_LABEL_COLUMNS + 1, y, glyph.vertical, 'old')
+  for (let y = 0; y <= bounds.bottom; y++) canvas.text(AXIS_LABEL_COLUMNS + 1, y, glyph.vertical, 'dim')
   for (const share of [0, 0.5, 1]) {
-    canvas.text(0, yOf(share), formatStaleShare(share).padStart(AXIS_LABEL_COLUMNS), 'old')
-    canvas.text(AXIS_LABEL_COLUMNS + 1, yOf(share), glyph.teeRight, 'old')
+    canvas.text(0, yOf(share), formatStaleShare(share).padStart(AXIS_LABEL_COLUMNS), 'dim')
+    canvas.text(AXIS_LABEL_COLUMNS + 1, yOf(share), glyph.teeRight, 'dim')
   }
   canvas.text(
     AXIS_LABEL_COLUMNS + 1,
     bounds.bottom + 1,
     glyph.bottomLeft + glyph.horizontal.repeat(width - AXIS_LABEL_COLUMNS - 2),
-    'old',
+    'dim',
   )
   const end = formatWait(longest)
-  canvas.text(AXIS_LABEL_COLUMNS + 1, bounds.bottom + 2, '0 ms   of waiting', 'old')
-  canvas.text(width - end.length, bounds.bottom + 2, end, 'old')
-  const marks = points.map(({ waitMs, stale }) => ({
-    x: bounds.left + Math.round((waitMs / longest) * (width - 2 - bounds.left)),
-    y: yOf(stale),
+  canvas.text(AXIS_LABEL_COLUMNS + 1, bounds.bottom + 2, '0 ms   of waiting', 'dim')
+  canvas.text(width - end.length, bounds.bottom + 2, end, 'dim')
+  const marks = points.map(({ writePlusReadMs, staleFraction }) => ({
+    x: bounds.left + Math.round((writePlusReadMs / longest) * (width - 2 - bounds.left)),
+    y: yOf(staleFraction),
     width: 1,
   }))
-  const taken: Place[] = [...marks]
+  const taken: PlotArea[] = [...marks]
   // The current setting is placed first, because its label is the most informative.
   const order = [...points.keys()].sort((a, b) => Number(points[b]?.isChosen) - Number(points[a]?.isChosen))
   for (const index of order) {

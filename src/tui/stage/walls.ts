@@ -6,10 +6,10 @@ import type { MapPlacement } from './place-cards.ts'
 export interface PartitionWall {
   readonly box: Box
   /**
-   * The side of each machine, and of each client that is attached to one. `true` and `false` only tell the two sides
-   * apart.
+   * Which side of the partition each node is on. `true` and `false` are arbitrary names for the two sides. A client is
+   * included only if it is located at a server.
    */
-  readonly sides: ReadonlyMap<string, boolean>
+  readonly sideByNode: ReadonlyMap<string, boolean>
 }
 
 /**
@@ -44,25 +44,25 @@ const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' |
  * The wall to draw for a network partition. Null unless links that are cut in both directions split the machines into
  * exactly two groups, and one vertical or horizontal line separates their cards.
  */
-export const findPartitionWall = ({ cuts, people }: MapView, placement: MapPlacement): PartitionWall | null => {
+export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null => {
   if (cuts.length === 0) return null
   const isCut = (from: string, to: string): boolean => cuts.some(cut => cut.from === from && cut.to === to)
-  const groups = connectedGroupsOf([...placement.cards.keys()], (a, b) => isCut(a, b) && isCut(b, a))
-  if (groups.length !== 2) return null
-  const members = groups.map(ids => [
+  const serverGroups = connectedGroupsOf([...placement.cards.keys()], (a, b) => isCut(a, b) && isCut(b, a))
+  if (serverGroups.length !== 2) return null
+  const groupsWithClients = serverGroups.map(ids => [
     ...ids,
-    ...people.filter(({ beside }) => ids.includes(beside ?? '')).map(({ id }) => id),
+    ...clients.filter(({ homeServer }) => ids.includes(homeServer ?? '')).map(({ id }) => id),
   ])
-  const sides = new Map(members.flatMap((ids, side) => ids.map(id => [id, side === 0])))
-  // Prefer a wall that keeps people on the same side as their machines.
-  for (const sideIds of [members, groups]) {
+  const sideByNode = new Map(groupsWithClients.flatMap((ids, side) => ids.map(id => [id, side === 0])))
+  // First try to separate the clients along with their home servers. Failing that, separate only the servers.
+  for (const sideIds of [groupsWithClients, serverGroups]) {
     const [firstSide = [], secondSide = []] = sideIds.map(ids =>
-      ids.flatMap(id => placement.cards.get(id) ?? placement.people.get(id) ?? []),
+      ids.flatMap(id => placement.cards.get(id) ?? placement.clients.get(id) ?? []),
     )
     const x = dividingLine(firstSide, secondSide, 'x') ?? dividingLine(secondSide, firstSide, 'x')
-    if (x !== null) return { sides, box: { ...placement.size, x, y: 0, width: 1 } }
+    if (x !== null) return { sideByNode, box: { ...placement.size, x, y: 0, width: 1 } }
     const y = dividingLine(firstSide, secondSide, 'y') ?? dividingLine(secondSide, firstSide, 'y')
-    if (y !== null) return { sides, box: { ...placement.size, x: 0, y, height: 1 } }
+    if (y !== null) return { sideByNode, box: { ...placement.size, x: 0, y, height: 1 } }
   }
   return null
 }

@@ -1,38 +1,37 @@
+import { labViewNames } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
-import { chosenViewNames } from '../../course/lesson/view-choice.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
- * The kinds of panel on the stage. `panel` stands for any picture that a page asks for with `panel=`, and `lanes` for
- * the space-time diagram.
+ * The kinds of panel on the stage, named as in a page's `show:`. `panel` is a diagram that the lab defines
+ * (`panel=NAME`), and `lanes` is the space-time diagram.
  */
-export type PanelName = 'map' | 'panel' | 'lanes' | 'tradeoff' | 'bars' | 'story'
+export type PanelKind = 'map' | 'panel' | 'lanes' | 'tradeoff' | 'bars' | 'story'
 
-/**
- * Whether a panel is a diagram or a chart, that is, anything but the map and the story. A page that asks for one has it
- * as its main content.
- */
-export const isMainPanel = (name: PanelName): boolean => name !== 'map' && name !== 'story'
+export const isDiagramOrChart = (kind: PanelKind): boolean => kind !== 'map' && kind !== 'story'
 
-const panelOf = (view: ViewName): PanelName | undefined => {
+const panelOf = (view: ViewName): PanelKind | undefined => {
   if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
   if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return view
   return view.startsWith('panel=') ? 'panel' : undefined
 }
 
-/** The panels that the entries of a page's `show:` ask for. */
-export const requestedPanels = (views: readonly ViewName[]): readonly PanelName[] => [
+/**
+ * The kinds of panel that are needed to draw `views`, the entries of a page's `show:`. Several views can share a panel:
+ * `logs` and `causes` are both variants of the story.
+ */
+export const requestedPanels = (views: readonly ViewName[]): readonly PanelKind[] => [
   ...new Set(views.map(panelOf).filter(name => name !== undefined)),
 ]
 
 /**
- * The requested panels that the page depends on. The rest appear only if there is room.
+ * The panels that a page cannot do without, given the entries of its `show:`. The rest appear only if there is room.
  *
- * Usually all are required. The exception is a page with `lanes`, `tradeoff` or `bars` and no `panel=`. It may have
- * been written for a release that showed at most two of its views, so only the panels that that release would show are
- * required.
+ * Usually every requested panel is required. The exception is a page with `lanes`, `tradeoff` or `bars` and no
+ * `panel=`. It may have been written for the legacy format, which drew at most two panels and ignored the other
+ * entries. The rules below pick the same panels as that format did, so such a page looks as its author saw it.
  */
-export const requiredPanels = (views: readonly ViewName[]): readonly PanelName[] => {
+export const requiredPanels = (views: readonly ViewName[]): readonly PanelKind[] => {
   const requested = requestedPanels(views)
   if (requested.includes('panel')) return requested
   const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
@@ -43,13 +42,13 @@ export const requiredPanels = (views: readonly ViewName[]): readonly PanelName[]
 }
 
 /** Whether the lab's panel of this name is a fixed diagram, which does not change with the run. */
-export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
+export const isStaticPanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
 /**
- * Whether these views show the run. False if they ask for no panel, or only for fixed diagrams that do not change with
- * the run. Beside those, the run would be a leftover from another page.
+ * Whether a page's views show anything of the run. False if there is no panel, or only static diagrams. Such a page
+ * should not get a map or story, which would show a run left over from an earlier page.
  */
 export const showsRun = (views: readonly ViewName[], lab: Lab): boolean =>
   requestedPanels(views).some(name => name !== 'panel') ||
-  chosenViewNames(views, 'panel').some(name => !isStillPanel(lab, name))
+  labViewNames(views, 'panel').some(name => !isStaticPanel(lab, name))

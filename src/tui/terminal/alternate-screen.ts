@@ -21,7 +21,7 @@ const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
  */
 const STOP_TIMEOUT_MS = 100
 
-/** The part of standard input that is used. */
+/** The only method of `process.stdin` that `AlternateScreen` needs. */
 interface RawInput {
   setRawMode?(raw: boolean): unknown
 }
@@ -34,11 +34,14 @@ export interface AlternateScreenOptions {
    */
   readonly alternate: boolean
   /**
-   * Called by `leave` before it restores the terminal. Not called when the terminal is only lent or the program is
-   * suspended.
+   * Called by `leave` before it restores the terminal. Not called when the program is only suspended, or hands the
+   * terminal to an editor for a while (`lend`).
    */
   readonly beforeLeave: () => void
-  /** Called when the program resumes after being suspended, or after lending the terminal. */
+  /**
+   * Called when the program has the terminal again, after being suspended or after another program, such as an editor,
+   * has used it.
+   */
   readonly onResume: () => void
   /** Called with any uncaught error, after the screen has been restored. Must end the process. */
   readonly onCrash: (error: unknown) => void
@@ -130,7 +133,8 @@ export class AlternateScreen {
   /** Gives the terminal to a program that `use` runs synchronously, and takes it back. */
   lend<Result>(use: () => Result): Result {
     this.#release()
-    // Ctrl+z in that program has to stop this one too, or the shell would never get the terminal.
+    // Ctrl+z in the program that borrows the terminal has to stop netsplit too, or the shell would never get the
+    // terminal back.
     process.off('SIGTSTP', this.#stop)
     try {
       return use()

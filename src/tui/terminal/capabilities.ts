@@ -11,7 +11,6 @@ export interface TerminalCapabilities {
   readonly screenReader: boolean
 }
 
-/** The inputs of `detectCapabilities`. */
 export interface TerminalEnvironment {
   readonly env: { readonly [name: string]: string | undefined }
   readonly stdinIsTerminal: boolean
@@ -19,7 +18,6 @@ export interface TerminalEnvironment {
   readonly platform: string
   /** The result of is-unicode-supported, which on Windows is true only for the terminals that it knows. */
   readonly isUnicodeTerminal: boolean
-  /** Whether `--ascii` was given. */
   readonly ascii?: boolean
 }
 

@@ -124,7 +124,8 @@ const rowUpdate = (line: string, y: number, columns: number): string =>
  */
 const lastRowUpdate = (line: string, y: number, columns: number): string => {
   if (stringWidth(line) < columns) return rowUpdate(line, y, columns)
-  // Two columns, because the first character may be a wide one.
+  // The last row is written shifted left, and its head is then inserted to push the rest into the corner. The head is
+  // two columns, because the first character may be a wide one.
   const head = sliceAnsi(line, 0, 2)
   const width = stringWidth(head)
   return `\x1b[${y + 1}H${sliceAnsi(line, width, columns)}\r\x1b[${width}@${head}`

@@ -16,9 +16,7 @@ export class InkInput extends EventEmitter {
     return key in SEQUENCES
   }
 
-  /**
-   * Makes the key with this `Key.id` the next thing that Ink reads. Ink gets nothing for a key that `handles` rejects.
-   */
+  /** Makes the key with this `Key.id` the next thing that Ink reads. Any key but up, down and enter is dropped. */
   press(key: string): void {
     this.#next = SEQUENCES[key] ?? null
     this.emit('readable')

@@ -5,8 +5,8 @@ import { InkInput } from './ink-input.ts'
 import type { Terminal } from './open-terminal.ts'
 
 /**
- * Renders React elements on a terminal. The first frame is drawn at once. Later calls within one turn of the event loop
- * are batched into one frame.
+ * Renders React elements on a terminal, and passes key presses to the Ink menus among them. The first frame is drawn at
+ * once. Later calls within one turn of the event loop are batched into one frame.
  */
 export interface TerminalRenderer {
   render(element: ReactElement): void
@@ -15,7 +15,8 @@ export interface TerminalRenderer {
 }
 
 /**
- * Creates a renderer in which Ink does the layout, draws, and moves the cursors of menus. All other keys bypass Ink.
+ * Creates a renderer in which Ink does the layout and the drawing. Ink receives only the keys that its menus need: up,
+ * down and enter.
  */
 export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
   chalk.level = terminal.capabilities.colour ? 1 : 0

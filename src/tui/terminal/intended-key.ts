@@ -1,4 +1,7 @@
-/** The key to act on or, if the intended key can only be guessed, a hint to show. */
+/**
+ * The key that the user meant, despite caps lock or another keyboard layout. If that can only be guessed, a hint to
+ * show them instead.
+ */
 export type IntendedKey = { readonly id: string } | { readonly hint: string }
 
 const pairs = (typed: string, intended: string): [string, string][] =>
@@ -16,10 +19,11 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * The rest of AZERTY's digit row. These only produce a hint, because other layouts have the same symbols elsewhere, and
- * a typo there must not answer a question.
+ * The symbols that AZERTY types on digit keys without shift, each with its digit. Other layouts have these symbols
+ * elsewhere, and a typo there must not answer a question. So they are not taken as digits: the user is told to hold
+ * shift.
  */
-const AMBIGUOUS_DIGITS = new Map(pairs('&"\'(-§_', '1345668'))
+const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
 /**
  * Works out which key the user intended despite caps lock or another keyboard layout: `Q` and the Russian `й` both
@@ -31,7 +35,7 @@ export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean)
   // Input methods for Chinese and Japanese type letters and digits at full width.
   const typed = /[\uff01-\uff5e]/.test(id) ? id.normalize('NFKC') : id
   const lower = US_LAYOUT_KEYS.get(typed.toLowerCase()) ?? typed.toLowerCase()
-  const digit = AMBIGUOUS_DIGITS.get(lower)
+  const digit = DIGIT_BY_AZERTY_SYMBOL.get(lower)
   if (digit !== undefined) return { hint: `If you meant ${digit}, hold shift or use the number pad.` }
   if (lower > '~') return { hint: 'That key does nothing here. Try a Latin keyboard layout.' }
   const isShifted = typed !== typed.toLowerCase() && isBound(lower.toUpperCase())

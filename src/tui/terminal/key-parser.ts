@@ -1,6 +1,6 @@
 import { StringDecoder } from 'node:string_decoder'
 import { characterKey, type TerminalInput } from './key.ts'
-import { keyOfControlSequence, keyOfSingleShift } from './key-sequences.ts'
+import { keyOfControlSequence, keyOfSs3Sequence } from './key-sequences.ts'
 
 const ESC = '\x1b'
 const PASTE_END = '\x1b[201~'
@@ -13,10 +13,10 @@ const MOUSE_REPORT_LENGTH = 3
 
 /**
  * Where the parser is: `ground` is outside any sequence, `escape` after ESC, `control` in a CSI sequence (`ESC [`),
- * `single-shift` after SS3 (`ESC O`), and `mouse` in a legacy mouse report. `string` is in a sequence that one of
- * `STRING_OPENERS` began, and `string-escape` after an ESC in it, which may begin its terminator.
+ * `ss3` after `ESC O`, and `mouse` in a legacy mouse report. `string` is in a sequence that one of `STRING_OPENERS`
+ * began, and `string-escape` after an ESC in it, which may begin its terminator.
  */
-type State = 'ground' | 'escape' | 'control' | 'single-shift' | 'mouse' | 'string' | 'string-escape' | 'paste'
+type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'string-escape' | 'paste'
 
 /**
  * The characters after ESC that begin an OSC, DCS, APC, PM or SOS sequence, which runs up to `ESC \` or BEL. Terminals
@@ -71,7 +71,7 @@ export class KeyParser {
     this.#state = 'ground'
     if (state === 'escape') this.#emitCharacter('\x1b', false)
     else if (state === 'control' && this.#body === '') this.#emitCharacter('[', true)
-    else if (state === 'single-shift') this.#emitCharacter('O', true)
+    else if (state === 'ss3') this.#emitCharacter('O', true)
     else if (state === 'string' && this.#body.length === 1) this.#emitCharacter(this.#body, true)
     else if (state === 'paste') this.#endPaste(this.#pasteTail)
     return this.#take()
@@ -100,8 +100,8 @@ export class KeyParser {
       case 'control':
         this.#inControl(character)
         return
-      case 'single-shift':
-        this.#afterSingleShift(character)
+      case 'ss3':
+        this.#afterSs3(character)
         return
       case 'mouse':
         if (--this.#mouseCharactersLeft === 0) this.#state = 'ground'
@@ -123,7 +123,7 @@ export class KeyParser {
   #afterEscape(character: string): void {
     this.#body = ''
     if (character === '[') this.#state = 'control'
-    else if (character === 'O') this.#state = 'single-shift'
+    else if (character === 'O') this.#state = 'ss3'
     else if (character === ESC) this.#emitCharacter(ESC, false)
     else if (STRING_OPENERS.includes(character)) {
       this.#state = 'string'
@@ -134,13 +134,13 @@ export class KeyParser {
     }
   }
 
-  #afterSingleShift(character: string): void {
+  #afterSs3(character: string): void {
     this.#state = 'ground'
     if (character === ESC) {
       this.#state = 'escape'
       return
     }
-    const key = keyOfSingleShift(character)
+    const key = keyOfSs3Sequence(character)
     if (key) this.#inputs.push({ kind: 'key', key })
   }
 

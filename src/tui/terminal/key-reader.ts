@@ -9,12 +9,12 @@ export const SEQUENCE_TIMEOUT_MS = 80
 /** How long to wait for more of a paste, so that a missing end marker does not swallow all further keys. */
 export const PASTE_TIMEOUT_MS = 1000
 
-/** Calls `expired` after `delayMs`, and returns a function that cancels the call. */
-export type StartTimer = (expired: () => void, delayMs: number) => () => void
+/** Calls `onExpiry` after `delayMs`, and returns a function that cancels the call. */
+export type StartTimer = (onExpiry: () => void, delayMs: number) => () => void
 
 /** The `StartTimer` that uses real time. */
-export const startSystemTimer: StartTimer = (expired, delayMs) => {
-  const timeout = setTimeout(expired, delayMs)
+export const startSystemTimer: StartTimer = (onExpiry, delayMs) => {
+  const timeout = setTimeout(onExpiry, delayMs)
   return () => clearTimeout(timeout)
 }
 

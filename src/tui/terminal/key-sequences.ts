@@ -74,7 +74,7 @@ export const keyOfControlSequence = (body: string, final: string): Key | undefin
  * The key for `SS3 final` (`ESC O` and one character), which a terminal in application mode sends for the arrows and
  * some other keys.
  */
-export const keyOfSingleShift = (final: string): Key | undefined => {
+export const keyOfSs3Sequence = (final: string): Key | undefined => {
   if (final === 'M') return namedKey('enter', 0)
   const name = KEYS_BY_FINAL[final]
   return name === undefined ? undefined : namedKey(name, 0)

@@ -16,8 +16,8 @@ export type TerminalInput =
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
   /**
-   * Pasted text with `\n` line endings, which must never be treated as keys. `cut` means that it exceeded the length
-   * limit.
+   * Pasted text with `\n` line endings, which must never be treated as keys. `cut` is true if the text was truncated at
+   * the length limit.
    */
   | { readonly kind: 'paste'; readonly text: string; readonly cut: boolean }
 
@@ -45,7 +45,10 @@ export const namedKey = (name: string, modifiers: number): Key => {
   return name === 'space' && prefix === '' ? { id: 'space', text: ' ' } : { id }
 }
 
-/** The key for a code point with the modifier bits of `namedKey`, or undefined if the code point is not a key. */
+/**
+ * The key for a code point and xterm's modifier bits (shift 1, alt 2, ctrl 4, super 8). Undefined if the code point is
+ * not a key.
+ */
 export const characterKey = (code: number, modifiers: number): Key | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)

@@ -7,7 +7,6 @@ import type { Key } from './key.ts'
 import { KeyReader } from './key-reader.ts'
 import { PlainStream } from './plain-stream.ts'
 
-/** The options of `openTerminal`: what the terminal can do, and the callbacks for its input and events. */
 export interface TerminalOptions {
   readonly capabilities: TerminalCapabilities
   /** Receives every key except ctrl+z, which suspends the program. */
@@ -15,14 +14,13 @@ export interface TerminalOptions {
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
   /**
-   * Receives pasted text with `\n` line endings. It is otherwise unchanged, so sanitise it. `cut` means that it
-   * exceeded the length limit.
+   * Receives pasted text with `\n` line endings, up to a length limit. The text is otherwise unchanged, so sanitise it.
    */
-  readonly onPaste: (text: string, cut: boolean) => void
+  readonly onPaste: (text: string, isTruncated: boolean) => void
   readonly onResize: (size: Size) => void
   /**
-   * Called after ctrl+z and `fg`, or after `lend`, once the screen has been repainted. Clocks that measure real time
-   * should restart here.
+   * Called when the tutor has the terminal back and has repainted it: after ctrl+z and `fg`, or after an editor has
+   * used it. Clocks that measure real time should restart here.
    */
   readonly onResume?: () => void
   /**
@@ -39,7 +37,7 @@ export interface TerminalOptions {
 /** The process's terminal while the tutor owns it, from `openTerminal` until `close`. */
 export interface Terminal {
   readonly capabilities: TerminalCapabilities
-  /** Where a renderer draws. */
+  /** The stream to which a renderer writes whole frames. It passes what has changed on to standard output. */
   readonly frames: FrameStream
   size(): Size
   /** Puts a text on the clipboard, where the terminal allows it (OSC 52). */

@@ -21,7 +21,7 @@ export const Rows = memo(({ rows, width, height }: RowsProps): ReactElement | nu
 
 interface RowsProps {
   readonly rows: readonly string[]
-  /** Columns and rows of the pane. */
+  /** The pane's width in columns. */
   readonly width: number
   readonly height: number
 }

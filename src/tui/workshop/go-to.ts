@@ -3,7 +3,7 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
 
-/** Opens the exercise at an address such as "e2", which is the second exercise. */
+/** Opens the exercise whose number was typed: "e2" is the second exercise. */
 const goToExercise = (typed: string, { course }: ScreenContext): Transition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
   return exercise === undefined
@@ -12,8 +12,10 @@ const goToExercise = (typed: string, { course }: ScreenContext): Transition<stri
 }
 
 /**
- * Opens the page at an address such as "2.5", which is page 5 of the second lesson. If the lesson gives skipped pages
- * no number, `positions` translates the number on the screen into the position among all of its pages.
+ * Opens the page whose number was typed: "2.5" is page 5 of the second lesson.
+ *
+ * A shortened lesson may be renumbered, so that its page 5 is page 8 of the full lesson. `positions` translates the
+ * number on the screen into the position in the full lesson.
  */
 const goToPage = (typed: string, context: ScreenContext): Transition<string> => {
   const lessons = allLessons(context.course)
@@ -31,8 +33,8 @@ const goToPage = (typed: string, context: ScreenContext): Transition<string> => 
 }
 
 /**
- * Handles a key on the screen that asks for a page or an exercise to go to. Its state, `input`, is the address typed so
- * far, such as "2.5" or "e2". A space or a comma types the dot.
+ * Handles a key press on the "Go to" screen. Its state, `input`, is the text typed so far, such as "2.5" for page 5 of
+ * lesson 2, or "e2" for exercise 2. A space or a comma types the dot.
  */
 export const onGoToKey = (input: string, { id, action }: PressedKey, context: ScreenContext): Transition<string> => {
   if (action === 'next') return (input.startsWith('e') ? goToExercise : goToPage)(input, context)
@@ -41,7 +43,7 @@ export const onGoToKey = (input: string, { id, action }: PressedKey, context: Sc
 }
 
 /**
- * Whether the text is the address of a page ("2.5" is page 5 of lesson 2) or of an exercise ("e2"), or a prefix of one.
- * The empty text counts too.
+ * Whether the text names a page ("2.5" is page 5 of lesson 2) or an exercise ("e2"), or is a prefix of such a name. The
+ * empty text counts too.
  */
 export const isGoToInput = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -3,16 +3,16 @@ import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
 /**
- * The course's exercises if the course is a workshop plan, which schedules each exercise after a lesson. Empty for any
- * other course.
+ * The exercises that a workshop schedules between its lessons. Empty unless the course has been narrowed to a
+ * workshop's plan (`CourseIndex.isWorkshopSelection`).
  */
 const exercisesOfPlan = ({ course }: ScreenContext): readonly ExerciseSummary[] =>
-  course.isPlan ? course.exercises : []
+  course.isWorkshopSelection ? course.exercises : []
 
 /**
- * The exercise that a workshop plan (`CourseIndex.isPlan`) schedules next after the lesson with the id `lesson`.
- * Several may follow one lesson: this is the first of them, or the one after `finishedExercise` if that is given.
- * Undefined if there is none, or if the course is not a plan.
+ * The exercise that a workshop plan (`CourseIndex.isWorkshopSelection`) schedules next after the lesson with the id
+ * `lesson`. Several may follow one lesson: this is the first of them, or the one after `finishedExercise` if that is
+ * given. Undefined if there is none, or if the course is not a plan.
  */
 export const nextPlannedExercise = (
   context: ScreenContext,
@@ -28,11 +28,13 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /**
- * A short label for the key that leads on from a lesson or exercise, for a footer that has no room for "next: " and
- * `nextTitle`. It is "next", except in a workshop plan, where exercises come between the lessons. There it is "next
- * lesson" if `nextTitle` is a lesson's title, and otherwise `nextTitle` in lower case.
+ * The label of the enter key at the end of a lesson or exercise, for a footer that has no room for "next: " and
+ * `nextTitle`.
+ *
+ * In a workshop plan, exercises come between the lessons, so the label says which follows. A lesson's title becomes
+ * "next lesson". Any other `nextTitle`, such as "the exercise", is short already.
  */
 export const shortNextLabel = ({ course }: ScreenContext, nextTitle: string): string => {
-  if (!course.isPlan) return 'next'
+  if (!course.isWorkshopSelection) return 'next'
   return allLessons(course).some(({ title }) => title === nextTitle) ? 'next lesson' : nextTitle.toLowerCase()
 }

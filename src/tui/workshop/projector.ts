@@ -8,20 +8,24 @@ import { isQuestionUntouched } from '../quiz/question.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 
-/** Whether the page shows a question that nobody has started to answer. The leader may skip such a question. */
-const isUnanswered = ({ task }: LessonState): boolean =>
+/**
+ * Whether the page shows a question on which nothing has been chosen or typed yet. The instructor may skip such a
+ * question.
+ */
+const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
   task.kind === 'questions' && task.quiz !== null && isQuestionUntouched(task.quiz.question)
 
 /**
- * The notice on the workshop leader's projected screen, which says what the group or the leader should do next. `focus`
- * is the pane that is shown. The steps to a goal appear only while that is the stage, so that the prose can stay on the
- * projector while the group works. Null if there is nothing to say, or if the warning about skipping an unfinished task
- * has to stay visible.
+ * The notice on the workshop instructor's projected screen, which says what the group or the instructor should do next.
+ * Null if there is nothing to say, or if the warning about skipping an unfinished task has to stay visible.
+ *
+ * The next key to press towards the page's goal is revealed only while the stage pane is shown. The prose pane can
+ * therefore stay on the projector while the group works.
  */
-export const leaderHint = (state: LessonState, focus: Pane): string | null => {
+export const instructorHint = (state: LessonState, focus: Pane): string | null => {
   const { task, running } = state
-  if (isUnanswered(state)) return 'Answer on your own screen. Here, enter skips the question.'
-  if (state.isSkipWarned) return null
+  if (showsUntouchedQuestion(state)) return 'Answer on your own screen. Here, enter skips the question.'
+  if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
@@ -42,28 +46,28 @@ const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
 }
 
 /**
- * The leader's footer hint for the digits that explain the options of an answered question, or null if there are none.
- * It is shown in place of `voteHints`, and so has the same fields, but no instruction (`says`).
+ * The instructor's footer hint after a question is answered: pressing an option's digit explains that option. Null if
+ * there is nothing to explain. The hint takes the place of `voteHints`, and so has the same shape.
  */
 export const optionExplanationHints = (task: TaskState) => {
   const key = gradedOptions(task)
     .map((_, index) => index + 1)
     .join(' ')
-  return key === '' ? null : { says: null, keys: [{ key, label: 'why that answer is right or wrong' }] }
+  return key === '' ? null : { instruction: null, keys: [{ key, label: 'why that answer is right or wrong' }] }
 }
 
 /**
- * Handles the leader's keys on a question. Before anything is chosen, enter skips it. Once it is answered, a digit
- * explains that option. Returns null if the key keeps its normal meaning.
+ * Handles a key press on a question, on the workshop instructor's screen. Before anything is chosen, enter skips the
+ * question. Once it is answered, a digit explains that option. Returns null if the key keeps its normal meaning.
  */
-export const onLeaderQuestionKey = (
+export const onInstructorQuestionKey = (
   state: LessonState,
   key: PressedKey,
   progress: Progress,
 ): LessonTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
-  if (key.action === 'next' && isUnanswered(state)) return advanceLesson(state, progress)
+  if (key.action === 'next' && showsUntouchedQuestion(state)) return advanceLesson(state, progress)
   const option = gradedOptions(task)[Number(key.id) - 1]
   if (option === undefined) return null
   return {

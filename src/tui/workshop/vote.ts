@@ -6,14 +6,16 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { WorkshopRole } from './workshop.ts'
 
-// Peer instruction (Mazur, 1997): answer alone, talk to a neighbour, answer again, and only then see the run.
+// In a workshop, a prediction is answered by peer instruction (Mazur, 1997): participants vote on their own, talk to a
+// neighbour, vote again, and only then see the run.
 
 /**
- * How many of their two votes the learner has cast on this prediction. Null if no vote is in progress: the prediction
- * is already saved, or they work alone and have not started a vote.
+ * How many times the learner has voted on this prediction: 0, 1 (before talking to a neighbour) or 2 (after). Null if
+ * no vote is in progress: the prediction is already saved, or the learner is not in a workshop and has not started a
+ * vote.
  */
 const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
-  task.kind !== 'predict' || task.saved ? null : (task.votes ?? (role === 'alone' ? null : 0))
+  task.kind !== 'predict' || task.hasRunStarted ? null : (task.votes ?? (role === 'alone' ? null : 0))
 
 /**
  * Restores the vote count and choice from the saved progress, when a workshop user returns to a prediction on which
@@ -22,7 +24,7 @@ const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'predict' || votesSoFar(task, workshop.role) !== 0) return state
-  const votes = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.votes
+  const votes = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
   const chosen = previousAnswerIndex(task.prediction, lesson.id, progress)
   return votes === undefined || chosen < 0 ? state : withTask(state, task, { votes, chosen })
 }
@@ -35,8 +37,9 @@ const castVote = (state: LessonState, digit: number, votes: number): LessonTrans
 }
 
 /**
- * Handles a key while a prediction is put to its two votes. A digit casts a vote, except for the leader. Space starts
- * the run, but only for the leader or after the second vote. Returns null if the key keeps its normal meaning.
+ * Handles a key press while a workshop votes on a prediction, once before and once after discussing it. A participant
+ * votes with a digit, and can start the run with space after the second vote. The instructor does not vote, and can
+ * start the run at any time. Returns null if the key keeps its normal meaning.
  */
 export const onVoteKey = (
   state: LessonState,
@@ -45,9 +48,9 @@ export const onVoteKey = (
 ): LessonTransition | null => {
   const votes = votesSoFar(state.task, role)
   if (votes === null) return null
-  if (/^[1-9]$/.test(id)) return role === 'leader' ? { state } : castVote(state, Number(id), Math.min(2, votes + 1))
+  if (/^[1-9]$/.test(id)) return role === 'instructor' ? { state } : castVote(state, Number(id), Math.min(2, votes + 1))
   if (action !== 'run' && action !== 'next') return null
-  if (votes === 2 || role === 'leader')
+  if (votes === 2 || role === 'instructor')
     return action === 'run' ? { state: startPredictionRun(state) } : { state, notice: 'Space starts the run.' }
   const notice =
     votes === 0
@@ -57,30 +60,31 @@ export const onVoteKey = (
 }
 
 /**
- * The instruction (`says`) and the key hints to show during a vote on a prediction, or null if no vote is in progress.
+ * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
+ * progress. To "hold it up" is to show one's vote to the room as a full-screen banner.
  */
 export const voteHints = (
   task: TaskState,
   role: WorkshopRole,
-): { readonly says: string; readonly keys: readonly KeyHint[] } | null => {
+): { readonly instruction: string; readonly keys: readonly KeyHint[] } | null => {
   const votes = votesSoFar(task, role)
   if (votes === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')
   const holdUpHint = { key: 'V', label: 'hold it up' }
-  if (role === 'leader')
+  if (role === 'instructor')
     return {
-      says: 'Vote alone, talk to your neighbour, then vote again.',
+      instruction: 'Vote alone, talk to your neighbour, then vote again.',
       keys: [{ key: 'space', label: 'run, after the second vote' }],
     }
-  if (votes === 0) return { says: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
+  if (votes === 0) return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
   const votedDigit = task.order.indexOf(task.chosen ?? -1) + 1
   return votes === 1
     ? {
-        says: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,
+        instruction: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,
         keys: [holdUpHint, { key: digits, label: 'vote again' }],
       }
     : {
-        says: `Your second vote is ${votedDigit}. Run it when everybody has voted.`,
+        instruction: `Your second vote is ${votedDigit}. Run it when everybody has voted.`,
         keys: [holdUpHint, { key: 'space', label: 'run' }],
       }
 }

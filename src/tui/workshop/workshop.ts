@@ -3,37 +3,38 @@ import { currentPageOf } from '../lesson/lesson-state.ts'
 
 /**
  * The user's role in a workshop. A `participant` votes twice on every prediction, before and after talking to a
- * neighbour. The `leader` does not vote, and their screen is on the projector. `alone` means that there is no workshop.
+ * neighbour. The `instructor` does not vote, and their screen is on the projector. `alone` means that there is no
+ * workshop.
  */
-export type WorkshopRole = 'alone' | 'participant' | 'leader'
+export type WorkshopRole = 'alone' | 'participant' | 'instructor'
 
 /**
- * A full-screen sign that a participant holds up for the room to see. For a vote, `digit` is the key of the chosen
- * option and `say` is its text.
+ * A message in large letters that fills a participant's screen, so that the instructor can read it from across the
+ * room: "DONE", "HELP", or their vote on a prediction. `digit` is the key of the chosen option, and `say` is its text.
  */
-export type WorkshopSign = 'done' | 'help' | { readonly digit: number; readonly say: string }
+export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly say: string }
 
-/** The user's part in a workshop, and the state of its signs, locked pages and votes. */
+/** The state of the features for teaching a group in one room. */
 export interface WorkshopState {
   readonly role: WorkshopRole
-  /** The sign that covers the screen until the next key press. */
-  readonly sign: WorkshopSign | null
-  /** The codes of the pages that have been unlocked. */
-  readonly enteredCodes: readonly string[]
-  /** The digits of an unlock code that have been typed so far. */
-  readonly typed: string
+  /** The large "DONE", "HELP" or vote that covers the screen until the next key press. */
+  readonly banner: WorkshopBanner | null
+  /** The unlock codes that have been entered correctly. Their pages are no longer locked. */
+  readonly acceptedUnlockCodes: readonly string[]
+  /** The digits typed so far on a locked page, where participants wait until the instructor reveals its code. */
+  readonly typedUnlockDigits: string
   /**
-   * When the most recent first vote was cast, so that a second one right after it can be ignored as a double tap. 0
-   * turns that check off.
+   * When the learner cast the first of their two votes on a prediction. A second vote right after it is ignored as a
+   * double tap. 0 turns that check off.
    */
-  readonly votedAtMs: number
+  readonly firstVoteAtMs: number
 }
 
 /**
  * The code that unlocks the current page, or null if the page is not locked. A workshop can lock a page so that
- * participants wait there until the leader shows the code.
+ * participants wait there until the instructor shows the code.
  */
-export const requiredUnlockCode = (state: LessonState, { enteredCodes }: WorkshopState): string | null => {
+export const requiredUnlockCode = (state: LessonState, { acceptedUnlockCodes }: WorkshopState): string | null => {
   const { code } = currentPageOf(state)
-  return code === undefined || enteredCodes.includes(code) ? null : code
+  return code === undefined || acceptedUnlockCodes.includes(code) ? null : code
 }

@@ -16,8 +16,8 @@ export interface Editor {
 
 // cspell:disable
 /**
- * Editors that open their own window. An unknown editor is given the terminal, because that works for every editor. The
- * same goes for Emacs, whose name does not say whether it was built with a GUI.
+ * Editors that open their own window. Any other editor runs in the tutor's terminal while the tutor waits, because that
+ * works for every editor. Emacs is not listed, because its name does not say whether it was built with a GUI.
  */
 const GRAPHICAL_EDITORS = new Set(
   `code code-insiders code-oss codium vscodium cursor windsurf positron zed zeditor subl sublime_text atom pulsar

@@ -4,8 +4,8 @@ import { findingDetectors } from '../../../src/check/findings/detectors.ts'
 import { disagreementDetector } from '../../../src/check/findings/disagreement.ts'
 import { convergedDetector, divergedDetector } from '../../../src/check/findings/diverged.ts'
 import { falseSuspicionDetector } from '../../../src/check/findings/false-suspicion.ts'
+import { tallyOperations } from '../../../src/check/findings/operation-tally.ts'
 import { refusedAtLiveNodeDetector } from '../../../src/check/findings/refused-at-live-node.ts'
-import { scoreboardOf } from '../../../src/check/findings/scoreboard.ts'
 import { splitBrainDetector } from '../../../src/check/findings/split-brain.ts'
 import { staleReadDetector } from '../../../src/check/findings/stale-read.ts'
 import { twoLeadersDetector } from '../../../src/check/findings/two-leaders.ts'
@@ -37,7 +37,11 @@ describe('two-leaders', () => {
   })
 
   test('one sighting for one stretch of time, one more for the next', () => {
-    const play = new Play(twoLeadersDetector).leads(1, 'n1', 1).leads(2, 'n2', 2).tick(3, 'n1').tick(4, 'n2')
+    const play = new Play(twoLeadersDetector)
+      .leads(1, 'n1', 1)
+      .leads(2, 'n2', 2)
+      .logicalTime(3, 'n1')
+      .logicalTime(4, 'n2')
     expect(play.found).toHaveLength(1)
     play.leads(5, 'n1', null).leads(6, 'n1', 3)
     expect(play.found).toHaveLength(2)
@@ -124,21 +128,31 @@ describe('diverged and converged', () => {
   const lagging = () => {
     const play = new Play(divergedDetector).inFlight(1)
     const [a, b] = [play.invoke(1, 'alice', 'write', 1), play.invoke(2, 'alice', 'write', 2)]
-    return { play: play.applied(3, 'n1', a, null, 1).applied(4, 'n2', a, null, 1).applied(5, 'n1', b, a, 2).tick(6), b }
+    return {
+      play: play.applied(3, 'n1', a, null, 1).applied(4, 'n2', a, null, 1).applied(5, 'n1', b, a, 2).logicalTime(6),
+      b,
+    }
   }
 
   test('a copy that lags behind is no divergence while news is on its way, and is one when none comes for as long as settling takes', () => {
     const { play } = lagging()
     expect(play.found).toEqual([])
-    play.inFlight(0).tick(7).tick(900).faulty(910, true).tick(920).faulty(930, false).tick(1900)
+    play
+      .inFlight(0)
+      .logicalTime(7)
+      .logicalTime(900)
+      .faulty(910, true)
+      .logicalTime(920)
+      .faulty(930, false)
+      .logicalTime(1900)
     expect(play.found).toEqual([])
-    play.tick(1930)
+    play.logicalTime(1930)
     expect(play.found).toMatchObject([{ atUs: 1_930_000 }])
   })
 
   test('a copy that catches up with the next heartbeat, as a follower of Raft does, has not diverged', () => {
     const { play, b } = lagging()
-    play.inFlight(0).tick(7).applied(60, 'n2', b, null, 2).tick(2000)
+    play.inFlight(0).logicalTime(7).applied(60, 'n2', b, null, 2).logicalTime(2000)
     expect(play.found).toEqual([])
   })
 
@@ -146,14 +160,14 @@ describe('diverged and converged', () => {
     const { play, a, b } = parted(convergedDetector)
     play.applied(10, 'n1', b, a, 'B')
     expect(play.found).toEqual([])
-    play.faulty(11, false).tick(12)
+    play.faulty(11, false).logicalTime(12)
     expect(play.found).toEqual([])
-    play.inFlight(0).tick(13)
+    play.inFlight(0).logicalTime(13)
     expect(play.found).toMatchObject([{ key: 'x', atUs: 13_000 }])
-    play.tick(14)
+    play.logicalTime(14)
     expect(play.found).toHaveLength(1)
     const calm = new Play(convergedDetector)
-    calm.applied(1, 'n1', calm.invoke(0, 'alice', 'write', 1), null, 1).tick(2)
+    calm.applied(1, 'n1', calm.invoke(0, 'alice', 'write', 1), null, 1).logicalTime(2)
     expect(calm.found).toEqual([])
   })
 
@@ -250,7 +264,7 @@ test('the scoreboard counts operations', () => {
   play.done(20, 30, 'alice', 'write', 2)
   play.done(40, 50, 'bob', 'read', 1)
   play.complete(70, play.invoke(60, 'bob', 'write', 3), 'unknown')
-  expect(scoreboardOf(play.scene.history, play.found)).toEqual({
+  expect(tallyOperations(play.scene.history, play.found)).toEqual({
     ackedAndKept: 2,
     ackedAndLost: 0,
     unackedButKept: 0,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { formatNetsplitHistory } from '../../../src/check/history/read-netsplit.ts'
-import { casInput, casMissed, type ModelName, objectModels, withoutAnswer } from '../../../src/check/model.ts'
+import { casInput, isCasMismatch, type ModelName, objectModels, withoutResponse } from '../../../src/check/model.ts'
 import type { History } from '../../../src/kernel/operation.ts'
 import { linearizableByDefinition } from '../brute-force.ts'
 import { check, told } from '../check.ts'
@@ -17,7 +17,7 @@ const entriesOf = (history: History) =>
       const asked = one.kind === 'cas' ? Object.values(casInput(one)) : one.input
       const entry = (type: string, value: unknown) =>
         `:${one.client} ${type} ${one.kind} ${JSON.stringify(value).replace('null', 'nil')}`
-      const type = casMissed(one) ? 'fail' : one.outcome === 'unknown' ? 'info' : one.outcome
+      const type = isCasMismatch(one) ? 'fail' : one.outcome === 'unknown' ? 'info' : one.outcome
       return [
         { at: one.invokedUs, text: entry('invoke', asked) },
         { at: (one.returnedUs ?? one.invokedUs) + 0.5, text: entry(type, asked ?? one.output) },
@@ -31,8 +31,8 @@ describe.each(Object.entries(forms))('in the form %s', (name, write) => {
     const histories = randomHistory(model, 3, 3, 1).filter(history => history.length > 0)
     const byKnossos = (history: History) =>
       history
-        .filter(one => !casMissed(one))
-        .map(one => (one.kind === 'read' && one.output === null ? withoutAnswer(one) : one))
+        .filter(one => !isCasMismatch(one))
+        .map(one => (one.kind === 'read' && one.output === null ? withoutResponse(one) : one))
     fc.assert(
       fc.property(histories, history => {
         const meant = /edn|json/.test(name) ? byKnossos(history) : history

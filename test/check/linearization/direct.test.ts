@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findConflictByReplay } from '../../../src/check/linearization/replay.ts'
 import { findSetConflict } from '../../../src/check/linearization/set-order.ts'
-import { type ObjectModel, objectModels, withoutAnswer } from '../../../src/check/model.ts'
+import { type ObjectModel, objectModels, withoutResponse } from '../../../src/check/model.ts'
 import { multiRegisterModel } from '../../../src/check/transaction.ts'
 import type { History, Operation } from '../../../src/kernel/operation.ts'
 import { linearizableByDefinition } from '../brute-force.ts'
@@ -19,7 +19,9 @@ test('a set is decided as brute force decides it, and the answers at odds suffic
     fc.property(randomHistory('set', 4, 2), fc.constantFrom('', '', '1'), (operations, initial) => {
       const clash = findSetConflict({ key: '', model, initial, operations })
       expectRight(clash, operations, model, initial)
-      const loosened = operations.map(one => (one.outcome === 'ok' && !clash.includes(one) ? withoutAnswer(one) : one))
+      const loosened = operations.map(one =>
+        one.outcome === 'ok' && !clash.includes(one) ? withoutResponse(one) : one,
+      )
       expectRight(clash, loosened, model, initial)
     }),
     { numRuns: 3000, seed: 420 },

@@ -60,7 +60,7 @@ const DOCUMENTED = `
 
 const SIGNS: { readonly [gets: string]: string } = {
   'no answer': '?',
-  fails: '-',
+  isViolation: '-',
   'not possible': 'n/a',
   'one must go': 'either',
 }
@@ -85,7 +85,7 @@ describe('when the machine in charge is cut off', () => {
 
   test('the story tells of the cut and of its end', () => {
     const { story } = runPartitionExperiment(presets.get('dns') as AtlasPreset).session
-    expect(story.filter(({ kind }) => kind === 'you').map(({ text }) => text)).toEqual([
+    expect(story.filter(({ kind }) => kind === 'action').map(({ text }) => text)).toEqual([
       'You cut n1 off',
       'The network is repaired',
     ])

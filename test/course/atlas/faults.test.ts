@@ -21,7 +21,7 @@ const requests = (id: string, script: string, change = (lab: LabDefinition) => l
     return `@${lastMs}`
   })
   const choice = { commands: parseScript(timed, lab.names), untilUs: (lastMs + 2500) * 1000 }
-  return runLab(lab, choice, { findings: [], judging: false }).history.slice(2)
+  return runLab(lab, choice, { findings: [], incrementalChecks: false }).history.slice(2)
 }
 
 /** `?` stands for no answer. */

@@ -34,9 +34,9 @@ const due = (events: readonly StoredEvent[]) =>
 afterEach(() => vi.useRealTimers())
 
 test('a clock that was a year ahead blocks neither the review nor Continue', () => {
-  const { lines } = parseJournal(readFileSync(SAMPLE, 'utf8'))
-  expect(foldProgress(lines, NOW_MS).position).toMatchObject({ lesson: 'fallacies/secure', page: 'make-it-more' })
-  expect(due(lines)).toEqual(['no-answer'])
+  const { records } = parseJournal(readFileSync(SAMPLE, 'utf8'))
+  expect(foldProgress(records, NOW_MS).position).toMatchObject({ lesson: 'fallacies/secure', page: 'make-it-more' })
+  expect(due(records)).toEqual(['no-answer'])
 })
 
 test.each([365, 1, 1 / 24])('what was done %f days ahead keeps its place among the rest', days => {

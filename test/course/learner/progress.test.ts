@@ -115,9 +115,9 @@ describe('the fold over events', () => {
         { kind: 'position', lesson: 'fallacies/reliable', page: 'hook' },
       ),
     )
-    const { goals, tips, reflection } = lessonProgress(progress, lesson)
+    const { goals, tipsOpened, reflection } = lessonProgress(progress, lesson)
     expect(goals.get('refused')?.code).toBe('first')
-    expect(tips.get('refused')).toBe(2)
+    expect(tipsOpened.get('refused')).toBe(2)
     expect(reflection).toBe('new')
     expect(progress.position).toMatchObject({ lesson: 'fallacies/reliable', page: 'hook' })
   })
@@ -131,7 +131,7 @@ describe('the fold over events', () => {
       lesson,
     }
     const progress = foldProgress([later])
-    expect(progress.notUnderstood).toBe(1)
+    expect(progress.unsupportedEventCount).toBe(1)
     expect(progress.lessons.size).toBe(0)
   })
 })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listLessonChecks } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { listCheckableParts } from '../../../src/cli/commands/lesson/check-lessons.ts'
 import { listLabs } from '../../../src/course/labs/labs.ts'
 import { openLab } from '../../../src/course/labs/open-lab.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
@@ -17,8 +17,8 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 
 const RELEASED = 'test/released/f186573'
 const LESSONS = `${RELEASED}/lessons`
-const shipped = bundledCourse.firstReleaseLabs()
-const bundled = { ...bundledCourse, firstReleaseLabs: () => shipped }
+const shipped = bundledCourse.legacyLabs()
+const bundled = { ...bundledCourse, legacyLabs: () => shipped }
 
 const textOf = (blocks: readonly Block[]) =>
   blocks
@@ -38,7 +38,9 @@ describe('run codes of the first release', () => {
     const run = await resolveRunCode(bundled, code)
     expect(run.notice).toMatch(/has changed/)
     expect(run.lab.definition).toBe(shipped.find(({ lab }) => lab.id === run.lab.id)?.lab)
-    expect(runLab(run.lab, { ...run, untilUs: 1_000_000 }, { findings: [], judging: false }).nowUs).toBe(1_000_000)
+    expect(runLab(run.lab, { ...run, untilUs: 1_000_000 }, { findings: [], incrementalChecks: false }).nowUs).toBe(
+      1_000_000,
+    )
     const again = await resolveRunCode(bundled, formatRunCode(run.lab, run))
     expect(again).toMatchObject({ notice: null, commands: run.commands, settings: run.settings })
     expect(again.lab.definition).toBe(run.lab.definition)
@@ -99,7 +101,7 @@ describe('lessons in the first format', () => {
   })
 
   it('pass the check, but for the lines that need a removed feature', () => {
-    const lines = listLessonChecks(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
+    const lines = listCheckableParts(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
     expect(lines).toEqual([[], [28, 34, 44, 51], []])
   })
 

@@ -1,19 +1,23 @@
 import { describe, expect, test } from 'vitest'
 import { allLessons, questionSets } from '../../../src/course/catalogue/course.ts'
-import { GENERATED_KINDS } from '../../../src/course/generated/kinds.ts'
+import { GENERATED_QUESTION_KINDS } from '../../../src/course/generated/kinds.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { StoredEvent } from '../../../src/course/learner/progress-event.ts'
-import { findTopic, type LessonQuestionSource, remainingTopicQuestions } from '../../../src/course/quiz/quiz-topic.ts'
+import {
+  findTopic,
+  type HandWrittenQuestionSource,
+  remainingTopicQuestions,
+} from '../../../src/course/quiz/quiz-topic.ts'
 import { currentRound, pickQuizRound } from '../../../src/course/quiz/round.ts'
-import { topicOfQuestion } from '../../../src/course/quiz/scores.ts'
+import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const { index } = bundledCourse
 const topic = (id: string) => findTopic(index, id)!
-const nameOf = ({ lesson, item }: LessonQuestionSource) => `${lesson} ${item}`
-const lessonOf = (source: LessonQuestionSource) => topicOfQuestion(index, source).id
+const nameOf = ({ lesson, item }: HandWrittenQuestionSource) => `${lesson} ${item}`
+const lessonOf = (source: HandWrittenQuestionSource) => teachingLessonOf(index, source).id
 const standalone = bundledCourse.trackQuizzes().fallacies
-const asksWhichFallacy = ({ lesson, item }: LessonQuestionSource) =>
+const asksWhichFallacy = ({ lesson, item }: HandWrittenQuestionSource) =>
   lesson === 'fallacies' && /Which fallacy/.test(standalone.find(({ id }) => id === item)?.stem ?? '')
 const EIGHT = 'reliable latency bandwidth secure topology administrator transport-cost homogeneous'
   .split(' ')
@@ -24,7 +28,7 @@ class Learner {
   round(id: string) {
     return currentRound(index, topic(id), foldProgress(this.events))
   }
-  answer({ lesson, item }: LessonQuestionSource, right: boolean, quiz: string) {
+  answer({ lesson, item }: HandWrittenQuestionSource, right: boolean, quiz: string) {
     const count = this.events.length
     const stamp = { id: `${count}`, at: new Date(1000 * count).toISOString(), v: 1 }
     const answer = { kind: 'choices', choices: [0] }
@@ -32,8 +36,8 @@ class Learner {
   }
   play(id: string, isRight: (at: number) => boolean = () => true) {
     const round = this.round(id)
-    for (const [at, source] of round.open.entries()) this.answer(source, isRight(at), round.id)
-    return round.open
+    for (const [at, source] of round.remainingQuestions.entries()) this.answer(source, isRight(at), round.id)
+    return round.remainingQuestions
   }
 }
 
@@ -61,7 +65,7 @@ describe('a round', () => {
     const learner = new Learner()
     const [missed] = learner.play(id, at => at > 0)
     learner.answer(missed, true, 'retry')
-    expect(learner.round(id).open).toContainEqual(missed)
+    expect(learner.round(id).remainingQuestions).toContainEqual(missed)
   })
 
   test('is half new after one in which everything was wrong', () => {
@@ -73,11 +77,11 @@ describe('a round', () => {
   test('goes on with the same questions wherever it was left, whatever was answered in between', () => {
     const learner = new Learner()
     learner.play('fallacies', at => at % 2 === 0)
-    const { id, open } = learner.round('fallacies')
-    for (const [at, source] of open.entries()) {
-      expect(learner.round('fallacies')).toMatchObject({ id, open: open.slice(at), done: { length: at } })
+    const { id, remainingQuestions } = learner.round('fallacies')
+    for (const [at, source] of remainingQuestions.entries()) {
+      expect(learner.round('fallacies')).toMatchObject({ id, open: remainingQuestions.slice(at), done: { length: at } })
       learner.answer(source, at % 3 === 0, id)
-      learner.answer(open[9], true, 'review')
+      learner.answer(remainingQuestions[9], true, 'review')
     }
     expect(learner.round('fallacies')).toMatchObject({ id: 'fallacies#3', done: [] })
   })
@@ -110,13 +114,13 @@ describe('a round on the fallacies', () => {
         .map(lessonOf)
       for (const lesson of EIGHT) expect(answers.filter(one => one === lesson).length).toBeLessThan(answers.length / 3)
     }
-    const repeatsAnAnswer = (round: readonly LessonQuestionSource[]) =>
+    const repeatsAnAnswer = (round: readonly HandWrittenQuestionSource[]) =>
       new Set(round.filter(asksWhichFallacy).map(lessonOf)).size < 5
     expect(rounds.filter(repeatsAnAnswer).length).toBeGreaterThan(20)
   })
 
   test('nor does the full set, in which neighbours seldom share a lesson', () => {
-    const all = remainingTopicQuestions(topic('fallacies'), foldProgress([])) as readonly LessonQuestionSource[]
+    const all = remainingTopicQuestions(topic('fallacies'), foldProgress([])) as readonly HandWrittenQuestionSource[]
     const hinted = all.filter((one, at) => at > 0 && asksWhichFallacy(one) && lessonOf(all[at - 1]) === lessonOf(one))
     expect(hinted.length).toBeLessThanOrEqual(all.filter(asksWhichFallacy).length / 4)
   })
@@ -130,7 +134,7 @@ describe('the page that teaches a question', () => {
     }
     for (const { id: lesson, quizItems } of questionSets(index.tracks))
       for (const item of quizItems) {
-        const { page } = topicOfQuestion(index, { kind: 'lesson', lesson, item })
+        const { page } = teachingLessonOf(index, { kind: 'lesson', lesson, item })
         const found = bundledCourse.lesson(page!.lesson).pages[page!.position - 1]
         expect(found).toMatchObject({ id: page!.id, task: { kind: expect.stringMatching(/^(read|goal|predict)$/) } })
       }
@@ -138,10 +142,10 @@ describe('the page that teaches a question', () => {
 
   test('is in the lesson of the fallacy that answers it', () => {
     const which = standalone.filter(({ id }) => asksWhichFallacy({ kind: 'lesson', lesson: 'fallacies', item: id }))
-    expect(index.tracks.find(({ id }) => id === 'fallacies')?.diagnoses).toEqual(which.map(({ id }) => id))
+    expect(index.tracks.find(({ id }) => id === 'fallacies')?.whichLessonQuestions).toEqual(which.map(({ id }) => id))
   })
 
-  test.each(GENERATED_KINDS)('exists for fresh runs of the kind $name', ({ name }) => {
-    expect(topicOfQuestion(index, { kind: 'run', generatedKind: name, seed: 1 }).page).toBeDefined()
+  test.each(GENERATED_QUESTION_KINDS)('exists for fresh runs of the kind $name', ({ name }) => {
+    expect(teachingLessonOf(index, { kind: 'run', generatedKind: name, seed: 1 }).page).toBeDefined()
   })
 })

@@ -14,7 +14,7 @@ const withBug = name => ours('fast', BUGS.find(bug => bug.name.includes(name)).e
 
 it.each(STAGES)('our solution of %s passes, and what it starts from does not', async id => {
   const exercise = { ...stageOf(id), runs: FEW_RUNS }
-  expect(await validateJudge(new Realm(new Int32Array(2)), exercise, [], { seed: 1, minFailures: 1 })).toEqual([])
+  expect(await validateJudge(new Realm(new Int32Array(2)), exercise, [], { seed: 1, minFailingRuns: 1 })).toEqual([])
 })
 
 it.each(rightRafts())('$file passes raft-kv and the earlier stages', async source => {
@@ -79,7 +79,7 @@ describe('the inspected state', () => {
     const runner = runnerOf('raft-kv', source)
     const broken = new Set()
     for (let index = 0; index < 300 && !broken.has('linearizable'); index++)
-      for (const rule of (await runner.run(runner.generatePlan(1, index))).breaches.keys()) broken.add(rule)
+      for (const rule of (await runner.run(runner.generateScenario(1, index))).breaches.keys()) broken.add(rule)
     expect(broken).toContain('linearizable')
     expect(broken).not.toContain('complete')
   })
@@ -102,9 +102,13 @@ it('the verdict is the same on one core and on three', async () => {
 it('a run that a scout has found clean is counted, and not made again', async () => {
   const runner = runnerOf('raft-election', ours('fast'))
   const run = vi.spyOn(runner, 'run')
-  const scouts = { start() {}, stop() {}, workOfCleanRun: async index => (index % 2 === 1 ? 1 : null) }
+  const scouts = { start() {}, stop() {}, costOfPassingRun: async index => (index % 2 === 1 ? 1 : null) }
   let last = {}
-  for await (const change of judge(runner, { seed: 1, runs: 8, suspect: runner.generatePlan(1, 0) }, scouts))
+  for await (const change of judge(
+    runner,
+    { seed: 1, runs: 8, lastFailedScenario: runner.generateScenario(1, 0) },
+    scouts,
+  ))
     last = change
   expect(last).toMatchObject({ status: 'passed', runs: 8 })
   expect(run).toHaveBeenCalledTimes(1 + 4)

@@ -11,7 +11,7 @@ export const runnerOf = (id, source) => new SolutionRunner(new Realm(new Int32Ar
 /** The first run that breaks a rule, counted from 1, or null. */
 export const firstFailure = async (runner, seed, runs) => {
   for (let index = 0; index < runs; index++) {
-    const [breach] = (await runner.run(runner.generatePlan(seed, index))).breaches
+    const [breach] = (await runner.run(runner.generateScenario(seed, index))).breaches
     if (breach) return { run: index + 1, rule: breach[0], text: breach[1].text }
   }
   return null

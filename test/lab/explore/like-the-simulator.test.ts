@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { ReactionCache } from '../../../src/lab/explore/reaction-cache.ts'
+import { LocalTransitionCache } from '../../../src/lab/explore/local-transition-cache.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { OLDEST_SYNC_TIMER, pendingSyncs } from '../../../src/lab/explore/sync-timers.ts'
@@ -13,19 +13,19 @@ class Mirror {
   windows = []
 
   constructor({ spec, world }) {
-    this.reactions = new ReactionCache(spec, world)
+    this.reactions = new LocalTransitionCache(spec, world)
     this.number = this.reactions.internLocalState(0, {
       state: world.nodes.n1.state,
       durable: null,
       timers: [],
       syncs: [],
-      seals: 0,
+      sealCount: 0,
     })
     this.hasInstantDisk = spec.nodes[0].syncMs === 0
   }
 
   /** Null for what the explorer handles within the event before: a message to oneself, or a sync that takes no time. */
-  stimulusOf(cause) {
+  deliveryInputId(cause) {
     if (cause.type === 'invoke') return { type: 'request', request: cause.request }
     if (cause.type === 'timer') return { type: 'timer', timer: cause.timer }
     if (cause.type === 'synced' && !this.hasInstantDisk) return { type: 'timer', timer: OLDEST_SYNC_TIMER }
@@ -34,9 +34,9 @@ class Mirror {
   }
 
   follow({ cause, atUs }) {
-    const stimulus = this.stimulusOf(cause)
+    const stimulus = this.deliveryInputId(cause)
     if (stimulus === null) return
-    const { next, timers } = this.reactions.react(0, this.number, this.reactions.internStimulus(stimulus), atUs)
+    const { next, timers } = this.reactions.react(0, this.number, this.reactions.internInput(stimulus), atUs)
     this.number = next
     this.windows = timers.map(one =>
       typeof one === 'number' ? this.windows[one] : [atUs + one.minUs, atUs + one.maxUs],
@@ -120,7 +120,7 @@ test('syncs that are under way when a search begins finish in order, at their ti
     return rows
   }
   expect(after(runs.start).flatMap(after)).toHaveLength(1)
-  const { durable, state } = runs.reactions.localState(0, 2)
+  const { durable, state } = runs.localTransitions.localState(0, 2)
   expect(durable).toEqual({ written: 2 })
   expect(state.memory.log.slice(1)).toEqual([6000, 7000].map(now => ({ now, what: 'synced' })))
 })

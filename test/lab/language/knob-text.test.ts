@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { parseKnobs } from '../../../src/lab/language/knob-text.ts'
+import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { raftLab } from '../mini-labs.ts'
 
 test('knobs are read word by word', () => {
-  expect(parseKnobs('reads=local, store=raft', raftLab.names)).toEqual({ reads: 'local', store: 'raft' })
-  expect(parseKnobs('', raftLab.names)).toEqual({})
+  expect(parseKnobSettings('reads=local, store=raft', raftLab.names)).toEqual({ reads: 'local', store: 'raft' })
+  expect(parseKnobSettings('', raftLab.names)).toEqual({})
 })
 
 test.each([
@@ -13,7 +13,7 @@ test.each([
   ['reads=locl', 'did you mean "local"?'],
   ['reads', 'write knob=value'],
 ])('%s is refused with a remedy', (text, remedy) => {
-  expect(() => parseKnobs(text, raftLab.names)).toThrow(remedy)
+  expect(() => parseKnobSettings(text, raftLab.names)).toThrow(remedy)
 })
 
 test('what a page wants of its lab begins with knobs and goes on with commands', () => {

@@ -20,7 +20,7 @@ const watch = (lab: Lab, panel: string, setup: string) => {
   let { session } = createRunningLab(lab, parseKnobsAndScript(setup, lab.names))
   return (ms: number): string => {
     session = ms * 1000 < session.nowUs ? session.seek({ us: ms * 1000 }) : session.advanceTo(ms * 1000)
-    const picture = session.picture(panel, { fromUs: 0, colourOf: () => undefined })!
+    const picture = session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!
     return picturePanel(picture)
       .describe(createTheme({ colour: false, unicode: true }))
       .map(plainText)

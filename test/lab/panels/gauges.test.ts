@@ -13,7 +13,7 @@ const taxis = labOf(bundledCourse.lesson('base/soft-state').lab)
 const profiles = labOf(bundledCourse.lesson('fallacies/transport-cost').lab)
 const taxisWith = (panel: PanelDefinition) => resolveLab({ ...taxis.definition, panels: { panel } }, protocolsByName)
 const read = (session: Session, panel = 'panel'): string =>
-  picturePanel(session.picture(panel, { fromUs: 0, colourOf: () => undefined })!)
+  picturePanel(session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!)
     .describe(createTheme({ colour: false, unicode: true }))
     .map(plainText)
     .join('\n')

@@ -5,9 +5,9 @@ import type { LiveLabelDefinition } from '../../../src/lab/definition/panels/liv
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { resolveLiveLabel } from '../../../src/lab/panels/live-label.ts'
+import { compileLiveLabel } from '../../../src/lab/panels/live-label.ts'
 import { Session } from '../../../src/lab/session/session.ts'
-import { attemptGoal } from '../../../src/lab/tasks/lost-goal.ts'
+import { attemptGoal } from '../../../src/lab/tasks/unreachable-goal.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
@@ -112,7 +112,7 @@ describe('quorum', () => {
 
 describe('tables of live labels', () => {
   const textOf = (label: LiveLabelDefinition) =>
-    resolveLiveLabel(label, cart, [])(run(cart, 'w@1100 r@1100', 1150), viewpoint)?.text
+    compileLiveLabel(label, cart, [])(run(cart, 'w@1100 r@1100', 1150), viewpoint)?.text
 
   it('fills in values, answers, switches and measures', () => {
     expect(textOf('{n3.ticket} {bob.answer} {knob copies} {latency of alice|ms}')).toBe('Sunday Friday 3 21 ms')

@@ -32,7 +32,8 @@ const run = (panel, script = '', config = {}): Session => {
 
 const STALE = 'write(bob x old)@0 read(alice x)@100 write(bob x new)@200 read(alice x)@300'
 const theme = createTheme({ colour: false, unicode: true })
-const panelOf = (session: Session) => picturePanel(session.picture('panel', { fromUs: 0, colourOf: () => undefined }))
+const panelOf = (session: Session) =>
+  picturePanel(session.picture('panel', { setupEndUs: 0, colourOf: () => undefined }))
 const drawn = (session: Session): string =>
   panelOf(session)
     .draw(46, 19, theme)
@@ -115,7 +116,7 @@ test('a long series has equal bars, and a break in the axis that ends at its who
 })
 
 test('a value that was written before the page opened is named in the heading', () => {
-  const picture = run({ kind: 'requests' }, STALE).picture('panel', { fromUs: 90_000, colourOf: () => undefined })
+  const picture = run({ kind: 'requests' }, STALE).picture('panel', { setupEndUs: 90_000, colourOf: () => undefined })
   expect(picture.aside).toBe('old value: old')
 })
 
@@ -151,7 +152,7 @@ test("a follower's acknowledgement ends its call, although it names no request",
   const lab = resolveLab({ ...raftDefinition, script: 'write(alice x 1)@1500', panels }, registry)
   const [{ rows }] = Session.create(lab)
     .seek({ us: 2_500_000 })
-    .picture('panel', { fromUs: 0, colourOf: () => undefined }).shapes
+    .picture('panel', { setupEndUs: 0, colourOf: () => undefined }).shapes
   expect(rows.length).toBeGreaterThanOrEqual(6)
   expect(rows.flatMap(row => row.bars).filter(bar => bar.isOpen)).toEqual([])
 })

@@ -11,7 +11,7 @@ test.each([
   'w@400 m@450 cut(leader)@600 w@610 b@1100 r@1300 h@1500',
   'w@500 pause(leader 400)@515 b@600 k@1000',
 ])('the shortcuts for routine events change nothing in %s', script => {
-  const run = startRun(raftLab, { commands: parseScript(script, raftLab.names) }, { judging: false })
+  const run = startRun(raftLab, { commands: parseScript(script, raftLab.names) }, { incrementalChecks: false })
   const { detectors, spec, servers } = run.setup
   let states = detectors.map(({ initial }) => initial)
   for (let event = null; event !== undefined; event = advanceRun(run, 3_000_000)) {

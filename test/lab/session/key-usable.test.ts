@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { isKeyUsable } from '../../../src/lab/session/key-usable.ts'
+import { isLabKeyUsable } from '../../../src/lab/session/key-usable.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { raftDefinition, registry } from '../mini-labs.ts'
 
@@ -26,7 +26,7 @@ const lab = resolveLab(
 const acting = (settings: Readonly<Record<string, string>>): string => {
   const session = Session.create(lab, { seed: 1, settings })
   const present = [...session.servers, ...session.clients]
-  return lab.keys.flatMap(key => (isKeyUsable(key, lab, present) ? [key.letter] : [])).join('')
+  return lab.keys.flatMap(key => (isLabKeyUsable(key, lab, present) ? [key.letter] : [])).join('')
 }
 
 describe('which keys of a lab can do something', () => {
@@ -45,7 +45,7 @@ describe('which keys of a lab can do something', () => {
         session
           .press(letter)
           .advanceTo(1_000_000)
-          .log.map(({ state }) => state),
+          .commandLog.map(({ state }) => state),
       ).not.toContain('done')
     }
   })

@@ -10,7 +10,7 @@ const n2 = nodeId('n2')
 const running = Session.create(raftLab, { seed: 1 }).advanceTo(700_000)
 const flight = (session: Session) => {
   let at = session
-  while (at.messagesInFlight.length === 0) at = at.step()
+  while (at.messagesInFlight.length === 0) at = at.stepForward()
   const [first] = at.messagesInFlight
   if (first === undefined) throw new Error('no message is under way')
   return { session: at, message: first.message.id }
@@ -44,7 +44,7 @@ describe('what can be done to a selection', () => {
     const choices = possibleCommands(session, selection)
     expect(choices.length).toBeGreaterThan(1)
     for (const { command } of choices) {
-      expect(session.command(command).log.at(-1)).toMatchObject({ state: 'done' })
+      expect(session.command(command).commandLog.at(-1)).toMatchObject({ state: 'done' })
       expect(parseScript(printScheduledCommand(command))).toEqual([command])
     }
   })
@@ -68,8 +68,8 @@ describe('what can be done to a selection', () => {
   it('restores a changed link to what the lab says', () => {
     const link: MapSelection = { type: 'link', from: n1, to: n2 }
     const slow = choose(busy, link, 'make it slow: 200 ms')
-    expect(slow.world.links.n1?.n2?.set).toEqual({ latencyMs: 200 })
-    expect(choose(slow, link, 'restore its settings').world.links.n1?.n2?.set).toMatchObject({
+    expect(slow.world.links.n1?.n2?.overrides).toEqual({ latencyMs: 200 })
+    expect(choose(slow, link, 'restore its settings').world.links.n1?.n2?.overrides).toMatchObject({
       latencyMs: { normal: { mean: 10, sd: 2 } },
     })
   })

@@ -15,7 +15,7 @@ const seen = (session: Session) => ({
   nowUs: session.nowUs,
   index: session.index,
   history: session.history,
-  log: session.log,
+  log: session.commandLog,
   messagesInFlight: session.messagesInFlight,
   settings: session.settings,
   world: session.world,
@@ -42,14 +42,14 @@ const moves = (lab: Lab): fc.Arbitrary<{ readonly name: string; readonly run: (s
       name: `step ${n}`,
       run: (s: Session) => {
         let at = s
-        for (let k = 0; k < n; k++) at = at.step()
+        for (let k = 0; k < n; k++) at = at.stepForward()
         return at
       },
     })),
     fc
       .integer({ min: 1, max: 700_000 })
       .map(us => ({ name: `advance ${us}`, run: (s: Session) => s.advanceTo(s.nowUs + us) })),
-    fc.constant({ name: 'back', run: (s: Session) => s.back() }),
+    fc.constant({ name: 'back', run: (s: Session) => s.stepBack() }),
     fc
       .integer({ min: 1, max: 400_000 })
       .map(us => ({ name: `rewind ${us}`, run: (s: Session) => s.seek({ us: s.nowUs - us }) })),
@@ -114,11 +114,11 @@ describe.each([
   })
 
   it('comes back to the same moment after going back and forward', () => {
-    let session = Session.create(lab, { seed: 2 }).advanceTo(800_000).press('w').advanceTo(1_300_000).step()
+    let session = Session.create(lab, { seed: 2 }).advanceTo(800_000).press('w').advanceTo(1_300_000).stepForward()
     const there = seen(session)
-    for (let k = 0; k < 40; k++) session = session.back()
+    for (let k = 0; k < 40; k++) session = session.stepBack()
     expect(session.index).toBe(there.index - 40)
-    for (let k = 0; k < 40; k++) session = session.step()
+    for (let k = 0; k < 40; k++) session = session.stepForward()
     expect(seen(session)).toEqual(there)
     expect(seen(session.seek({ us: 100_000 }).seek({ index: there.index }))).toEqual(there)
   })
@@ -141,8 +141,11 @@ describe('a key pressed at the very moment', () => {
 
   it.each([
     ['when an earlier key does something', () => crashed.advanceTo(1_700_000)],
-    ['between two things that an earlier key does', () => restarting.step()],
-    ['before what follows from them', () => restarting.step().step().step().step().step()],
+    ['between two things that an earlier key does', () => restarting.stepForward()],
+    [
+      'before what follows from them',
+      () => restarting.stepForward().stepForward().stepForward().stepForward().stepForward(),
+    ],
     ['of another key', () => crashed.press('p')],
     ['of a key that was taken back', () => crashed.press('p').undo()],
     ['at which the run started', () => Session.create(raftLab)],
@@ -156,13 +159,13 @@ describe('commands of a session', () => {
   it('take the place of those that came later, when one is given after going back', () => {
     const first = Session.create(raftLab).advanceTo(500_000).press('p').advanceTo(1_000_000).press('w')
     const second = first.seek({ us: 700_000 }).press('b')
-    expect(second.log.map(({ text }) => text)).toEqual(['p@500', 'b@700'])
+    expect(second.commandLog.map(({ text }) => text)).toEqual(['p@500', 'b@700'])
     expect(second.commands).toHaveLength(2)
   })
 
   it('say that a message is no longer there', () => {
     const session = Session.create(quietLab).press('w').advanceTo(500_000).press('d')
-    expect(session.log.at(-1)).toMatchObject({
+    expect(session.commandLog.at(-1)).toMatchObject({
       state: 'skipped',
       why: 'no message "reply alice.write#1" is in flight',
     })
@@ -170,14 +173,14 @@ describe('commands of a session', () => {
 
   it('wait for a leader to turn up', () => {
     const session = Session.create(raftLab, { commands: parseScript('crash(leader)') }).advanceTo(1_000_000)
-    const [entry] = session.log
+    const [entry] = session.commandLog
     expect(entry).toMatchObject({ state: 'done' })
     expect(session.trace.find(event => event.index === entry?.events[0])?.cause).toMatchObject({ kind: 'crash' })
   })
 
   it('carry a key out at its times after the press', () => {
     const session = Session.create(raftLab).advanceTo(900_000).press('k').advanceTo(2_000_000)
-    const [press, crashLater] = session.log
+    const [press, crashLater] = session.commandLog
     expect(press).toMatchObject({ text: 'k@900', state: 'done' })
     expect(crashLater?.text).toBe('restart(n1,n2,n3,n4,n5)@1700')
     expect(session.servers.every(node => session.status(node) === 'up')).toBe(true)
@@ -200,7 +203,7 @@ describe('commands of a session', () => {
     const session = Session.create(raftLab).advanceTo(600_000).press('m')
     expect(session.settings.reads).toBe('local')
     const refused = session.command({ do: { verb: 'set', knob: 'store', value: 'register' }, when: { type: 'soon' } })
-    expect(refused.log.at(-1)).toMatchObject({ state: 'skipped', why: 'store can only be chosen before a run' })
+    expect(refused.commandLog.at(-1)).toMatchObject({ state: 'skipped', why: 'store can only be chosen before a run' })
     const anew = session.reset({ settings: { store: 'register' } })
     expect(anew.servers).toEqual(['n1'])
   })

@@ -6,7 +6,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { wilsonInterval } from '../../../src/lab/run/wilson-interval.ts'
-import { quorumStoreOfLab } from '../../../src/lab/staleness/store-in-lab.ts'
+import { warsModelOfLab } from '../../../src/lab/staleness/store-in-lab.ts'
 import { stalenessReport } from '../../../src/lab/staleness/trials.ts'
 import { runStalenessTrials } from '../../../src/lab/staleness/wars.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
@@ -48,14 +48,14 @@ describe('the simulated quorum protocol', () => {
     const commands = parseScript(`write(alice x 1)@1 read(bob x)@when(alice ok)+${tMs - 1}`, lab.names)
     let fresh = 0
     for (let seed = 1; seed <= RUNS; seed++) {
-      const run = runLab(lab, { seed, commands }, { findings: [], judging: false })
+      const run = runLab(lab, { seed, commands }, { findings: [], incrementalChecks: false })
       const read = run.history.find(({ kind }) => kind === 'read')
       expect(read?.outcome).toBe('ok')
       if (read?.output === 1) fresh++
     }
     const [lo, hi] = wilsonInterval(fresh, RUNS)
     const servers = ['n1', 'n2', 'n3'].map(nodeId)
-    const store = quorumStoreOfLab(
+    const store = warsModelOfLab(
       buildSimSpec(lab, {}, 1),
       servers,
       { write: nodeId('n1'), read: nodeId('n2') },

@@ -53,7 +53,8 @@ const simulated = (write: string): { readonly stale: number; readonly waitMs: nu
   )
   const histories = Array.from(
     { length: RUNS },
-    (_, seed) => runLab(lab, { seed, settings: { write }, commands }, { judging: false, findings: [] }).history,
+    (_, seed) =>
+      runLab(lab, { seed, settings: { write }, commands }, { incrementalChecks: false, findings: [] }).history,
   )
   const took = (kind: string): readonly number[] =>
     histories
@@ -72,13 +73,13 @@ describe('the picture of waiting against old reads', () => {
     const points = tradeoffPoints(lab, { write: 'two' })
     for (const [index, write] of ['one', 'two', 'three'].entries()) {
       const { stale, waitMs } = simulated(write)
-      expect(points[index]?.stale).toBeCloseTo(stale, 1)
-      expect(Math.abs((points[index]?.waitMs ?? 0) - waitMs)).toBeLessThan(5)
+      expect(points[index]?.staleFraction).toBeCloseTo(stale, 1)
+      expect(Math.abs((points[index]?.writePlusReadMs ?? 0) - waitMs)).toBeLessThan(5)
     }
   })
 
   it.each(['all', 'as-asked'])('follows the other knobs: %s', read => {
-    expect(tradeoffPoints(lab, { read }).map(({ stale }) => stale)).toEqual([0, 0, 0])
+    expect(tradeoffPoints(lab, { read }).map(({ staleFraction }) => staleFraction)).toEqual([0, 0, 0])
   })
 
   it('counts what a reader loses on the way to the machine once', () => {
@@ -90,9 +91,9 @@ describe('the picture of waiting against old reads', () => {
       resolveLab({ ...later, tradeoff: { knob: 'pause', writer: 'alice', readers: ['bob'] } }, protocolsByName),
       {},
     )
-    expect((half?.waitMs ?? 0) - (none?.waitMs ?? 0)).toBeCloseTo(499.5)
-    expect(none?.stale).toBeGreaterThan(0.5)
-    expect(half?.stale).toBe(0)
+    expect((half?.writePlusReadMs ?? 0) - (none?.writePlusReadMs ?? 0)).toBeCloseTo(499.5)
+    expect(none?.staleFraction).toBeGreaterThan(0.5)
+    expect(half?.staleFraction).toBe(0)
   })
 
   it('names a knob that is not there', () => {

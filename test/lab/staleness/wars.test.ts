@@ -5,7 +5,7 @@ import {
   histogramPercentileMs,
   recordDurationMs,
 } from '../../../src/lab/staleness/histogram.ts'
-import { type PublishedLatencyName, quorumStoreOfProfile } from '../../../src/lab/staleness/published-latencies.ts'
+import { type PublishedLatencyName, warsModelOfProfile } from '../../../src/lab/staleness/published-latencies.ts'
 import { createQuantileTable, sampleQuantileMs } from '../../../src/lab/staleness/quantile-table.ts'
 import {
   mergeStalenessTrials,
@@ -13,17 +13,17 @@ import {
   type StalenessTrials,
   stalenessReport,
 } from '../../../src/lab/staleness/trials.ts'
-import { type QuorumStore, runStalenessTrials, type WarsLatencies } from '../../../src/lab/staleness/wars.ts'
-import { quantileMs } from '../../../src/sim/distribution.ts'
+import { runStalenessTrials, type WarsLatencies, type WarsModel } from '../../../src/lab/staleness/wars.ts'
+import { sampleFromUniformMs } from '../../../src/sim/distribution.ts'
 import type { Distribution } from '../../../src/sim/spec.ts'
 
-const reportOf = (store: QuorumStore, count = 50_000): StalenessReport =>
+const reportOf = (store: WarsModel, count = 50_000): StalenessReport =>
   stalenessReport(runStalenessTrials(store, 7, 0, count))
 const percentFresh = ({ pConsistent }: StalenessReport, afterMs: number): number =>
   100 * (pConsistent.find(({ tMs }) => tMs === afterMs)?.p ?? Number.NaN)
 
 const published = (latency: PublishedLatencyName, r = 1, w = 1): StalenessReport =>
-  reportOf(quorumStoreOfProfile(latency, 3, r, w))
+  reportOf(warsModelOfProfile(latency, 3, r, w))
 
 const sameBothWays = (write: Distribution, read: Distribution): WarsLatencies => ({
   write,
@@ -71,8 +71,8 @@ describe('a quorum store', () => {
     fc.assert(
       fc.property(size, size, size, fc.nat(), (n, r, w, seed) => {
         fc.pre(r <= n && w <= n && r + w > n)
-        const { fresh, count } = runStalenessTrials(quorumStoreOfProfile('ymmr', n, r, w), seed, 0, 500)
-        expect(fresh[0]).toBe(count)
+        const { freshCountByDelay, count } = runStalenessTrials(warsModelOfProfile('ymmr', n, r, w), seed, 0, 500)
+        expect(freshCountByDelay[0]).toBe(count)
       }),
       { seed: 1, numRuns: 40 },
     )
@@ -98,7 +98,7 @@ const digest = (trials: StalenessTrials): string =>
 
 describe('trials', () => {
   it('are the same in one piece and in many', () => {
-    const store = quorumStoreOfProfile('wan', 3, 1, 1)
+    const store = warsModelOfProfile('wan', 3, 1, 1)
     const whole = runStalenessTrials(store, 5, 0, 3000)
     const parts = mergeStalenessTrials(runStalenessTrials(store, 5, 0, 1234), runStalenessTrials(store, 5, 1234, 1766))
     expect(digest(parts)).toBe(digest(whole))
@@ -123,13 +123,13 @@ describe('a table of quantiles', () => {
       { uniform: { min: 3, max: 9 } },
       { normal: { mean: 10, sd: 2 } },
       { empirical: [1, 5, 70] },
-      quorumStoreOfProfile('ymmr', 1, 1, 1).replicas[0]?.write ?? 0,
+      warsModelOfProfile('ymmr', 1, 1, 1).replicas[0]?.write ?? 0,
     ]
     const tables = distributions.map(createQuantileTable)
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {
-          const exact = Math.max(0, quantileMs(table.distribution, (word + 0.5) / 0x100000000))
+          const exact = Math.max(0, sampleFromUniformMs(table.distribution, (word + 0.5) / 0x100000000))
           expect(Math.abs(sampleQuantileMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
         }
       }),

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
-import { parseKnobs } from '../../../src/lab/language/knob-text.ts'
+import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import type { StoryLine } from '../../../src/lab/story/story.ts'
@@ -17,7 +17,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
     createLabRunner(),
   )
   const lab = labOf(definition)
-  const choice = { settings: parseKnobs(knobs, lab.names), commands: parseScript(script, lab.names) }
+  const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }
   return runLab(lab, choice, { narrating: true }).story
 }
 
@@ -94,7 +94,7 @@ test('what changes nothing is not told', () => {
 test('a fault that comes later than its key is told when it strikes, and one that comes at once only once', () => {
   const faults = (script: string): readonly string[] =>
     storyOf('challenges/crashed-or-slow', script).flatMap(({ kind, atUs, text }) =>
-      kind === 'you' ? `${atUs / 1e6} ${text}` : [],
+      kind === 'action' ? `${atUs / 1e6} ${text}` : [],
     )
   expect(faults('d@600 x@4000').slice(2)).toEqual(['10 A heartbeat is lost', '14 f1 loses power'])
   expect(faults('x@0 d@600').slice(2).sort()).toEqual(['10 A heartbeat is lost', '10 f1 loses power'])

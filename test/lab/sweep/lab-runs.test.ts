@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
-  findingShares,
+  findingProportions,
   latencyPercentilesOf,
-  linearizabilityViolationShare,
   mergeRunResults,
+  nonLinearizableProportion,
   runSeedBatch,
 } from '../../../src/lab/sweep/lab-runs.ts'
 import { raftLab } from '../mini-labs.ts'
@@ -19,7 +19,7 @@ const choice = {
 describe('many runs of a lab', () => {
   it('count the runs that show a finding, and name the first that does', () => {
     const runs = runSeedBatch(raftLab, choice, 0, 12)
-    const refused = findingShares(runs).find(({ finding }) => finding === 'refused-at-live-node')
+    const refused = findingProportions(runs).find(({ finding }) => finding === 'refused-at-live-node')
     expect(refused?.runs).toBeGreaterThan(0)
     const { runs: hits = 0, lo = 1, hi = 0, seed } = refused ?? {}
     expect(lo).toBeLessThan(hits / 12)
@@ -31,14 +31,14 @@ describe('many runs of a lab', () => {
   it('are the same in one piece and in many', () => {
     const whole = runSeedBatch(raftLab, choice, 0, 9)
     const parts = mergeRunResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
-    expect(findingShares(parts)).toEqual(findingShares(whole))
+    expect(findingProportions(parts)).toEqual(findingProportions(whole))
     expect(latencyPercentilesOf(parts.readMs)).toEqual(latencyPercentilesOf(whole.readMs))
     expect(parts.verdicts).toEqual(whole.verdicts)
     expect(parts.skipped).toEqual(whole.skipped)
   })
 
   it('have no verdict if the lab asks for none', () => {
-    expect(linearizabilityViolationShare(runSeedBatch({ ...raftLab, verdicts: [] }, choice, 0, 1))).toBeNull()
+    expect(nonLinearizableProportion(runSeedBatch({ ...raftLab, verdicts: [] }, choice, 0, 1))).toBeNull()
   })
 
   it('have no latency where nobody had an answer', () => {

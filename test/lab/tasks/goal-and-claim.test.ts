@@ -6,9 +6,9 @@ import type { ClaimDefinition } from '../../../src/lab/definition/task-schema.ts
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { wilsonInterval } from '../../../src/lab/run/wilson-interval.ts'
 import { Session } from '../../../src/lab/session/session.ts'
-import { checkClaim, claimFigure } from '../../../src/lab/tasks/claim.ts'
+import { checkClaim, claimStatistic } from '../../../src/lab/tasks/claim.ts'
 import { explainUnreachedGoal, goalErrors } from '../../../src/lab/tasks/goal.ts'
-import { predictionErrors, trueOptionIndex } from '../../../src/lab/tasks/prediction.ts'
+import { predictionDefinitionErrors, trueOptionIndex } from '../../../src/lab/tasks/prediction.ts'
 import { raftDefinition, raftLab, registerDefinition, registry } from '../mini-labs.ts'
 
 const first = <T>(list: readonly T[]): T => {
@@ -106,7 +106,7 @@ describe('a goal', () => {
 
 describe('a prediction', () => {
   it('has exactly the option right that its run makes true', () => {
-    expect(predictionErrors(raftLab, first(raftLab.predictions))).toEqual([])
+    expect(predictionDefinitionErrors(raftLab, first(raftLab.predictions))).toEqual([])
     expect(trueOptionIndex(raftLab, first(raftLab.predictions))).toBe(1)
   })
 
@@ -116,7 +116,7 @@ describe('a prediction', () => {
       { say: 'no', why: 'because' },
     ]
     const lab = resolveLab({ ...quiet, predictions: [{ id: 'p', ask: '?', run: { do: 'w@100' }, options }] }, registry)
-    expect(predictionErrors(lab, first(lab.predictions)).join()).toContain('"yes" names a misconception')
+    expect(predictionDefinitionErrors(lab, first(lab.predictions)).join()).toContain('"yes" names a misconception')
   })
 
   it('says so when no option, or more than one, comes true', () => {
@@ -126,7 +126,7 @@ describe('a prediction', () => {
         { ...quiet, predictions: [{ id: 'p', ask: '?', run: { do: 'w@100' }, options }] },
         registry,
       )
-      return predictionErrors(lab, first(lab.predictions)).join()
+      return predictionDefinitionErrors(lab, first(lab.predictions)).join()
     }
     expect(predict(['alice fail', 'bob ok'])).toContain('no option of the prediction p is true')
     expect(predict(['alice ok', 'store has x=A'])).toContain('"option 0" and "option 1" are all true')
@@ -163,11 +163,11 @@ describe('a claim', () => {
     const run = { do: 'link(alice>store loss=0.5) w@100' }
     const result = claimIn(quiet, { run, seeds: 200, expect: 'alice ok', in: [0.6, 0.9] })
     expect(result.holds).toBe(true)
-    const [low, high] = first(result.variants).interval
+    const [low, high] = first(result.variants).confidenceInterval
     // One attempt and one retry, each lost half of the time.
     expect(low).toBeLessThan(0.75)
     expect(high).toBeGreaterThan(0.75)
-    expect(claimFigure(result, 'percent')).toBe(first(result.variants).share * 100)
+    expect(claimStatistic(result, 'percent')).toBe(first(result.variants).proportion * 100)
     expect(claimIn(quiet, { run, seeds: 200, expect: 'alice ok', in: 'sometimes' }).holds).toBe(true)
     expect(claimIn(quiet, { run, seeds: 200, expect: 'alice ok', in: [0.95, 1] }).holds).toBe(false)
   })
@@ -181,7 +181,7 @@ describe('a claim', () => {
       ['who=store', false],
       ['who=bob', true],
     ])
-    expect(claimFigure(result, 'hits', 'who=bob')).toBe(1)
+    expect(claimStatistic(result, 'hits', 'who=bob')).toBe(1)
   })
 
   it('measures numbers over all its runs', () => {
@@ -193,11 +193,11 @@ describe('a claim', () => {
       atMost: 10,
     })
     expect(result.holds).toBe(true)
-    expect(claimFigure(result, 'value')).toBe(10)
+    expect(claimStatistic(result, 'value')).toBe(10)
     const rate = claimIn(registerDefinition, { run: {}, seeds: 20, measure: 'operations of bob' })
     // 20 a second for two seconds, Poisson.
-    expect(claimFigure(rate, 'value')).toBeGreaterThan(36)
-    expect(claimFigure(rate, 'value')).toBeLessThan(44)
+    expect(claimStatistic(rate, 'value')).toBeGreaterThan(36)
+    expect(claimStatistic(rate, 'value')).toBeLessThan(44)
   })
 })
 

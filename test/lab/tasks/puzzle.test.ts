@@ -6,7 +6,7 @@ import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { puzzleErrors } from '../../../src/lab/tasks/check-puzzle.ts'
-import { isOutOfReach } from '../../../src/lab/tasks/lost-goal.ts'
+import { isOutOfReach } from '../../../src/lab/tasks/unreachable-goal.ts'
 
 const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabRunner())
 const shop = read('lessons/start/one-click/puzzle.yaml')

@@ -99,7 +99,7 @@ describe('the server', () => {
       load(lab)
       return Number.parseFloat(lab.view('store').facts.find(({ label }) => label === 'cpu')?.value ?? '')
     }
-    const once = encodePayload([{ content: 'json', bytes: 200_000 }], 'json', true).writeNs / 1e6
+    const once = encodePayload([{ content: 'json', bytes: 200_000 }], 'json', true).encodeNs / 1e6
     expect(cpu(false)).toBeCloseTo(2 * once, 1)
     expect(cpu(true)).toBeCloseTo(once, 1)
   })
@@ -119,7 +119,8 @@ describe('a new connection', () => {
 
 describe('what an answer weighs', () => {
   test('gzip makes a long list of records small, a short message hardly smaller, a sealed one larger', () => {
-    const size = (content: 'json' | 'sealed', bytes: number) => encodePayload([{ content, bytes }], 'json', true).bytes
+    const size = (content: 'json' | 'sealed', bytes: number) =>
+      encodePayload([{ content, bytes }], 'json', true).wireBytes
     expect(size('json', 200_000)).toBeLessThan(200_000 / 5)
     expect(size('json', 200)).toBeGreaterThan(150)
     expect(size('sealed', 200)).toBeGreaterThan(200)
@@ -134,9 +135,9 @@ describe('what an answer weighs', () => {
         const [small, large] = [Math.min(a, b), Math.max(a, b)].map(bytes =>
           encodePayload([{ content: what, bytes }], 'json', gzip),
         )
-        expect(small?.bytes ?? 0).toBeLessThanOrEqual(large?.bytes ?? 0)
+        expect(small?.wireBytes ?? 0).toBeLessThanOrEqual(large?.wireBytes ?? 0)
         const plain = encodePayload([{ content: what, bytes: a }], 'json', false)
-        expect(encodePayload([{ content: what, bytes: a }], 'json', true).writeNs).toBeGreaterThan(plain.writeNs)
+        expect(encodePayload([{ content: what, bytes: a }], 'json', true).encodeNs).toBeGreaterThan(plain.encodeNs)
       }),
     )
   })

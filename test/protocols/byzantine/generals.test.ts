@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
-import { generals, type generalsOptions } from '../../../src/protocols/byzantine/generals.ts'
+import { type byzantineGeneralsOptions, generals } from '../../../src/protocols/byzantine/generals.ts'
 import type { ConfigOf } from '../../../src/protocols/options.ts'
 import { genericStrategies } from '../../../src/sim/strategies.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
@@ -12,7 +12,7 @@ const strategies = genericStrategies.map(({ name }) => name)
 
 interface Battle {
   readonly n: number
-  readonly config: Partial<ConfigOf<typeof generalsOptions>>
+  readonly config: Partial<ConfigOf<typeof byzantineGeneralsOptions>>
   readonly traitors?: { readonly [general: string]: string }
   readonly network?: Setup['network']
   readonly seed?: number

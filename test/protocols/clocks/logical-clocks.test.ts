@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CONVERSATION_PEOPLE, writePairsOf } from '../../../src/course/generated/conversation.ts'
+import { PHONE_OWNERS, writePairsOf } from '../../../src/course/generated/conversation.ts'
 import { runForQuestion } from '../../../src/course/generated/run-for-question.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
 import { labOf } from '../../../src/course/loading/lab-runner.ts'
@@ -41,8 +41,8 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
     return Array.from({ length: 20 }, (_, seed) => {
       const chance = new SeededRandom(seed, 'clocks')
       const commands = Array.from({ length: 24 }, (_, at) => {
-        const who = chance.choose(CONVERSATION_PEOPLE)
-        const what = at % 3 === 0 ? 'x' : `to ${chance.choose(CONVERSATION_PEOPLE.filter(other => other !== who))}`
+        const who = chance.choose(PHONE_OWNERS)
+        const what = at % 3 === 0 ? 'x' : `to ${chance.choose(PHONE_OWNERS.filter(other => other !== who))}`
         return `write(${who} ${what})@${500 * (at + 1)}`
       })
       return writePairsOf(

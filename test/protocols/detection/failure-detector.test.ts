@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { failureDetector } from '../../../src/protocols/detection/failure-detector.ts'
-import { fitGapDistribution, phi, silenceUsAtPhi } from '../../../src/protocols/detection/phi.ts'
+import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from '../../../src/protocols/detection/phi.ts'
 import { normalQuantile } from '../../../src/sim/normal.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
@@ -54,7 +54,7 @@ test.each(['adaptive', 'phi'])('the %s detector waits longer on an uneven networ
 })
 
 test.each([0.1, 1, 3, 8])('phi is %d where that power of a tenth of all gaps is longer', level => {
-  const gaps = fitGapDistribution([800_000, 1_200_000])
+  const gaps = fitInterArrivalDistribution([800_000, 1_200_000])
   expect(phi(gaps, 1_000_000 - 200_000 * normalQuantile(10 ** -level))).toBeCloseTo(level, 2)
   expect(phi(gaps, silenceUsAtPhi(gaps, level))).toBeCloseTo(level, 3)
 })

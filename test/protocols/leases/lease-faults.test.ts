@@ -9,7 +9,7 @@ type Fault = 'pause' | 'clock' | 'cut' | 'crash' | 'late' | 'copy' | 'drop'
 
 const strike = (run: Laboratory, choices: Choices, kind: Fault): void => {
   const node = nodeId(choices.of(['n1', 'n2', 'locks']))
-  const flying = run.world.queue.flatMap(({ due }) => (due.type === 'deliver' ? [due.envelope.message] : []))
+  const flying = run.world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope.message] : []))
   // What clients say to holders is left alone: this is about holders.
   const own = flying.filter(({ from, to }) => !['alice', 'bob'].includes(from) && !['alice', 'bob'].includes(to))
   const message = own.length === 0 ? undefined : choices.of(own).id

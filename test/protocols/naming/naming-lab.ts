@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
-import { serviceInstance } from '../../../src/protocols/naming/instance.ts'
-import { locator } from '../../../src/protocols/naming/locator.ts'
+import { namedServiceInstance } from '../../../src/protocols/naming/instance.ts'
+import { locatorClient } from '../../../src/protocols/naming/locator.ts'
 import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
 import type { LinkSpec } from '../../../src/sim/spec.ts'
 import { Laboratory } from '../../support/laboratory.ts'
@@ -22,12 +22,12 @@ const trust = ['cart=n1', 'cart=n2', 'cart=n3', 'cart=lb']
 export const town = (setup: Town = {}): Laboratory => {
   const app = { name: 'cart', directory: 'names', addresses: ['a1', 'a2'], trust, timeoutMs: 100, ...setup.app }
   const pod = (n: number): { protocol: AnyProtocol; config: object } => ({
-    protocol: serviceInstance,
+    protocol: namedServiceInstance,
     config: { name: 'cart', address: `a${n}`, ...setup.pods },
   })
   const special = {
-    app: { protocol: locator, config: app },
-    job: { protocol: locator, config: app },
+    app: { protocol: locatorClient, config: app },
+    job: { protocol: locatorClient, config: app },
     names: {
       protocol: nameRegistry,
       config: { records: ['cart=a1', 'cart=a2'], ttlMs: 5000, ...setup.registry },
@@ -35,14 +35,14 @@ export const town = (setup: Town = {}): Laboratory => {
     n1: pod(1),
     n2: pod(2),
     n3: pod(3),
-    mail: { protocol: serviceInstance, config: { name: 'mail' } },
+    mail: { protocol: namedServiceInstance, config: { name: 'mail' } },
     lb: {
-      protocol: locator,
+      protocol: locatorClient,
       config: { name: 'cart', discovery: 'subscription', directory: 'names', timeoutMs: 40, ...setup.balancer },
     },
   }
   const run = new Laboratory({
-    protocol: serviceInstance,
+    protocol: namedServiceInstance,
     servers: Object.keys(special),
     special,
     clients: [],

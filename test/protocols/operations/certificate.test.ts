@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import type { Signed } from '../../../src/kernel/signature.ts'
-import { type DomainCertificate, validateCertificate } from '../../../src/protocols/operations/certificate.ts'
+import { type PresentedCertificate, validateCertificate } from '../../../src/protocols/operations/certificate.ts'
 
-const shown = (over: Partial<DomainCertificate> = {}): Signed<DomainCertificate> => ({
+const shown = (over: Partial<PresentedCertificate> = {}): Signed<PresentedCertificate> => ({
   signer: nodeId('pay'),
   payload: { subject: nodeId('pay'), root: 'old', notAfterUs: 100, to: nodeId('shop'), n: 3, ...over },
   tag: '',

@@ -1,5 +1,5 @@
-import { domain } from '../../../src/protocols/operations/domain.ts'
-import { onCall } from '../../../src/protocols/operations/on-call.ts'
+import { onCallTeam } from '../../../src/protocols/operations/on-call.ts'
+import { organisationService } from '../../../src/protocols/operations/organisation.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 /** Owners of a path, the first at the door. An hour takes a second. */
@@ -18,12 +18,12 @@ export interface PathSetup {
 export const path = ({ config = {}, special = {}, duty, more = {} }: PathSetup = {}): Laboratory => {
   const behind = { cdn: 'shop', shop: 'pay', pay: '' } as const
   return new Laboratory({
-    protocol: domain,
+    protocol: organisationService,
     servers: [...OWNERS, ...(duty === undefined ? [] : ['duty'])],
     config,
     special: {
       ...Object.fromEntries(OWNERS.map(name => [name, { config: { next: behind[name], ...special[name] } }])),
-      ...(duty === undefined ? {} : { duty: { protocol: onCall, config: duty } }),
+      ...(duty === undefined ? {} : { duty: { protocol: onCallTeam, config: duty } }),
     },
     clientConfig: { servers: ['cdn'], timeoutMs: 600 },
     deadlineMs: 900,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../src/check/linearizable.ts'
 import { objectModels } from '../../../src/check/model.ts'
 import { canonicalJson } from '../../../src/kernel/json.ts'
-import { quorum } from '../../../src/protocols/quorum/quorum.ts'
+import { quorumStore } from '../../../src/protocols/quorum/quorum.ts'
 import type { Laboratory } from '../../support/laboratory.ts'
 import { failing, playStore, type StoreRun } from '../../support/store-faults.ts'
 
@@ -14,7 +14,7 @@ const play = (seed: number, config: object, more: Partial<StoreRun> = {}): Labor
   playStore({
     seed,
     setup: {
-      protocol: quorum,
+      protocol: quorumStore,
       servers: 3,
       config: { antiEntropyMs: 200, replicaTimeoutMs: 60, requestTimeoutMs: 300, ...config },
       // Mostly quick, now and then slow: so that one replica may have a write long before another.

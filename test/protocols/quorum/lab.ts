@@ -1,4 +1,4 @@
-import { quorum } from '../../../src/protocols/quorum/quorum.ts'
+import { quorumStore } from '../../../src/protocols/quorum/quorum.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 /**
@@ -7,7 +7,7 @@ import { Laboratory, type Setup } from '../../support/laboratory.ts'
  */
 export const lab = (config: object, more: Partial<Setup> = {}): Laboratory =>
   new Laboratory({
-    protocol: quorum,
+    protocol: quorumStore,
     config: { antiEntropyMs: 0, readRepair: 'off', ...config },
     at: { alice: 'n1', bob: 'n2', carol: 'n3' },
     clients: ['alice', 'bob', 'carol'],

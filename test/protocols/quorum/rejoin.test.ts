@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { quorum } from '../../../src/protocols/quorum/quorum.ts'
+import { quorumStore } from '../../../src/protocols/quorum/quorum.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 // A node that comes back with an empty disk. Background repair is off, so that whatever is known again was copied on
@@ -10,7 +10,7 @@ const base = { hintedHandoff: false, readRepair: 'off', antiEntropyMs: 0, reques
 
 const lab = (config: object, more: Partial<Setup> = {}): Laboratory =>
   new Laboratory({
-    protocol: quorum,
+    protocol: quorumStore,
     config: { ...base, ...config },
     clientConfig: { stick: true, timeoutMs: 500 },
     at: { alice: 'n1', bob: 'n2' },

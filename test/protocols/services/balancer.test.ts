@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
-import { loadBalancer } from '../../../src/protocols/services/balancer.ts'
 import {
   availableBackends,
+  backendPoolOptions,
   chooseBackend,
-  createRotation,
-  rotationOptions,
-} from '../../../src/protocols/services/rotation.ts'
+  createBackendPool,
+} from '../../../src/protocols/services/backend-pool.ts'
+import { loadBalancer } from '../../../src/protocols/services/balancer.ts'
 import { singleServer } from '../../../src/protocols/services/server.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 import { failing, playStore } from '../../support/store-faults.ts'
@@ -215,10 +215,10 @@ test('turns: over any servers and any that are out, nobody is asked twice before
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 8 }), fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }), (n, out) => {
       const names = Array.from({ length: n }, (_, i) => nodeId(`n${i}`))
-      const config = rotationOptions.withDefaults({ backends: names })
-      const rotation = createRotation(config)
+      const config = backendPoolOptions.withDefaults({ backends: names })
+      const rotation = createBackendPool(config)
       for (const [i, node] of names.entries())
-        if (out[i]) (rotation.members[node] as { healthy: boolean }).healthy = false
+        if (out[i]) (rotation.statusByBackend[node] as { healthy: boolean }).healthy = false
       const able = availableBackends(rotation, config)
       const round = () => able.map(() => chooseBackend(rotation, config, []))
       expect(new Set(round())).toEqual(new Set(able))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { singleServer } from '../../../src/protocols/services/server.ts'
-import { serviceLayer } from '../../../src/protocols/services/service.ts'
+import { middleTierService } from '../../../src/protocols/services/service.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
 const shop = (config: object): Laboratory =>
@@ -9,7 +9,7 @@ const shop = (config: object): Laboratory =>
     servers: ['shop', 'store', 'reviews'],
     special: {
       shop: {
-        protocol: serviceLayer,
+        protocol: middleTierService,
         config: {
           downstream: ['store'],
           extras: ['reviews'],
@@ -79,7 +79,7 @@ test('an answer lacks both the extra that was skipped and the one that was late'
     servers: ['shop', 'store', 'reviews', 'ads'],
     special: {
       shop: {
-        protocol: serviceLayer,
+        protocol: middleTierService,
         config: {
           downstream: ['store'],
           extras: ['reviews', 'ads'],

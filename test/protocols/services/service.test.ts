@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { singleServer } from '../../../src/protocols/services/server.ts'
-import { serviceLayer } from '../../../src/protocols/services/service.ts'
+import { middleTierService } from '../../../src/protocols/services/service.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
 describe('layers of services', () => {
   const layers = (retries: number, more: object = {}) => ({
-    protocol: serviceLayer,
+    protocol: middleTierService,
     servers: ['gateway', 'service', 'backend'],
     config: { retries, timeoutMs: 100, ...more },
     special: {
@@ -26,7 +26,8 @@ describe('layers of services', () => {
   })
 
   test('a service shows its version only if it has one', () => {
-    const factsOf = (config: object) => serviceLayer.view(serviceLayer.boot(nodeId('n1'), [], null, config)).facts
+    const factsOf = (config: object) =>
+      middleTierService.view(middleTierService.boot(nodeId('n1'), [], null, config)).facts
     expect(factsOf({ version: 'v2' })).toContainEqual({ label: 'version', value: 'v2' })
     expect(factsOf({}).map(({ label }) => label)).not.toContain('version')
   })
@@ -76,7 +77,10 @@ describe('an answer of several parts', () => {
       servers: ['shop', 'cart', 'tips'],
       config: {},
       special: {
-        shop: { protocol: serviceLayer, config: { downstream: ['cart'], extras: ['tips'], timeoutMs: 100, ...more } },
+        shop: {
+          protocol: middleTierService,
+          config: { downstream: ['cart'], extras: ['tips'], timeoutMs: 100, ...more },
+        },
       },
       clients: ['alice'],
       clientConfig: { servers: ['shop'], timeoutMs: 1000 },
@@ -127,7 +131,7 @@ test('a service that goes by the key asks the node to which it belongs, and then
     config: {},
     special: {
       shop: {
-        protocol: serviceLayer,
+        protocol: middleTierService,
         config: { downstream: ['n1', 'n2', 'n3'], byKey: true, timeoutMs: 100, retries: 1 },
       },
     },
@@ -150,7 +154,7 @@ describe('an overload that stays', () => {
    */
   const answeredAtTheEnd = (policy: object) => {
     const run = new Laboratory({
-      protocol: serviceLayer,
+      protocol: middleTierService,
       servers: ['gateway', 'backend'],
       config: { timeoutMs: 100, downstream: ['backend'], retries: 2, ...policy },
       special: { backend: { protocol: singleServer, config: { workers: 1, processingMs: 8 } } },
@@ -190,7 +194,7 @@ describe('an overload that stays', () => {
 /** Alice asks a gateway, the gateway asks a backend. */
 const gateway = (config: object, backend: object = {}): Laboratory =>
   new Laboratory({
-    protocol: serviceLayer,
+    protocol: middleTierService,
     servers: ['gateway', 'backend'],
     config: { downstream: ['backend'], ...config },
     special: { backend: { protocol: singleServer, config: backend } },

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { progressMarksOf } from '../../../src/tui/home/progress-marks.ts'
+import { progressGlyphsOf } from '../../../src/tui/home/progress-marks.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from './trial.ts'
@@ -50,6 +50,6 @@ test('a track that is begun shows its marks in the list, and its length beside i
 })
 
 test('the marks all differ in ASCII', () => {
-  const marks = Object.values(progressMarksOf(createTheme({ colour: false, unicode: false })))
+  const marks = Object.values(progressGlyphsOf(createTheme({ colour: false, unicode: false })))
   expect(new Set(marks).size).toBe(5)
 })

@@ -64,7 +64,7 @@ it('a pasted lock code opens the page, and a wrong one says so', () => {
   const [{ code, title }] = trial.lesson.lesson.pages
   const after = text => trial.send({ type: 'paste', text }).rows.join('\n')
   expect(after('q000')).toContain('is not the code')
-  expect(trial.model.workshop.enteredCodes).toEqual([])
+  expect(trial.model.workshop.acceptedUnlockCodes).toEqual([])
   expect(after(` ${code}\n`)).toContain(title)
-  expect(trial.model.workshop.enteredCodes).toEqual([code])
+  expect(trial.model.workshop.acceptedUnlockCodes).toEqual([code])
 })

@@ -23,7 +23,7 @@ import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
 import type { AppEffect } from '../../../src/tui/screen/effect.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
-import { loadTrackLookBack, resolveQuestion } from '../../../src/tutor/resolve-question.ts'
+import { loadTrackRecap, resolveQuestion } from '../../../src/tutor/resolve-question.ts'
 import { screenText } from './screen-text.ts'
 
 export const plainTheme = createTheme({ colour: false, unicode: true })
@@ -163,10 +163,10 @@ export class Trial {
       case 'open-lesson': {
         const lesson = this.course.lesson(effect.id)
         this.send({
-          type: 'lesson-opened',
+          type: 'lesson-loaded',
           lesson,
           lab: labOf(lesson.lab),
-          shows: effect.shows ?? true,
+          shouldOpen: effect.shouldShow ?? true,
           page: effect.page,
           route: effect.route,
         })
@@ -181,17 +181,17 @@ export class Trial {
         return
       }
       case 'load-question':
-        this.send({ type: 'question-posed', source: effect.source, item: resolveQuestion(this.course, effect.source) })
+        this.send({ type: 'question-loaded', source: effect.source, item: resolveQuestion(this.course, effect.source) })
         return
       case 'schedule-review':
         this.send({
           type: 'review-scheduled',
           schedule: reviewScheduleOf(this.course.index, effect.progress),
-          starts: effect.starts,
+          startsReview: effect.starts,
         })
         return
       case 'look-back':
-        this.send(loadTrackLookBack(this.course, effect))
+        this.send(loadTrackRecap(this.course, effect))
         return
       case 'open-atlas':
         this.send({ type: 'atlas-opened', atlas: this.course.atlas() })

@@ -3,7 +3,7 @@ import { splitInlineCode } from '../../../src/course/exercises/code-marks.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { Realm } from '../../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'
-import { dayToRunPlan } from '../../../src/exercise/run/run-plan.ts'
+import { toExerciseScenario } from '../../../src/exercise/run/scenario.ts'
 import { starterText } from '../../../src/exercise/workspace.ts'
 import { drawExerciseStage } from '../../../src/tui/exercise/exercise-stage.ts'
 import { textViewLines } from '../../../src/tui/exercise/reading.ts'
@@ -28,7 +28,7 @@ const crash = { kind: 'crash', machine: 'n2', atMs: 300, forMs: 50 }
 
 const opened = async ({ size, theme, text = CODE, day = { faults: [crash] }, own = exercise } = {}) => {
   const runner = new SolutionRunner(new Realm(new Int32Array(2)), own, { file: 'mine.ts', text })
-  const inspected = await runner.inspect(await runner.record(dayToRunPlan({ requests: [], ...day }, 1)))
+  const inspected = await runner.inspect(await runner.record(toExerciseScenario({ requests: [], ...day }, 1)))
   const replay = { ...inspected, rule: Object.keys(own.rules)[0] }
   const verdict = { status: 'failed', runs: 1, broken: {}, codeError: null, replays: [replay] }
   const assignment = { exercise: own, file: 'mine.ts', seed: 1, runs: 1 }
@@ -41,7 +41,7 @@ const textOf = trial => trial.rows.join('\n')
 const litOn = trial =>
   drawExerciseStage(trial.screen.state, trial.model)
     .flat()
-    .flatMap(({ text, style }) => (style === 'lit' ? text.trim() : []))
+    .flatMap(({ text, style }) => (style === 'highlight' ? text.trim() : []))
 
 it('80x24 shows three machines side by side, the folded story and the code, and lights what has changed', async () => {
   const trial = (await opened()).press('left')

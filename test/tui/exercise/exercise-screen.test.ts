@@ -47,10 +47,10 @@ it.each([
 it('calls a passing run a bad day only if it has faults', () => {
   const [replay] = failed.replays
   const screenWith = faults => {
-    const replays = [{ ...replay, rule: null, plan: { ...replay.plan, faults } }]
+    const replays = [{ ...replay, rule: null, plan: { ...replay.scenario, faults } }]
     return textOf(judged(new Trial(course), { verdict: { ...failed, status: 'passed', replays } }))
   }
-  expect(screenWith(replay.plan.faults)).toContain('a bad day that it survives')
+  expect(screenWith(replay.scenario.faults)).toContain('a bad day that it survives')
   expect(screenWith([])).toContain('a run that it passes')
 })
 
@@ -85,7 +85,7 @@ const withRecording = (count, scenes = []) => {
     atUs: at * 1000,
     kind: 'machine',
     text: `step ${at}`,
-    folded: `step ${at}`,
+    foldedText: `step ${at}`,
     line: null,
     machine: null,
     trip: null,

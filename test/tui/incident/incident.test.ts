@@ -10,9 +10,9 @@ const text = (trial: Trial): string => trial.rows.join('\n')
 
 /** The keys that name the cause and apply its remedy. */
 const solution = (id: string): string => {
-  const { cause, suspects, db } = incidentOf(id)
-  const where = remedyNeedsDb(cause.remedy) ? ` ${db.slice(2)}` : ''
-  return `enter ${suspects.indexOf(cause) + 1} ${REMEDY_NAMES.indexOf(cause.remedy) + 1}${where}`
+  const { cause, candidateCauses, affectedDb } = incidentOf(id)
+  const where = remedyNeedsDb(cause.remedy) ? ` ${affectedDb.slice(2)}` : ''
+  return `enter ${candidateCauses.indexOf(cause) + 1} ${REMEDY_NAMES.indexOf(cause.remedy) + 1}${where}`
 }
 
 it("today's incident opens from home, survives esc, and ends with three lines that give nothing away", () => {
@@ -28,7 +28,7 @@ it('the lesson ticks an incident off once the db has been restarted, and not aft
   const trial = new Trial(bundledCourse).openLesson('onward/game-day').press('enter enter enter 1')
   expect(text(trial.press('7 2').play())).toContain('Customers are fine for now')
   expect(text(trial.press('5'))).toContain('cart failed')
-  const wrong = incidentOf('1').suspects.findIndex(({ say }) => say.includes('partitioned')) + 1
+  const wrong = incidentOf('1').candidateCauses.findIndex(({ label }) => label.includes('partitioned')) + 1
   expect(text(trial.press(`enter ${wrong} 1 3`).play())).toContain('The shop is still in trouble')
   expect(text(trial.press(solution('1')).play())).toContain('fixed on try 2')
   expect(text(trial.press('enter'))).toContain('✗ The dbs are partitioned?')
@@ -37,5 +37,7 @@ it('the lesson ticks an incident off once the db has been restarted, and not aft
 })
 
 it('every explanation has room at 80x24, below the verdict', () => {
-  expect(INCIDENT_CAUSES.filter(({ why }) => wrapText(substituteDb(why, 'db1'), 30).length > 11)).toEqual([])
+  expect(
+    INCIDENT_CAUSES.filter(({ explanation }) => wrapText(substituteDb(explanation, 'db1'), 30).length > 11),
+  ).toEqual([])
 })

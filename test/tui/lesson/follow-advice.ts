@@ -4,7 +4,7 @@ import type { Trial } from '../app/trial.ts'
 /** Presses the keys that a tip asks for. */
 export const follow = (trial: Trial, advice: GoalAdvice): void => {
   const { running } = trial.lesson
-  if (advice.do === 'switch') trial.press(Array.from({ length: advice.times }, () => advice.key).join(' '))
+  if (advice.do === 'set-knob') trial.press(Array.from({ length: advice.times }, () => advice.key).join(' '))
   else if (advice.do === 'restart') trial.press('!')
   else if (advice.do === 'wait' || advice.when !== 'now') {
     const told = advice.do === 'press' && typeof advice.when === 'object' ? advice.when.afterLine : null

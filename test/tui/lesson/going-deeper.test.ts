@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { conceptIndex } from '../../../build/docs/concept-index.ts'
-import { readYaml } from '../../../src/course/loading/yaml-file.ts'
+import { parseYamlFile } from '../../../src/course/loading/yaml-file.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { pageTimes } from '../../../src/course/workshop/page-times.ts'
 import { lessonToContinue } from '../../../src/tui/home/next-lesson.ts'
@@ -42,7 +42,7 @@ it('resumes on an optional page of a finished lesson', () => {
 
 it('moves on without them', () => {
   const { model } = open(4).press('enter enter').choose('move-on')
-  expect(model.screens.filter(one => one.kind === 'deeper' || one.state?.lesson?.id === ID)).toEqual([])
+  expect(model.screens.filter(one => one.kind === 'optional-pages' || one.state?.lesson?.id === ID)).toEqual([])
 })
 
 it('search finds an optional page, which leads back to the main way of an unfinished lesson', () => {
@@ -67,7 +67,7 @@ it.each([
 })
 
 it('the index refuses a concept that is off the main way', () => {
-  const yaml = readYaml('concepts.yaml', `${ID}: { Aside: [retry] }`)
+  const yaml = parseYamlFile('concepts.yaml', `${ID}: { Aside: [retry] }`)
   expect(() => conceptIndex(yaml, readCourse(folder()))).toThrow('is optional')
 })
 

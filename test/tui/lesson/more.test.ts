@@ -21,7 +21,12 @@ it('every "More" fits on the smallest screen', () => {
 it('a long "More" scrolls beside the picture', () => {
   const more = `### More\n\n${'A paragraph.\n\n'.repeat(12)}The end.\n\n`
   const lesson = parseTiny({ lesson: tinyLesson.lesson.replace('## What will', `${more}$&`) })
-  const trial = new Trial(bundledCourse).send({ type: 'lesson-opened', lesson, lab: labOf(lesson.lab), shows: true })
+  const trial = new Trial(bundledCourse).send({
+    type: 'lesson-loaded',
+    lesson,
+    lab: labOf(lesson.lab),
+    shouldOpen: true,
+  })
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())
   const words = (): string => trial.rows.map(row => row.slice(0, 32).trim()).join(' ')
   const picture = stage()

@@ -53,15 +53,18 @@ export const saidBy = (trial: Trial): readonly string[] => {
   if (task.kind === 'puzzle') {
     const { puzzle } = task
     if (task.isExplained) return [puzzle.why.works, puzzle.why.tempting, puzzle.why.production]
-    return [...page.blocks.flatMap(phrasesOf), ...[puzzle, ...puzzle.steps, ...puzzle.days].map(({ say }) => say)]
+    return [
+      ...page.blocks.flatMap(phrasesOf),
+      ...[puzzle, ...puzzle.steps, ...puzzle.scenarios].map(({ description }) => description),
+    ]
   }
   const asks =
     task.kind === 'goal'
-      ? task.goals.flatMap(goal => [goal.say, ...goal.steps.map(({ say }) => say)])
+      ? task.goals.flatMap(goal => [goal.description, ...goal.steps.map(({ description }) => description)])
       : task.kind === 'predict'
         ? task.prediction.options.map(({ say }) => say)
         : task.kind === 'answer'
-          ? [task.prediction.options[task.said]?.say ?? '']
+          ? [task.prediction.options[task.chosenIndex]?.say ?? '']
           : []
   return [page.title, ...page.blocks.flatMap(phrasesOf), ...asks]
 }

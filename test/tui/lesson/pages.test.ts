@@ -61,7 +61,7 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
                 : '1 2',
         )
       } else trial.press(task.kind === 'goal' || task.kind === 'incidents' ? 'enter enter' : 'enter')
-      if (trial.screen.kind === 'deeper') trial.choose(`${page + 2}`)
+      if (trial.screen.kind === 'optional-pages') trial.choose(`${page + 2}`)
     }
     expect(isHere()).toBe(false)
     expect(seen.size).toBe(course.lesson(id).pages.length)

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
-import { resolveStageLinks } from '../../../src/course/lesson/stage-links.ts'
+import { resolveStageReferences } from '../../../src/course/lesson/stage-links.ts'
 import { labOf } from '../../../src/course/loading/lab-runner.ts'
-import { findCrowdedPages } from '../../../src/tui/lesson/crowded-pages.tsx'
+import { findPageProblems } from '../../../src/tui/lesson/page-problems.tsx'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
 import { parseTiny, refusal, tinyLesson } from '../../course/tiny-lesson.ts'
@@ -21,13 +21,18 @@ const lessonWith = (show: string, text = '', panels = PANELS): Lesson =>
     lab: tinyLesson.lab + panels,
   })
 const errorsOf = (lesson: Lesson): string =>
-  findCrowdedPages(lesson, labOf(lesson.lab))
+  findPageProblems(lesson, labOf(lesson.lab))
     .map(({ line, problem }) => `${line}: ${problem}`)
     .join('\n')
 
 const open = (show: string, size?: Size): Trial => {
   const lesson = lessonWith(show)
-  return new Trial(bundledCourse, size).send({ type: 'lesson-opened', lesson, lab: labOf(lesson.lab), shows: true })
+  return new Trial(bundledCourse, size).send({
+    type: 'lesson-loaded',
+    lesson,
+    lab: labOf(lesson.lab),
+    shouldOpen: true,
+  })
 }
 const SIGNS = { words: /They lose/, map: /[┌╭]/, panel: /the load ─/, story: /what happened/, terms: /glossary ─/ }
 const shown = ({ rows }: Trial): string =>
@@ -39,7 +44,7 @@ describe('checking a lesson', () => {
   test('refuses an unknown panel at the line of show:, also for a puzzle', () => {
     expect(refusal(() => lessonWith('panel=other'))).toMatch(/lesson.md:13.*no panel "other"; it has tall, wide, load/)
     const puzzlePage = { ...lessonWith('panel=load').pages[0]!, task: { kind: 'puzzle' } } as const
-    expect(() => resolveStageLinks(puzzlePage, parseTiny().lab, 'lesson.md')).toThrow(/lesson.md:13.*puzzle.yaml/)
+    expect(() => resolveStageReferences(puzzlePage, parseTiny().lab, 'lesson.md')).toThrow(/lesson.md:13.*puzzle.yaml/)
   })
 
   test('names a view that is dropped or cut', () => {
@@ -58,7 +63,10 @@ describe('checking a lesson', () => {
     )
     const lesson = parseTiny({ lesson: `${tinyLesson.lesson}\n${page}`, lab: tinyLesson.lab + lab })
     expect(errorsOf(lesson)).toBe('')
-    expect(proseLines(lesson.pages.at(-1)!.blocks, 70).flat()).toContainEqual({ text: 'cache', style: ['lit', 'cyan'] })
+    expect(proseLines(lesson.pages.at(-1)!.blocks, 70).flat()).toContainEqual({
+      text: 'cache',
+      style: ['highlight', 'cyan'],
+    })
   })
 })
 

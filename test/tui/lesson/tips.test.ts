@@ -25,7 +25,7 @@ const next = (trial: Trial): void => {
   if (trial.lesson.page === page) trial.press('enter')
 }
 
-const hint = ({ lesson }: Trial): string | null => (lesson.task.kind === 'goal' ? lesson.task.hint : null)
+const hint = ({ lesson }: Trial): string | null => (lesson.task.kind === 'goal' ? lesson.task.tipText : null)
 
 it('a tip tells the next step once what it names has been done', () => {
   const trial = atGoal('start/one-click').press('t t t')

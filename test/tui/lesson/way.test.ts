@@ -40,9 +40,9 @@ it('warns again before skipping a goal if the learner has acted since the last w
   const trial = new Trial(course).openLesson(ID)
   while (trial.lesson.task.kind !== 'goal') trial.press(trial.lesson.task.kind === 'read' ? 'enter' : 'enter enter')
   const { page } = trial.lesson
-  expect(trial.press('enter').lesson).toMatchObject({ page, isSkipWarned: true })
-  expect(trial.press('!').lesson).toMatchObject({ page, isSkipWarned: false })
-  expect(trial.press('enter').lesson).toMatchObject({ page, isSkipWarned: true })
+  expect(trial.press('enter').lesson).toMatchObject({ page, hasWarnedAboutSkipping: true })
+  expect(trial.press('!').lesson).toMatchObject({ page, hasWarnedAboutSkipping: false })
+  expect(trial.press('enter').lesson).toMatchObject({ page, hasWarnedAboutSkipping: true })
 })
 
 it('before a prediction the stage shows what has happened already, and the story what is to come', () => {

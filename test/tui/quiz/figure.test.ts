@@ -16,7 +16,7 @@ it.each([
     const item = generateQuizItem(generatedKind, seed)
     const trial = new Trial(bundledCourse)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
-    const before = stageOf(trial.send({ type: 'question-posed', source, item }))
+    const before = stageOf(trial.send({ type: 'question-loaded', source, item }))
     const after = stageOf(trial.press(`${1 + (seed % item.options.length)}`))
     expect(after).toContain('✓')
     for (const stage of [before, after]) {

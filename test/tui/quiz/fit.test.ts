@@ -21,7 +21,7 @@ test.each(course.index.tracks)('the questions of $id that are on no page fit at 
     const item = resolveQuestion(course, source)
     const trial = new Trial(course)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
-    const { rows } = trial.send({ type: 'question-posed', source, item })
+    const { rows } = trial.send({ type: 'question-loaded', source, item })
     const hasStage = item.predictionPage !== undefined || ('code' in item && item.code !== undefined)
     const words = squeezed(rows.map(row => (hasStage ? row.slice(0, 32) : row)).join(''))
     const code = 'code' in item && item.code ? item.code.split('\n') : []

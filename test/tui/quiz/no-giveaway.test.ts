@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { questionSets } from '../../../src/course/catalogue/course.ts'
-import { findTopic, type LessonQuestionSource, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
-import { topicOfQuestion } from '../../../src/course/quiz/scores.ts'
+import { findTopic, type HandWrittenQuestionSource, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
+import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
@@ -20,14 +20,14 @@ const FRAME = wordsOf(`Quiz Review Everything question of answer sure guess esc 
 
 const ask = (
   topic: QuizTopic,
-  source: LessonQuestionSource,
+  source: HandWrittenQuestionSource,
   item,
   theme = plainTheme,
   size = { columns: 80, rows: 24 },
 ) => {
   const trial = new Trial(course, size, theme)
   trial.model = openQuiz(trial.model, topic, [source])[0]
-  return trial.send({ type: 'question-posed', source, item })
+  return trial.send({ type: 'question-loaded', source, item })
 }
 
 describe.each(course.index.tracks)('the questions of $id', track => {
@@ -71,7 +71,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
       const trial = ask(REVIEW_TOPIC, source, { ...item, predictionPage: undefined })
       const { rows } = trial.press(keysFor(quizOf(trial)!, false))
       const { feedback, question } = quizOf(trial)!
-      expect(rows.join('\n')).toContain(`From the lesson "${topicOfQuestion(course.index, source).title}"`)
+      expect(rows.join('\n')).toContain(`From the lesson "${teachingLessonOf(course.index, source).title}"`)
       if (item.kind === 'order' || item.kind === 'estimate') continue
       const pane = item.kind === 'line' ? [0, 32] : item.code ? [33] : [0]
       const text = squeezed(rows.map(row => row.slice(...pane)).join('')).replace(

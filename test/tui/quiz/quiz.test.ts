@@ -77,7 +77,7 @@ test('every repeat has another order than the one before, and never gives the st
 test.each([
   ['alone', 1],
   ['participant', 0],
-  ['leader', 0],
+  ['instructor', 0],
 ] as const)("a retry keeps the order of the leader's notes only in a workshop: %s", (role, repeats) => {
   const trial = new Trial(course)
   trial.model = withWorkshopRole(trial.model, role)

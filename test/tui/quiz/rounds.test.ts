@@ -18,7 +18,7 @@ const restarted = (trial: Trial) => {
 const beginAll = (id: string, trial = new Trial(course)) => {
   const [model, [{ source }]] = openAllQuestions(trial.model, findTopic(course.index, id)!)
   trial.model = model
-  return trial.send({ type: 'question-posed', source, item: resolveQuestion(course, source) })
+  return trial.send({ type: 'question-loaded', source, item: resolveQuestion(course, source) })
 }
 const [right, wrong] = [() => true, () => false]
 

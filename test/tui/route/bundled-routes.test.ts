@@ -33,8 +33,8 @@ const longestAnswer = ({ lesson: { task } }: Trial): number => {
 
 const textOf = (id: string): string => {
   const stops = course.index.routes.find(route => route.id === id)?.stops ?? []
-  const pages = stops.flatMap(({ lesson, parts }) =>
-    course.lesson(lesson).pages.filter(page => parts.some(part => part.page === page.id)),
+  const pages = stops.flatMap(({ lesson, shownPages }) =>
+    course.lesson(lesson).pages.filter(page => shownPages.some(part => part.page === page.id)),
   )
   return JSON.stringify([stops.map(({ title }) => title), pages.map(({ blocks }) => blocks)]).toLowerCase()
 }
@@ -99,5 +99,5 @@ it('the course ends as the essentials do', () => {
   const closing = course.lesson(last?.id ?? '').pages.filter(({ optional }) => !optional)
   const ids = ['seven-things-to-take-away', 'further-reading']
   expect(closing.slice(-2).map(({ id }) => id)).toEqual(ids)
-  expect(course.index.routes[0]?.stops.at(-1)?.parts.map(({ page }) => page)).toEqual(ids)
+  expect(course.index.routes[0]?.stops.at(-1)?.shownPages.map(({ page }) => page)).toEqual(ids)
 })

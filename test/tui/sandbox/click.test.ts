@@ -10,7 +10,7 @@ const lab = findLab(bundledCourse, 'cap/cp-or-ap')
 const openLab = (size: Size, theme?: Theme): Trial => {
   const trial = new Trial(bundledCourse, size, theme).send({ type: 'lab-opened', lab, run: { seed: lab.seed } })
   // Only a tall screen has room for the map beside the lab's panel.
-  return layoutOf(size).tall ? trial : trial.press('tab')
+  return layoutOf(size).isTall ? trial : trial.press('tab')
 }
 
 /** The cell of the last character of the first text on the screen that matches. */

@@ -12,7 +12,7 @@ it('a lane shows for how long its machine is down or frozen', () => {
   const lab = findLab(bundledCourse, 'quorum')
   const commands = parseScript('crash(n1)@3000 pause(n2)@3010 restart(n1)@3020 resume(n2)@3030', lab.names)
   const running = createRunningLab(lab, { commands })
-  const acts = running.session.advanceTo(3_040_000).story.filter(({ kind }) => kind === 'you')
+  const acts = running.session.advanceTo(3_040_000).story.filter(({ kind }) => kind === 'action')
   const [, ...rows] = drawLanes(lanesOfRun(running), acts, undefined, 60, createTheme({ colour: false, unicode: true }))
   expect(rows.map(row => plainText(row).match(/\w+|[†‖]/g))).toEqual([['down'], ['†', 'frozen'], ['‖'], null])
 })

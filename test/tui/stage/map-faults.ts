@@ -1,23 +1,23 @@
 import { plainText } from '../../../src/tui/line.ts'
-import { boxesOverlap, cellBox, type Extent, expandBox, type Point } from '../../../src/tui/stage/free-space.ts'
-import { armsAt } from '../../../src/tui/stage/line-router.ts'
-import { drawMapSheet } from '../../../src/tui/stage/map.ts'
+import { type BoxSize, boxesOverlap, cellBox, expandBox, type Point } from '../../../src/tui/stage/free-space.ts'
+import { directionMaskAt } from '../../../src/tui/stage/line-router.ts'
+import { drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 const theme = createTheme({ colour: false, unicode: true })
 
 /** Lines that miss an end, break off or run into an unrelated line, and text that something covers. */
-export const mapFaults = (view: MapView, size: Extent): readonly string[] => {
-  const { canvas, placement, routes, messages } = drawMapSheet(view, size, theme)
+export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
+  const { canvas, placement, drawnLinks, messages } = drawMapWithPositions(view, size, theme)
   const rows = canvas.lines().map(plainText)
   const faults = new Set<string>()
   const touches = (id: string, point: Point | undefined): boolean =>
     point !== undefined &&
-    boxesOverlap(placement.cards.get(id) ?? expandBox(placement.people.get(id)!, 1, 0), cellBox(point))
-  const taken = new Map<string, { readonly net: string; readonly arms: number }>()
-  for (const [name, { from, to, net, path, isListed }] of routes) {
-    if (isListed) continue
+    boxesOverlap(placement.cards.get(id) ?? expandBox(placement.clients.get(id)!, 1, 0), cellBox(point))
+  const taken = new Map<string, { readonly bundle: string; readonly directionMask: number }>()
+  for (const [name, { from, to, bundle, path, isCaptionOnly }] of drawnLinks) {
+    if (isCaptionOnly) continue
     if (!touches(from, path[0]) || !touches(to, path.at(-1))) faults.add(`${name} misses an end`)
     for (const [index, { x, y }] of path.slice(1, -1).entries()) {
       const isAdjacent = Math.abs(x - path[index]!.x) + Math.abs(y - path[index]!.y) === 1
@@ -25,14 +25,19 @@ export const mapFaults = (view: MapView, size: Extent): readonly string[] => {
       if (!isAdjacent || isBlank) faults.add(`${name} breaks off`)
       if ([...placement.cards.values()].some(box => boxesOverlap(box, cellBox({ x, y }))))
         faults.add(`${name} crosses a card`)
-      const [arms, other] = [armsAt(path, index + 1), taken.get(`${x} ${y}`)]
-      if (other && other.net !== net && other.arms & arms) faults.add(`${net} runs into ${other.net}`)
-      taken.set(`${x} ${y}`, { net, arms })
+      const [arms, other] = [directionMaskAt(path, index + 1), taken.get(`${x} ${y}`)]
+      if (other && other.bundle !== bundle && other.directionMask & arms)
+        faults.add(`${bundle} runs into ${other.bundle}`)
+      taken.set(`${x} ${y}`, { bundle, directionMask: arms })
     }
   }
-  for (const { head, route } of messages)
-    if (!route.path.some(({ x, y }) => x === head.x && y === head.y)) faults.add(`a message is off ${route.net}`)
-  const texts = [...view.cards.map(({ name }) => name), ...view.people.flatMap(({ name, says }) => [name, says])]
+  for (const { head, drawnLink } of messages)
+    if (!drawnLink.path.some(({ x, y }) => x === head.x && y === head.y))
+      faults.add(`a message is off ${drawnLink.bundle}`)
+  const texts = [
+    ...view.cards.map(({ name }) => name),
+    ...view.clients.flatMap(({ name, statusText }) => [name, statusText]),
+  ]
   for (const text of texts) if (!rows.some(row => row.includes(text))) faults.add(`"${text}" is covered`)
   return [...faults]
 }

@@ -7,7 +7,7 @@ import { raftDefinition, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** What the map says under Alice. */
 const underAlice = (running: RunningLab): string | undefined =>
-  mapOfRun(running).people.find(({ id }) => id === 'alice')?.says
+  mapOfRun(running).clients.find(({ id }) => id === 'alice')?.statusText
 
 const atMs = (running: RunningLab, ms: number): RunningLab => withSession(running, running.session.advanceTo(ms * 1000))
 

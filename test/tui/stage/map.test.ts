@@ -4,7 +4,7 @@ import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { drawMap, drawMapSheet } from '../../../src/tui/stage/map.ts'
+import { drawMap, drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { mapPanel } from '../../../src/tui/stage/map-panel.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
@@ -54,7 +54,7 @@ const LABS = [
 
 test.each(LABS)('the map of $id is whole, and keeps its height', definition => {
   const lab = resolveLab(definition, registry)
-  const start = createRunningLab(lab, lab.goals[0]?.solution ?? lab.puzzle?.days[0]?.run)
+  const start = createRunningLab(lab, lab.goals[0]?.solution ?? lab.puzzle?.scenarios[0]?.run)
   const view = mapOfRun(withSession(start, start.session.advanceTo(lab.untilUs, { events: 60 })))
   for (const [width, maxRows] of [
     [46, 11],
@@ -75,7 +75,7 @@ describe.each([3, 5, 7])('a mesh of %i', count => {
   })
 
   test('is routed once, and does not stretch', () => {
-    const routesAt = (ms: number) => drawMapSheet(viewOf(mesh(count), '', ms), SIZE, theme).routes
+    const routesAt = (ms: number) => drawMapWithPositions(viewOf(mesh(count), '', ms), SIZE, theme).drawnLinks
     expect(routesAt(20)).toBe(routesAt(1000))
     expect(textOf(viewOf(mesh(count)), 154)).toBe(textOf(viewOf(mesh(count)), 100))
   })
@@ -83,8 +83,12 @@ describe.each([3, 5, 7])('a mesh of %i', count => {
 
 test('every link of a mesh shows the letter that selects it', () => {
   const view = viewOf(mesh(5))
-  const links = view.wires.map(({ from, to }, index) => ({ from, to, letter: 'abcdefghij'.charAt(index) }))
-  const panel = mapPanel({ ...view, links }, 11)
+  const selectableLinks = view.workingLinks.map(({ from, to }, index) => ({
+    from,
+    to,
+    letter: 'abcdefghij'.charAt(index),
+  }))
+  const panel = mapPanel({ ...view, selectableLinks }, 11)
   const drawn = panel.draw(46, panel.heightRange(46).min, theme).map(plainText).join('\n')
   expect(drawn.match(/[a-j] n\d–n\d/g)).toHaveLength(10)
 })
@@ -111,12 +115,12 @@ test.each([
   const view = { ...idle, messages: [message] }
   expect(textOf(view)).toContain(drawn)
   expect(tonesAt(view, 'Sunday')).toContain('cyan')
-  expect([tonesAt(idle, '├─'), tonesAt(view, drawn)]).toEqual([['old'], ['strong']])
+  expect([tonesAt(idle, '├─'), tonesAt(view, drawn)]).toEqual([['dim'], ['strong']])
 })
 
 test('a named machine is lit, and one that plays no part is faint', () => {
   const view = viewOf(mesh(2), '', 20, ['n1'])
-  expect([tonesAt(view, 'n1'), tonesAt(view, 'n2')]).toEqual([['lit'], ['old']])
+  expect([tonesAt(view, 'n1'), tonesAt(view, 'n2')]).toEqual([['highlight'], ['dim']])
   expect(tonesAt(viewOf(mesh(2), '', 1000, ['n1']), 'n2')).toEqual(['title'])
 })
 
@@ -128,7 +132,7 @@ test('routes follow a switch', () => {
   const { lab } = bundledCourse.lesson('challenges/releasing-safely')
   const backendsAt = (ms: number) =>
     viewOf(lab, 'deployed=green live=green l@1000', ms)
-      .wires.filter(({ from }) => from === 'lb')
+      .workingLinks.filter(({ from }) => from === 'lb')
       .map(({ to }) => to)
   expect([backendsAt(900), backendsAt(2500)]).toEqual([
     ['n3', 'n4'],
@@ -165,8 +169,8 @@ test.each([
   ['fallacies/homogeneous', ['alice tunnel', 'firewall tunnel'], 'alice firewall'],
   ['fallacies/secure', [], 'alice bank'],
 ])('the map of %s links only the nodes that would exchange messages', (id, linked, unlinked) => {
-  const { wires } = viewOf(bundledCourse.lesson(id).lab, '', 0)
-  const pairs = wires.map(({ from, to }) => [from, to].sort().join(' '))
+  const { workingLinks } = viewOf(bundledCourse.lesson(id).lab, '', 0)
+  const pairs = workingLinks.map(({ from, to }) => [from, to].sort().join(' '))
   expect(pairs).toEqual(expect.arrayContaining(linked))
   expect(pairs).not.toContain(unlinked)
 })

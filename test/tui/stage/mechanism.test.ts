@@ -5,7 +5,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { formatRepeatedSentence } from '../../../src/lab/story/sentence.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
-import { barsOfRun, describeBars } from '../../../src/tui/stage/bars.ts'
+import { chartsOfRun, describeCharts } from '../../../src/tui/stage/charts.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createRunningLab, type RunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'
@@ -45,7 +45,7 @@ test('a partition does not cut through the name of a place', () => {
 })
 
 describe('links', () => {
-  const wiresOf = (running: RunningLab) => mapOfRun(running).wires.map(({ from, to }) => `${from}-${to}`)
+  const wiresOf = (running: RunningLab) => mapOfRun(running).workingLinks.map(({ from, to }) => `${from}-${to}`)
 
   test('join those who talk, unless they are cut', () => {
     expect(wiresOf(runOf({}, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])
@@ -79,9 +79,9 @@ test('a message covers no card, status or cut anywhere on its way', () => {
   const still = draw([])
   expect(still).toMatch(/waits.*╳/)
   for (const from of ['alice', 'n3'])
-    for (let part = 0; part <= 1; part += 0.05) {
+    for (let progress = 0; progress <= 1; progress += 0.05) {
       const drawn = draw([
-        { id: 'm', from, to: 'n2', part, word: 'vote?', state: 'in-flight', selected: false, letter: null },
+        { id: 'm', from, to: 'n2', progress, label: 'vote?', state: 'in-flight', selected: false, letter: null },
       ])
       expect(drawn).toMatch(/[▶◀▲▼]/)
       expect([...still].filter((sign, at) => /[\w╳←→]/.test(sign) && drawn[at] !== sign)).toEqual([])
@@ -97,7 +97,7 @@ describe('cards', () => {
   })
 
   test('are hit where the chosen set draws them', () => {
-    const running = runOf({ cards: { store: ['usual'] }, cardSets: { tall: { store: ['one', 'two', 'three'] } } })
+    const running = runOf({ cards: { store: ['usual'] }, cardSets: { isTall: { store: ['one', 'two', 'three'] } } })
     const layout = layoutOf({ columns: 120, rows: 40 })
     const options = { views: ['map', 'cards=tall'] } as const
     const rows = drawStage(running, layout, theme, options).map(plainText)
@@ -139,7 +139,7 @@ describe('rates', () => {
     const running = outage('ok of alice')
     expect(picture(running, 'bars chart=load')).toMatch(/peak 4 a second, \d+ in all\n.*█{15} {16}█{15}\n0 s ─+ 6 s/s)
     expect(picture(running, 'bars')).not.toContain('load')
-    expect(describeBars(barsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
+    expect(describeCharts(chartsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
   })
 
   test.each([74, 300])('stay in view at %i s, long after the last request', seconds => {
@@ -154,7 +154,7 @@ describe('rates', () => {
     measure => {
       const { session } = outage(measure)
       for (const moment of [session, session.seek({ us: 3e6 })]) {
-        const series = barsOfRun(moment, ['load'])[0]?.rates?.series[0]
+        const series = chartsOfRun(moment, ['load'])[0]?.rates?.series[0]
         expect(series?.total).toBeGreaterThan(0)
         expect(series?.counts.reduce((sum, count) => sum + count)).toBe(series?.total)
       }

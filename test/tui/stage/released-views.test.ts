@@ -31,7 +31,7 @@ test.each([
 ])('at %ix%i, every combination of released views shows what it did, once', (columns, rows) => {
   for (let bits = 0; bits < 2 ** WORDS.length; bits++) {
     const views = viewsOf(WORDS.filter((_, at) => (bits >> at) & 1).join(' '))
-    const shown = stageSlots(running, layoutOf({ columns, rows }), { views }).map(({ panel }) => panel.name)
+    const shown = stageSlots(running, layoutOf({ columns, rows }), { views }).map(({ panel }) => panel.kind)
     expect(
       shown.filter(name => released(views).includes(name)),
       views.join(' '),

@@ -67,5 +67,9 @@ it('a value is shown with the vector of its write, not that of the message', () 
   const { lanes } = spaceTimeViewOfRun(
     createRunningLab(lab, parseKnobsAndScript('clock=vector a@1000 b@1000 A@2000', lab.names)),
   )
-  expect(lanes.map(({ keeps }) => keeps)).toEqual([['pizza[1,0,0]'], ['pizza[1,0,0]', 'sushi[0,1,0]'], ['nothing']])
+  expect(lanes.map(({ storedValues }) => storedValues)).toEqual([
+    ['pizza[1,0,0]'],
+    ['pizza[1,0,0]', 'sushi[0,1,0]'],
+    ['nothing'],
+  ])
 })

@@ -7,6 +7,6 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 it('somebody who has read a stale value is not drawn as a success', () => {
   const lab = findLab(bundledCourse, 'cap/consistency')
   const { solution } = lab.goals.find(({ id }) => id === 'stale')
-  const { people } = mapOfRun(createRunningLab(lab, solution, false, solution.untilUs))
-  expect(people.filter(({ style }) => style === 'bad').map(({ id }) => id)).toEqual(['carol'])
+  const { clients } = mapOfRun(createRunningLab(lab, solution, false, solution.untilUs))
+  expect(clients.filter(({ style }) => style === 'bad').map(({ id }) => id)).toEqual(['carol'])
 })

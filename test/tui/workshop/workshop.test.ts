@@ -85,7 +85,7 @@ describe('in the room', () => {
 
   it('the projector judges an answer at once, and explains any option', () => {
     const page = bundledCourse.lesson('cap/consistency').pages.findIndex(({ task }) => task.kind === 'questions') + 1
-    const trial = at(1, 'leader').openLesson('cap/consistency', page)
+    const trial = at(1, 'instructor').openLesson('cap/consistency', page)
     expect(screen(trial.press('1'))).toContain('why that answer')
     expect(screen(trial.press('3'))).toMatch(/3 is (right|wrong): "/)
   })
@@ -103,7 +103,7 @@ describe('in the room', () => {
   })
 
   it('the projector names the next key only below the picture', () => {
-    const trial = at(2, 'leader')
+    const trial = at(2, 'instructor')
     expect(screen(trial)).not.toMatch(/Next:|what happened/)
     expect(screen(trial.press('tab'))).toContain('Next: Press d.')
   })

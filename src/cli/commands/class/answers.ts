@@ -3,10 +3,10 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
-import { type GradableItem, toGradableItem, toGradableItems } from '../../../tui/quiz/gradable-items.ts'
+import { type ResolvedQuizItem, resolveQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'
 
 /** The questions and predictions of some lessons, keyed by lesson id and item id with a space between them. */
-export type QuestionIndex = ReadonlyMap<string, GradableItem>
+export type QuestionIndex = ReadonlyMap<string, ResolvedQuizItem>
 
 /**
  * Indexes the lessons' questions and predictions. A prediction becomes a single-choice question, and its run is
@@ -17,16 +17,16 @@ export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
     lessons.flatMap(lesson => {
       const lab = labOf(lesson.lab)
       const predictions = lab.predictions.map(({ id }) =>
-        toGradableItem(lesson, lab, { kind: 'run', id: predictionQuestionId(id), prediction: id, misconceptions: [] }),
+        resolveQuizItem(lesson, lab, { kind: 'run', id: predictionQuestionId(id), prediction: id, misconceptions: [] }),
       )
-      return [...predictions, ...toGradableItems(lesson, lab)].map(item => [`${lesson.id} ${item.id}`, item] as const)
+      return [...predictions, ...resolveQuizItems(lesson, lab)].map(item => [`${lesson.id} ${item.id}`, item] as const)
     }),
   )
 
 /** One answer by one person to a question or prediction. `lesson` is the lesson's id. */
 export interface GradedAnswer {
   readonly lesson: string
-  readonly item: GradableItem
+  readonly item: ResolvedQuizItem
   readonly right: boolean
   /** The indexes of the chosen options. Empty if the answer is not a choice, such as an estimate. */
   readonly choices: readonly number[]
@@ -42,7 +42,7 @@ export const gradedAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionIndex,
 ): readonly GradedAnswer[] => {
-  const seen = new Set<GradableItem>()
+  const seen = new Set<ResolvedQuizItem>()
   return events.flatMap((event): GradedAnswer | [] => {
     if (!('lesson' in event)) return []
     const { lesson } = event

@@ -5,7 +5,7 @@ import { mainPath, questionsOn } from '../../../course/lesson/main-path.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
-import { countedPages, displayedPageNumber } from '../../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, numberedPages } from '../../../course/workshop/counted-pages.ts'
 import { readingMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
@@ -14,8 +14,8 @@ import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionsIn } 
 import type { CountPeople } from './headcount.ts'
 import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
 
-// Progress exports (the files from `netsplit progress export`) are untrusted, so none of their text gets into a report.
-// They are used only to refer to the course's own lessons, pages and answers.
+// The files from `netsplit progress export` are untrusted, so a report never quotes them. Every title, question and
+// answer in a report comes from the course itself.
 
 type PersonWithAnswers = GroupMember & { readonly answers: readonly GradedAnswer[] }
 
@@ -63,13 +63,14 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 }
 
 /**
- * A person's progress in a lesson, as the workshop's leader sees it. A shortened lesson (one with pages left out) never
- * counts as finished in their own progress, but here it does once they have reached its last page.
+ * A participant's progress in a lesson, for the class report. A workshop may use a shortened excerpt of the lesson,
+ * which netsplit never records as finished. The report counts the excerpt as finished once the participant reaches its
+ * last page.
  */
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
   const page = recorded.page ?? recorded.excerptPage
-  const last = countedPages(lesson).at(-1)?.id ?? ''
+  const last = numberedPages(lesson).at(-1)?.id ?? ''
   const reachedEnd = lesson.isShortened && (recorded.excerptPage === last || recorded.pagesRead.includes(last))
   return {
     ...recorded,
@@ -78,11 +79,11 @@ const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress 
   }
 }
 
-const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], headcount: CountPeople) => {
+const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: CountPeople) => {
   const people = group.map(({ name, progress, events }) => ({
     name,
     ...reportedProgressIn(lesson, progress),
-    endedHere: (progress.routes.get(progress.currentRoute ?? '') ?? progress.position)?.lesson === lesson.id,
+    isLatestLesson: (progress.routes.get(progress.currentRoute ?? '') ?? progress.position)?.lesson === lesson.id,
     furthest: mainPath(lesson.pages).findLastIndex(({ id }) =>
       events.some(event => event.kind === 'position' && event.lesson === lesson.id && event.page === id),
     ),
@@ -95,9 +96,9 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], headc
     const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
     const cameThisFar = underWay.filter(({ furthest }) => furthest === index)
-    // `stopped` counts those who gave up at this page's goal. It requires that most of the group got further, and that
-    // this was the person's last lesson, because somebody who ran out of time with everybody else, or followed the
-    // leader to another lesson, has not given up.
+    // `stopped` counts the people who gave up at this page's goal. Somebody who ran out of time with everybody else has
+    // not given up, so most of the group must have got further. Nor has somebody who followed the instructor to another
+    // lesson.
     const majorityWentOn = people.filter(({ furthest }) => furthest > index).length > people.length / 2
     return {
       id,
@@ -105,15 +106,19 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], headc
       position: displayedPageNumber(lesson, page),
       title: page.title,
       medianMinutes: roundToTenth(median(people.flatMap(({ spent }) => spent.get(id) ?? []))),
-      cameThisFar: headcount(cameThisFar),
-      stopped: headcount(
-        cameThisFar.filter(person => majorityWentOn && person.endedHere && goals.some(goal => !person.goals.has(goal))),
+      cameThisFar: countPeople(cameThisFar),
+      stopped: countPeople(
+        cameThisFar.filter(
+          person => majorityWentOn && person.isLatestLesson && goals.some(goal => !person.goals.has(goal)),
+        ),
       ),
-      skippedGoal: headcount(
+      skippedGoal: countPeople(
         people.filter(person => person.pagesRead.includes(id) && goals.some(goal => !person.goals.has(goal))),
       ),
-      neededTips: headcount(
-        people.filter(({ tips }) => (task.kind === 'puzzle' ? tips.has('puzzle') : goals.some(goal => tips.has(goal)))),
+      neededTips: countPeople(
+        people.filter(({ tipsOpened }) =>
+          task.kind === 'puzzle' ? tipsOpened.has('puzzle') : goals.some(goal => tipsOpened.has(goal)),
+        ),
       ),
       votes: task.kind === 'predict' ? resultOf(lesson.id, predictionQuestionId(task.prediction), group) : null,
       questions: questionsOn(page, lesson.quiz).flatMap(item => resultOf(lesson.id, item.id, group) ?? []),
@@ -122,9 +127,9 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], headc
   return {
     id: lesson.id,
     title: lesson.title,
-    finished: headcount(finished),
-    underWay: headcount(underWay),
-    notStarted: headcount(people.filter(({ status, page }) => status !== 'finished' && page === null)),
+    finished: countPeople(finished),
+    underWay: countPeople(underWay),
+    notStarted: countPeople(people.filter(({ status, page }) => status !== 'finished' && page === null)),
     estimatedMinutes: readingMinutes(lesson),
     medianMinutes: roundToTenth(median(totals)),
     longestMinutes: roundToTenth(totals.length === 0 ? null : Math.max(...totals)),
@@ -138,7 +143,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], headc
  * lists them. `--format json` prints the result as it is, so its fields must not change.
  */
 export const buildClassReport = (course: Course, people: readonly GroupMember[], withNames: boolean) => {
-  const headcount: CountPeople = counted => ({
+  const countPeople: CountPeople = counted => ({
     count: counted.length,
     ...(withNames && { names: counted.map(({ name }) => name) }),
   })
@@ -154,18 +159,18 @@ export const buildClassReport = (course: Course, people: readonly GroupMember[],
     .map(([id, misconception]) => ({
       id,
       ...misconception,
-      still: headcount(group.filter(({ held }) => held.get(id) === true)),
-      cleared: headcount(group.filter(({ held }) => held.get(id) === false)),
+      still: countPeople(group.filter(({ held }) => held.get(id) === true)),
+      cleared: countPeople(group.filter(({ held }) => held.get(id) === false)),
     }))
     .filter(({ still, cleared }) => still.count + cleared.count > 0)
     .sort((a, b) => b.still.count - a.still.count)
   return {
-    people: headcount(group),
-    lessons: lessons.map(lesson => lessonReport(lesson, group, headcount)),
+    people: countPeople(group),
+    lessons: lessons.map(lesson => lessonReport(lesson, group, countPeople)),
     misconceptions,
-    puzzles: puzzleReports(lessons, people, headcount),
-    exercises: exerciseReports(course.index.exercises, people, headcount),
-    incidents: incidentReports(people, headcount),
+    puzzles: puzzleReports(lessons, people, countPeople),
+    exercises: exerciseReports(course.index.exercises, people, countPeople),
+    incidents: incidentReports(people, countPeople),
   }
 }
 

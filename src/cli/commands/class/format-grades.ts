@@ -11,8 +11,10 @@ import { toPrintableText } from '../../workshop/plain-text.ts'
 import type { Grade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/** The minimum width of a note. Next to a very long name, the row gets longer instead. */
-const MIN_NOTE_COLUMNS = 40
+/**
+ * The minimum width of the remark beside a student's name and status. A very long name makes the row longer instead.
+ */
+const MIN_REMARK_COLUMNS = 40
 
 const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exercise, folder: string): string => {
   if (error !== null) return formatCodeError({ ...error, file: relative(folder, error.file) })
@@ -25,7 +27,7 @@ const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exerci
     : `Breaks ${violations.join(', ')} of ${formatCount(runs, 'run')}.`
 }
 
-const noteOf = (grade: Grade, exercise: Exercise, folder: string): string => {
+const remarkOn = (grade: Grade, exercise: Exercise, folder: string): string => {
   const outcome = describeOutcome(grade, exercise, folder)
   const otherFiles = grade.otherFiles.map(file => relative(folder, file)).join(' or ')
   if (otherFiles === '') return sanitizeLine(outcome)
@@ -41,7 +43,7 @@ const exerciseSection = (exercise: Exercise, grades: readonly Grade[], folder: s
   const prefixes = formatTable(cells, ['left', 'left'])
   const indent = Math.max(...prefixes.map(prefix => stringWidth(prefix))) + 2
   const rows = grades.flatMap((grade, index) =>
-    wrapText(noteOf(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_NOTE_COLUMNS)).map((line, row) => {
+    wrapText(remarkOn(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_REMARK_COLUMNS)).map((line, row) => {
       const prefix = row === 0 ? (prefixes[index] ?? '') : ''
       return prefix + ' '.repeat(indent - stringWidth(prefix)) + plainText(line)
     }),
@@ -113,7 +115,7 @@ export const formatGradesCsv = (grades: readonly Grade[], exercises: readonly Ex
       broken.join(' '),
       runs,
       file === null ? '' : relative(folder, file),
-      noteOf(grade, exercise, folder),
+      remarkOn(grade, exercise, folder),
     ].map(cell => (typeof cell === 'string' ? textCell(cell) : cell))
   })
   return `\ufeff${[CSV_HEADER, ...rows].map(row => `${row.join(',')}\r\n`).join('')}`

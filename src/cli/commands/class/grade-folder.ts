@@ -34,10 +34,10 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
   uniqueById([...course.exercises(), ...(course.bundled?.exercises() ?? [])])
 
 /**
- * The exercises that an `--about` value selects: those with that id or file name, those that a workshop file assigns,
- * or those that follow the lessons that it names (such as a track's).
+ * The exercises to grade for one value of `--about`. The value may name an exercise, a workshop file that assigns
+ * exercises, or a track or lesson, which selects the exercises that follow its lessons.
  */
-const exercisesAbout = (name: string, course: Course): readonly Exercise[] => {
+const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   const known = exercisesOf(course)
   const matching = known.filter(exercise => exerciseNamesOf(exercise).includes(name))
   if (matching.length > 0) return matching
@@ -50,7 +50,8 @@ const exercisesAbout = (name: string, course: Course): readonly Exercise[] => {
   }
   const chosen = resolveChosenCourse(name, course)
   const lessons = allLessons(chosen.index).map(({ id }) => id)
-  const offered = chosen.assigned ?? chosen.index.exercises.filter(({ after = '' }) => lessons.includes(after))
+  const offered =
+    chosen.prescribedExercises ?? chosen.index.exercises.filter(({ after = '' }) => lessons.includes(after))
   if (offered.length === 0)
     throw new UsageError(`${quoted(name)} has no exercise; give --about an id from "netsplit exercise --list"`)
   return offered.flatMap(({ id }) => exercisesOf(chosen).filter(exercise => exercise.id === id))
@@ -120,9 +121,9 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   const { about, format, seed = DEFAULT_JUDGE_SEED, runs } = options
   requireFolder(folder)
   const course = await context.course()
-  const requested = uniqueById(about.flatMap(name => exercisesAbout(name, course)))
+  const requested = uniqueById(about.flatMap(name => selectExercises(name, course)))
   const known = uniqueById([...requested, ...exercisesOf(course)])
-  const { students, strays } = findSubmissions(folder, known)
+  const { students, unrecognisedFiles } = findSubmissions(folder, known)
   const handedIn = new Set(students.flatMap(({ files }) => files.flatMap(({ exercises }) => exercises)))
   const exercises = requested.length > 0 ? requested : known.filter(exercise => handedIn.has(exercise))
   const unreadable = unreadableFolders(folder).map(
@@ -134,7 +135,7 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
       `${quotedPath(folder)} has no solutions; name them like ada/pay-once.ts or ada-pay-once.ts, and add --lessons or --about for your own exercises`,
     )
   for (const sentence of unreadable) context.warn(sentence)
-  for (const file of strays)
+  for (const file of unrecognisedFiles)
     context.warn(`skipped: ${quotedPath(file)} is not a .ts or .js file named after an exercise`)
   const entries = students.flatMap(student => exercises.map(exercise => createGradingEntry(student, exercise)))
   const grades = await judgeAll(entries, seed, runs, context)

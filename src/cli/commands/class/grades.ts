@@ -49,9 +49,13 @@ const isStarter = (exercise: Exercise, text: string): boolean =>
   isUntouchedStarter(exercise, text) || text.trim() === exercise.files.starter.text.trim()
 
 /**
- * Sorts a student's files so that the likeliest solution comes first. In order of priority, that is one that has been
- * edited, has nothing but the exercise in its name, has a name that fits the fewest exercises (the stages of an
- * exercise share a file name), is least deeply nested, is TypeScript, and has the shortest path.
+ * Sorts a student's files so that the likeliest solution comes first. In order of priority, prefers a file that:
+ * - has been edited;
+ * - has only the exercise in its name;
+ * - has a name that fits the fewest exercises (the parts of a multi-part project share a file name);
+ * - is least deeply nested;
+ * - is TypeScript;
+ * - has the shortest path.
  */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
   const penaltiesOf = ({ file, rest, exercises }: SubmittedFile): readonly number[] => {

@@ -10,36 +10,36 @@ import type { CountPeople } from './headcount.ts'
  * A report on each puzzle that somebody has opened: who solved it, who needed tips, and the fewest moves that anybody
  * took.
  */
-export const puzzleReports = (lessons: readonly Lesson[], people: readonly GroupMember[], headcount: CountPeople) =>
+export const puzzleReports = (lessons: readonly Lesson[], people: readonly GroupMember[], countPeople: CountPeople) =>
   lessons.flatMap(({ id, pages, puzzle: file }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
     const puzzle = file && labOf(file).puzzle
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
-      const { puzzleMoves: moves, tips } = lessonProgress(progress, id)
+      const { puzzleMoves: moves, tipsOpened } = lessonProgress(progress, id)
       const hasOpened = events.some(event => event.kind === 'position' && event.lesson === id && event.page === page.id)
-      return hasOpened || moves !== null ? { name, moves, tips } : []
+      return hasOpened || moves !== null ? { name, moves, tips: tipsOpened } : []
     })
     if (tried.length === 0) return []
     const scores = tried.flatMap(({ moves }) => moves ?? [])
     return {
       lesson: id,
-      title: puzzle.say,
-      solved: headcount(tried.filter(({ moves }) => moves !== null)),
-      unsolved: headcount(tried.filter(({ moves }) => moves === null)),
-      neededTips: headcount(tried.filter(({ tips }) => tips.has(puzzle.id))),
+      title: puzzle.description,
+      solved: countPeople(tried.filter(({ moves }) => moves !== null)),
+      unsolved: countPeople(tried.filter(({ moves }) => moves === null)),
+      neededTips: countPeople(tried.filter(({ tips }) => tips.has(puzzle.id))),
       fewestMoves: scores.length === 0 ? null : Math.min(...scores),
     }
   })
 
 /**
- * A report on each exercise that somebody has attempted, with the rules that anybody broke. An error in the code counts
- * as a rule too. A rule's `stopped` counts those who never passed and whose last attempt broke it.
+ * Reports on each exercise that somebody has attempted: who passed, and which rules were broken. An error in the code
+ * counts as a broken rule. A rule has `stopped` the people who never passed and broke it in their last attempt.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],
   people: readonly GroupMember[],
-  headcount: CountPeople,
+  countPeople: CountPeople,
 ) =>
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
@@ -53,14 +53,14 @@ export const exerciseReports = (
     return {
       id,
       title,
-      passed: headcount(tried.filter(({ passed }) => passed)),
-      notPassed: headcount(tried.filter(({ passed }) => !passed)),
+      passed: countPeople(tried.filter(({ passed }) => passed)),
+      notPassed: countPeople(tried.filter(({ passed }) => !passed)),
       rules: Object.entries({ ...rules, [CODE_ERROR_RULE]: 'The code compiles and runs without an error' })
         .map(([rule, say]) => ({
           id: rule,
           say,
-          stopped: headcount(tried.filter(({ passed, stoppedBy }) => !passed && stoppedBy === rule)),
-          everBroken: headcount(tried.filter(({ broken }) => broken.includes(rule))),
+          stopped: countPeople(tried.filter(({ passed, stoppedBy }) => !passed && stoppedBy === rule)),
+          everBroken: countPeople(tried.filter(({ broken }) => broken.includes(rule))),
         }))
         .filter(({ everBroken }) => everBroken.count > 0)
         .sort((a, b) => b.stopped.count - a.stopped.count),
@@ -71,7 +71,7 @@ export const exerciseReports = (
  * A report on each incident that somebody has solved, from each person's first result. Progress has no record of
  * unsolved incidents.
  */
-export const incidentReports = (people: readonly GroupMember[], headcount: CountPeople) => {
+export const incidentReports = (people: readonly GroupMember[], countPeople: CountPeople) => {
   const results = people.map(({ name, progress }) => ({
     name,
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),
@@ -80,14 +80,14 @@ export const incidentReports = (people: readonly GroupMember[], headcount: Count
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // Progress stores only the line of text that a learner can share after an incident, so the details are matched in
-      // that text.
+      // The only stored record of an incident is the summary that a learner can share ("... tips 0 ... fixed on try
+      // 1"), so the tries, the diagnosis and the tips are read from that text.
       const countMatching = (pattern: RegExp) =>
-        headcount(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
+        countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {
         id,
-        cause: incidentOf(id).cause.say,
-        solved: headcount(results.filter(({ incidents }) => incidents.has(id))),
+        cause: incidentOf(id).cause.label,
+        solved: countPeople(results.filter(({ incidents }) => incidents.has(id))),
         firstTry: countMatching(/on try 1$/),
         wrongCause: countMatching(/cause \u2717/),
         neededTips: countMatching(/tips [1-9]/),

@@ -3,19 +3,25 @@ import { type Exercise, exerciseFileName } from '../../../course/exercises/exerc
 import { hasExtension } from '../../../files/list-files.ts'
 import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
 
-/** What the name of a submitted file says: which exercises it solves, and the rest of the name. */
-export interface SolutionName {
-  /** The exercises that the name fits. There can be several, because the stages of an exercise share a file name. */
+/** The parsed name of a submitted file, such as ada-pay-once.ts. */
+export interface ParsedFileName {
+  /** The exercises that the name fits. The parts of a multi-part project share a file name, so there can be several. */
   readonly exercises: readonly Exercise[]
   /** The rest of the name: "ada" in ada-pay-once.ts and pay-once_ada.js. Empty for pay-once.ts. */
   readonly rest: string
 }
 
-/** The names by which a file may refer to an exercise: its file name, which all its stages share, and its id. */
+/**
+ * The names by which a file may refer to an exercise: its file name (shared by all parts of a multi-part project) and
+ * its id.
+ */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileName(exercise), exercise.id]
 
-/** Marks a file that lies next to a solution but is not one, as in pay-once.test.ts or pay-once.d.ts. */
-const HELPER_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
+/**
+ * Matches the names of files that accompany a solution: tests, type declarations, netsplit's reference files and
+ * backups (pay-once.old-1.ts).
+ */
+const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
 /** What browsers and file managers add to a second file of the same name. */
 const COPY_SUFFIX = /\s*\(\d+\)$|[ -]+copy(?: \d+)?$/i
@@ -45,11 +51,12 @@ const patternOf = (name: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${name.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
 /**
- * Returns a function that parses a file name, or gives null unless it is a .ts or .js file that is named after one of
- * the `known` exercises and is not a helper such as a test.
+ * Returns a function that splits a file name such as ada-pay-once.ts into the exercise and the rest ("ada"). The
+ * function accepts only .ts and .js solutions to the `known` exercises. It returns null for any other file, including
+ * tests and backups.
  */
-export const createSolutionNameParser = (known: readonly Exercise[]): ((file: string) => SolutionName | null) => {
-  // The longest name wins, in case a teacher has exercises such as `cart` and `cart-2`, where one name contains the
+export const createFileNameParser = (known: readonly Exercise[]): ((file: string) => ParsedFileName | null) => {
+  // The longest name wins, in case an instructor has exercises such as `cart` and `cart-2`, where one name contains the
   // other.
   const patterns = [...new Set(known.flatMap(exerciseNamesOf))]
     .sort((a, b) => b.length - a.length)
@@ -64,7 +71,7 @@ export const createSolutionNameParser = (known: readonly Exercise[]): ((file: st
       const match = pattern.exec(name)
       if (match === null) continue
       const after = name.slice(match.index + match[0].length)
-      return HELPER_SUFFIX.test(after) ? null : { exercises, rest: restOf(name.slice(0, match.index), after) }
+      return COMPANION_FILE_SUFFIX.test(after) ? null : { exercises, rest: restOf(name.slice(0, match.index), after) }
     }
     return null
   }
@@ -72,7 +79,8 @@ export const createSolutionNameParser = (known: readonly Exercise[]): ((file: st
 
 /**
  * Whether a file that is not a solution may have been meant as one, such as ada.ts or ada-pay-once.docx. True for
- * everything except data files, Markdown and helpers such as tests.
+ * everything except data files, Markdown, and companion files such as tests.
  */
 export const mayBeMisnamedSolution = (file: string): boolean =>
-  !hasExtension(file, ['.json', '.jsonl', '.md', '.yaml', '.yml', '.csv']) && !HELPER_SUFFIX.test(parse(file).name)
+  !hasExtension(file, ['.json', '.jsonl', '.md', '.yaml', '.yml', '.csv']) &&
+  !COMPANION_FILE_SUFFIX.test(parse(file).name)

@@ -1,64 +1,72 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { EXERCISE_FOLDER } from '../../../exercise/assignment.ts'
+import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
 import { filesBelow, foldersIn } from '../../../files/list-files.ts'
 import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
-import { createSolutionNameParser, exerciseNamesOf, mayBeMisnamedSolution, type SolutionName } from './solution-name.ts'
+import { createFileNameParser, exerciseNamesOf, mayBeMisnamedSolution, type ParsedFileName } from './solution-name.ts'
 
-/** A submitted file's path, with what its name says. */
-export interface SubmittedFile extends SolutionName {
+/** A submitted file: its path, and the exercises that it is named after. */
+export interface SubmittedFile extends ParsedFileName {
   readonly file: string
 }
 
 interface Submitter {
   readonly name: string
-  /** Empty if their folder has no solution. */
+  /** The student's solutions. Empty if the student's folder has none. */
   readonly files: readonly SubmittedFile[]
-  /** Empty if the student submitted only loose files. */
+  /**
+   * The folders that are named after the student. Empty if the student has no folder and is named only in file names.
+   */
   readonly folders: readonly string[]
 }
 
 /** One student, with the files that they submitted. */
 export interface Student extends Submitter {
-  /** Files in their folders that are named after an exercise but have another extension, such as pay-once.ts.txt. */
+  /** The student's files that are named after an exercise but have the wrong extension, such as pay-once.ts.txt. */
   readonly misnamed: readonly SubmittedFile[]
 }
 
-/** What was found in a folder of handed-in solutions. */
+/** The contents of a folder of handed-in solutions, by student. */
 export interface Submissions {
   /** Sorted by name. */
   readonly students: readonly Student[]
   /**
-   * Files outside every student's folder that may have been meant as solutions, but are not .ts or .js files named
-   * after an exercise.
+   * Files that may have been meant as solutions, but are neither in a student's folder nor .ts or .js files named after
+   * an exercise.
    */
-  readonly strays: readonly string[]
-}
-
-/** The students that a folder holds, if each loose solution and each subfolder in it is taken to be one student's. */
-interface FolderLevel extends Pick<Submissions, 'strays'> {
-  readonly students: readonly Submitter[]
-  /**
-   * Whether the folder has a solution with no student's name in it, such as pay-once.ts, which suggests that the folder
-   * is a single student's.
-   */
-  readonly isWorkspace: boolean
+  readonly unrecognisedFiles: readonly string[]
 }
 
 /**
- * Attributes the files in a folder to students: a loose file by the name in it (or else the folder's name), and any
- * other file by the subfolder that it is in. Files in `EXERCISE_FOLDER`, which netsplit creates, count as loose.
+ * The result of treating a folder as a group's, in which each subfolder and each top-level solution belongs to a
+ * student.
  */
-const levelOf = (folder: string, submitted: readonly SubmittedFile[]): FolderLevel => {
+interface FolderAttribution extends Pick<Submissions, 'unrecognisedFiles'> {
+  readonly students: readonly Submitter[]
+  /**
+   * Whether a top-level solution has no student in its file name, as in pay-once.ts. That suggests that the whole
+   * folder belongs to one student.
+   */
+  readonly hasAnonymousSolution: boolean
+}
+
+/**
+ * Attributes the solutions in `folder` to students by their paths:
+ * - FOLDER/ada-pay-once.ts and FOLDER/ada/pay-once.ts both belong to "ada";
+ * - FOLDER/pay-once.ts belongs to a student named after FOLDER.
+ *
+ * The subfolder that netsplit itself creates (`EXERCISE_FOLDER`) is not a student's, so its files count as top-level.
+ */
+const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]): FolderAttribution => {
   const submittedBelow = (path: string): readonly SubmittedFile[] =>
     submitted.filter(({ file }) => file.startsWith(join(path, '/')))
-  const loose = filesBelow(folder, 0)
+  const topLevelFiles = filesBelow(folder, 0)
   const workspace = join(folder, EXERCISE_FOLDER)
-  const directFiles = submitted.filter(({ file }) => loose.includes(file) || dirname(file) === workspace)
+  const topLevelSolutions = submitted.filter(({ file }) => topLevelFiles.includes(file) || dirname(file) === workspace)
   const folders = foldersIn(folder).filter(path => path !== workspace)
   return {
     students: [
-      ...directFiles.map(solution => ({
+      ...topLevelSolutions.map(solution => ({
         name: solution.rest || normaliseStudentName(basename(resolve(folder))),
         files: [solution],
         folders: [],
@@ -69,18 +77,20 @@ const levelOf = (folder: string, submitted: readonly SubmittedFile[]): FolderLev
         folders: [path],
       })),
     ],
-    strays: loose.filter(file => mayBeMisnamedSolution(file) && !directFiles.some(solution => solution.file === file)),
-    isWorkspace: directFiles.some(({ rest }) => rest === ''),
+    unrecognisedFiles: topLevelFiles.filter(
+      file => mayBeMisnamedSolution(file) && !topLevelSolutions.some(solution => solution.file === file),
+    ),
+    hasAnonymousSolution: topLevelSolutions.some(({ rest }) => rest === ''),
   }
 }
 
 /**
- * Whether the folder holds a group rather than one student's work: several students in it have a file for the same
- * exercise, and no loose solution lacks a student's name.
+ * Whether the folder holds the work of a group rather than of one student. The sign of a group is that several students
+ * have solved the same exercise.
  */
-const isGroup = ({ students, isWorkspace }: FolderLevel): boolean => {
+const isGroup = ({ students, hasAnonymousSolution }: FolderAttribution): boolean => {
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
-  return !isWorkspace && new Set(solved).size < solved.length
+  return !hasAnonymousSolution && new Set(solved).size < solved.length
 }
 
 const mergeByName = (students: readonly Submitter[]): readonly Submitter[] =>
@@ -96,12 +106,12 @@ const mergeByName = (students: readonly Submitter[]): readonly Submitter[] =>
     })
 
 /**
- * Works out who submitted which files for the `known` exercises. If there are no loose solutions and every subfolder
- * holds a group of students, as after unpacking an archive or with one folder per class, the students are looked for
- * one level down. With several classes, they are named CLASS/STUDENT.
+ * Works out who submitted which files for the `known` exercises. If `folder` has no solutions of its own and every
+ * subfolder holds a group, the students are looked for one level down. That happens after unpacking an archive, or with
+ * one folder per class. With several classes, students are named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
-  const readName = createSolutionNameParser(known)
+  const readName = createFileNameParser(known)
   const solutionsIn = (files: readonly string[], extension = ''): readonly SubmittedFile[] =>
     files.flatMap(file => {
       const name = readName(file + extension)
@@ -111,16 +121,19 @@ export const findSubmissions = (folder: string, known: readonly Exercise[]): Sub
     const others = owner.folders.flatMap(path => filesBelow(path)).filter(file => readName(file) === null)
     return { ...owner, misnamed: solutionsIn(others.filter(mayBeMisnamedSolution), '.ts') }
   }
-  const loose = solutionsIn(filesBelow(folder, 0))
+  const topLevelSolutions = solutionsIn(filesBelow(folder, 0))
   const folders = foldersIn(folder).map(path => ({ path, files: solutionsIn(filesBelow(path)) }))
-  const top = levelOf(folder, [...loose, ...folders.flatMap(({ files }) => files)])
-  const groups = folders.map(({ path, files }) => ({ path, ...levelOf(path, files) }))
-  if (loose.length > 0 || groups.length === 0 || !groups.every(isGroup))
-    return { students: mergeByName(top.students).map(withMisnamed), strays: top.strays }
+  const top = attributeToStudents(folder, [...topLevelSolutions, ...folders.flatMap(({ files }) => files)])
+  const groups = folders.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
+  if (topLevelSolutions.length > 0 || groups.length === 0 || !groups.every(isGroup))
+    return { students: mergeByName(top.students).map(withMisnamed), unrecognisedFiles: top.unrecognisedFiles }
   const students = groups.flatMap(({ path, students }) => {
     const group = basename(path)
     const isClass = groups.length > 1 && !known.flatMap(exerciseNamesOf).includes(group)
     return students.map(student => (isClass ? { ...student, name: `${group}/${student.name}` } : student))
   })
-  return { students: mergeByName(students).map(withMisnamed), strays: groups.flatMap(({ strays }) => strays) }
+  return {
+    students: mergeByName(students).map(withMisnamed),
+    unrecognisedFiles: groups.flatMap(({ unrecognisedFiles }) => unrecognisedFiles),
+  }
 }

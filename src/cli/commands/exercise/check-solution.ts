@@ -1,7 +1,7 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import type { Assignment } from '../../../exercise/assignment.ts'
 import { formatCodeError, UnusableCode } from '../../../exercise/code/code-error.ts'
 import { DEFAULT_JUDGE_SEED, type ExerciseVerdict, NO_VERDICT } from '../../../exercise/judge/verdict.ts'
+import type { JudgingSetup } from '../../../exercise/judging-setup.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { foldedStoryOf } from '../../../exercise/replay/folded-story.ts'
 import { type ExerciseRecording, formatReplayStep, type ReplayStep } from '../../../exercise/run/recording.ts'
@@ -20,7 +20,7 @@ interface CheckOptions {
   readonly json: boolean
 }
 
-const judgeFile = async ({ file, ...job }: Assignment, context: CommandContext): Promise<ExerciseVerdict> => {
+const judgeFile = async ({ file, ...job }: JudgingSetup, context: CommandContext): Promise<ExerciseVerdict> => {
   const show = createStatusLine(context.stderr)
   try {
     const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${formatCount(job.runs, 'run')}`)
@@ -33,7 +33,7 @@ const judgeFile = async ({ file, ...job }: Assignment, context: CommandContext):
   }
 }
 
-const watchCommandLine = ({ exercise, file, seed, runs }: Assignment, lessons: string | null): string =>
+const watchCommandLine = ({ exercise, file, seed, runs }: JudgingSetup, lessons: string | null): string =>
   [
     `netsplit exercise ${exercise.id} --file ${shellQuote(file)}`,
     ...(seed === DEFAULT_JUDGE_SEED ? [] : [`--seed ${seed}`]),
@@ -49,7 +49,7 @@ const jsonStep = ({ atUs, text, line }: Pick<ReplayStep, 'atUs' | 'text' | 'line
 
 /** The result of the check. `--json` prints it as it is, and the text output is made from it. */
 const resultOf = (
-  assignment: Assignment,
+  assignment: JudgingSetup,
   { status, runs, broken, codeError, replays: [replay] }: ExerciseVerdict,
   lessons: string | null,
 ) => ({
@@ -65,7 +65,7 @@ const resultOf = (
         rule: replay.rule,
         steps: replay.steps.filter(({ kind }) => kind !== 'change').map(jsonStep),
         story: foldedStoryOf(replay).map(jsonStep),
-        swallowed: replay.swallowed,
+        swallowed: replay.swallowedError,
         command: watchCommandLine(assignment, lessons),
       }
     : null,
@@ -112,7 +112,7 @@ export const checkSolution = async (
   const { seed = DEFAULT_JUDGE_SEED, runs = exercise.runs, json } = options
   const assignment = { exercise, file, seed, runs }
   const verdict = await judgeFile(assignment, context)
-  const result = resultOf(assignment, verdict, context.lessons)
+  const result = resultOf(assignment, verdict, context.courseFolder)
   if (json) context.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
   if (verdict.status === 'unusable' && verdict.codeError !== null)
     throw new UsageError(formatCodeError(verdict.codeError))

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { canonicalFolderPath } from '../../../exercise/find-work.ts'
+import { canonicalFolderPath } from '../../../exercise/find-edited-solution.ts'
 import { hasOutdatedTask } from '../../../exercise/task-comment.ts'
 import { ignoredJsFileNotice, prepareWorkspace, tryReadSolutionText } from '../../../exercise/workspace.ts'
 import { configDirectory } from '../../../progress/config-directory.ts'
@@ -10,10 +10,11 @@ import type { CommandContext } from '../../context.ts'
 import { shellQuote } from '../../shell-quote.ts'
 
 /**
- * Writes the files for `netsplit exercise ID`, and says where they are if there is no terminal. `chosenFolder` is the
- * value of `--dir`. This runs before the tutor opens, so that an unwritable folder ends the command, with a
- * ContentError. Writes nothing if the learner has work in another folder, and the tutor must first ask which one to
- * use.
+ * Writes the files for `netsplit exercise ID` and, without a terminal, prints where they are. `chosenFolder` is the
+ * value of `--dir`. This runs before the tutor opens, so that an unwritable folder ends the command with a
+ * ContentError.
+ *
+ * Nothing is written if the tutor first has to ask whether to continue the learner's work in another folder.
  */
 export const writeExerciseFiles = async (
   exercise: Exercise,
@@ -22,7 +23,7 @@ export const writeExerciseFiles = async (
 ): Promise<void> => {
   const { interactive } = context
   const configDir = configDirectory(context.env)
-  const { folder, earlier, needsChoice } = resolveExerciseLocation(exercise, {
+  const { folder, newerFileElsewhere, needsChoice } = resolveExerciseLocation(exercise, {
     chosen: chosenFolder,
     configDir,
     interactive,
@@ -30,19 +31,22 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // `earlier` is the learner's work on this exercise in another folder. Without a terminal they were not asked which to
-  // use, so that folder stays first among the recent ones, and the tutor will still offer it.
+  // The learner may have work on this exercise in another folder, and without a terminal could not be asked about it.
+  // The front of the recent list counts as the learner's choice, so the other folder goes ahead of the new one. The
+  // tutor will then still offer it.
   await recordRecentExerciseFolders(
     configDir,
-    [...(earlier === null ? [] : [dirname(earlier)]), folder].map(canonicalFolderPath),
+    [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),
   )
   const path = shellQuote(file)
-  const lessons = context.lessons === null ? '' : ` --lessons ${shellQuote(context.lessons)}`
+  const lessons = context.courseFolder === null ? '' : ` --lessons ${shellQuote(context.courseFolder)}`
   context.stdout.write(
     `The task and the code are in ${path}. To judge it:\n  netsplit exercise ${exercise.id} --check ${path}${lessons}\n`,
   )
-  if (earlier !== null)
-    context.warn(`you last worked on this in ${earlier}; to continue there, add --dir ${shellQuote(dirname(earlier))}`)
+  if (newerFileElsewhere !== null)
+    context.warn(
+      `you last worked on this in ${newerFileElsewhere}; to continue there, add --dir ${shellQuote(dirname(newerFileElsewhere))}`,
+    )
   if (hasOutdatedTask(exercise, tryReadSolutionText(file) ?? ''))
     context.warn(`the task has changed since ${file} was written; to read it, get a new starter with --dir FOLDER`)
   const twin = ignoredJsFileNotice(file)

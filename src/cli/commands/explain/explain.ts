@@ -99,7 +99,7 @@ export const explainTerm = async (query: string, json: boolean, context: Command
   }
   const [best, ...others] = findGlossaryEntries(query, glossary)
   if (best === undefined) throw unknownTermError(query, course)
-  const courses = coursePagesOf(course, context.lessons)
+  const courses = coursePagesOf(course, context.courseFolder)
   if (best.page !== undefined && !courses.some(({ pages }) => findReferencedPage(best, pages)))
     context.warn(`there is no page ${quoted(best.page)}; correct the entry ${best.id} of glossary.yaml`)
   const result: LookupResult = {

@@ -23,14 +23,15 @@ export interface TermExplanation {
     readonly pageTitle: string
     readonly command: string
   } | null
-  /** The terms of related entries. */
+  /** The "see also" list: the terms of related glossary entries. */
   readonly see: readonly string[]
   readonly source: string | null
 }
 
-/** All pages of a course, and the `--lessons` folder that opens them (null for the bundled course). */
+/** All pages of one course. */
 export interface CoursePages {
   readonly pages: readonly LessonPage[]
+  /** The course's folder, as given to `--lessons`; null for the bundled course. */
   readonly folder: string | null
 }
 
@@ -42,7 +43,9 @@ const findUsage = ({ page }: LessonPage, id: string): string | undefined =>
     ?.map(({ text }) => text)
     .join('')
 
-/** Explains a glossary entry. Its page comes from the first of `courses` that teaches the term. */
+/**
+ * Builds the explanation of a glossary entry. `courses` are searched in order for a lesson page that teaches the term.
+ */
 export const explanationOf = (
   entry: GlossaryEntry,
   glossary: readonly GlossaryEntry[],
@@ -79,9 +82,9 @@ export interface FindingDefinition {
 }
 
 /**
- * The definition of the finding that the query names. `netsplit run` reports findings by name, so people look them up,
- * but the best match (the second argument) may be a broader glossary entry that does not define the finding. Null if
- * the query names no finding, or the entry's id is the finding's name.
+ * A supplement to a glossary entry: the definition of the finding that the query names, such as `stale-read`. People
+ * look findings up because `netsplit run` reports them by name, but the glossary may have only a broader term. Null if
+ * the query names no finding, or if the entry itself defines the finding.
  */
 export const findingDefinitionFor = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = findingDetectors.find(({ name }) => name !== id && isSameTerm(name, query))

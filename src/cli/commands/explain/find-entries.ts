@@ -1,7 +1,10 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../../kernel/suggestion.ts'
 
-/** All names of an entry, the most significant first. `time to live (TTL)` also stands for `time to live` and `TTL`. */
+/**
+ * All names of an entry, in the order in which matches are ranked. `time to live (TTL)` also stands for `time to live`
+ * and `TTL`.
+ */
 const namesOf = ({ id, term, aliases = [] }: GlossaryEntry): readonly string[] => [
   term.replace(/ \(.*\)/, ''),
   term,
@@ -38,32 +41,38 @@ const STOP_WORDS = new Set(['a', 'an', 'and', 'in', 'of', 'the', 'to'])
 const stemOf = (word: string): string =>
   STEM_RULES.reduce((stem, [pattern, replacement]) => stem.replace(pattern, replacement), word)
 
-interface NormalisedForms {
+interface NormalisedText {
   /** The letters and digits alone, in lower case, so that "time-out", "time out" and "timeout" are the same. */
   readonly spelling: string
   readonly stems: readonly string[]
-  /** Comparison keys that a term shares with its inflected forms, whether they are written as one word or several. */
-  readonly keys: readonly string[]
+  /**
+   * The text stemmed in two ways: word by word, and as a single word. Two texts that share either result are the same
+   * term.
+   */
+  readonly stemmedSpellings: readonly string[]
 }
 
-/** Cached because a search compares the query with each name in up to three ways. */
-const formsCache = new Map<string, NormalisedForms>()
+/**
+ * Caches the normalised spelling and stems of each text, because one search looks at every glossary name several times.
+ */
+const normalisedTextCache = new Map<string, NormalisedText>()
 
-const formsOf = (text: string): NormalisedForms => {
-  const cached = formsCache.get(text)
+const normalise = (text: string): NormalisedText => {
+  const cached = normalisedTextCache.get(text)
   if (cached !== undefined) return cached
   const words = wordsOf(text)
   const [spelling, stems] = [words.join(''), words.filter(word => !STOP_WORDS.has(word)).map(stemOf)]
-  const forms = { spelling, stems, keys: [stems.join(''), stemOf(spelling)].filter(key => key !== '') }
-  formsCache.set(text, forms)
-  return forms
+  const normalised = { spelling, stems, stemmedSpellings: [stems.join(''), stemOf(spelling)].filter(key => key !== '') }
+  normalisedTextCache.set(text, normalised)
+  return normalised
 }
 
-const spellingOf = (text: string): string => formsOf(text).spelling
-const stemsOf = (text: string): readonly string[] => formsOf(text).stems
+const spellingOf = (text: string): string => normalise(text).spelling
+const stemsOf = (text: string): readonly string[] => normalise(text).stems
 
 /** Whether two texts differ only in case, punctuation, spelling variant or inflection. */
-export const isSameTerm = (a: string, b: string): boolean => formsOf(a).keys.some(key => formsOf(b).keys.includes(key))
+export const isSameTerm = (a: string, b: string): boolean =>
+  normalise(a).stemmedSpellings.some(key => normalise(b).stemmedSpellings.includes(key))
 
 const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   const textStems = stemsOf(text)
@@ -75,7 +84,7 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
  * form of it, then those with a name that contains all its words.
  */
 export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
-  const { spelling, stems } = formsOf(query)
+  const { spelling, stems } = normalise(query)
   const entriesWith = (matches: (name: string) => boolean): readonly GlossaryEntry[] =>
     glossary
       .map(entry => ({ entry, rank: namesOf(entry).findIndex(matches) }))

@@ -6,7 +6,6 @@ import { linkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { isSameTerm } from './find-entries.ts'
 
-/** A page together with the lesson that it belongs to. */
 export interface LessonPage {
   readonly lesson: Lesson
   readonly page: Page

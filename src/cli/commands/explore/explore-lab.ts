@@ -6,67 +6,76 @@ import type { Trace } from '../../../kernel/trace.ts'
 import { countRequestOrders, type Exploration, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
 import { searchRequestsOf, searchStartUs } from '../../../lab/explore/requests.ts'
-import { SEARCH_FAULTS, type SearchFault } from '../../../lab/explore/transitions.ts'
+import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
 import { printScript } from '../../../lab/language/script-text.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
-import type { RunChoice } from '../../../lab/run/run-state.ts'
+import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { startRun } from '../../../lab/run/start-run.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
-import { isSettledFinding } from '../../../lab/session/shorten-run.ts'
+import { countsAtEndOfRun } from '../../../lab/session/shorten-run.ts'
 import type { StoryLine } from '../../../lab/story/story.ts'
 import type { ResolvedRun } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
-/** The options of `netsplit explore`. */
 export interface ExploreCommandOptions {
+  /** The name of the finding to search for, such as `stale-read`. */
   readonly finding: string
   /**
-   * Whether to shrink the given run, by leaving out what the finding does not need, instead of searching. Set for a run
-   * code. Even without it, the run is shrunk if a command has a time or is not a client request, because the commands
-   * then describe one particular run.
+   * Whether the user gave a run code. That one run is then shrunk to the steps that cause the finding, and no other
+   * runs are searched.
    */
-  readonly shrinkOnly: boolean
+  readonly isRunCode: boolean
   /** The kinds of fault that the search may inject, as typed after `--faults`. `exploreLab` validates them. */
   readonly faults: readonly string[]
-  /** The most faults in one run. `depth` is the most steps. */
+  /** The most faults to inject in one run. */
   readonly maxFaults: number
-  readonly depth: number
-  /** Whether messages are delivered promptly, that is, before any timer fires (`--prompt`). */
-  readonly prompt: boolean
-  /** Whether to also count the orders in which events can happen if nothing is late or breaks (`--count`). */
+  /** The most steps in one run. A step is one event, such as a request, a delivery or a timeout. */
+  readonly maxSteps: number
+  /** Whether every message arrives before any timer fires (`--prompt`). */
+  readonly deliversBeforeTimers: boolean
+  /**
+   * Whether to also count the possible orders of events (`--count`). The count assumes no faults, and that messages
+   * arrive before any timer fires.
+   */
   readonly countOrders: boolean
 }
 
-/** The result of `netsplit explore`. */
+/** The result of `netsplit explore`, which searches a lab's runs for one that shows a finding. */
 export interface ExploreReport {
   readonly lab: string
+  /** The finding that was searched for. */
   readonly finding: FindingName
-  /** Whether a given run was shrunk, without a search. */
-  readonly isOneRun: boolean
-  /** How many states were explored. */
-  readonly states: number
+  /**
+   * Whether the user specified one particular run, so that there was nothing to search and that run was only shrunk.
+   */
+  readonly wasOnlyShrunk: boolean
+  readonly exploredStates: number
   /** The number of steps in the run that was found, or else in the longest run explored. */
   readonly depth: number
   /**
-   * Whether every run within the bounds on faults and depth was explored. If a run was found, whether it is certain
-   * that no shorter one shows the finding.
+   * Whether the search was exhaustive: no run within the bounds shows the finding or, if one was found, no shorter run
+   * does.
    */
   readonly complete: boolean
   /**
-   * The number of orders in which events can happen if nothing is late or breaks, and how many of them show the
-   * finding. Null without `--count`, if there are too many, or if a given run was shrunk.
+   * The result of `--count`: how many orders of events are possible in a fault-free run, and how many of them show the
+   * finding. Null if the orders were not counted, or there are too many.
    */
-  readonly orders: { readonly orders: number; readonly showing: number } | null
+  readonly orderCounts: { readonly orders: number; readonly showing: number } | null
   /** Why the search is incomplete. */
   readonly why: string | null
-  /** Why the clients' requests can never show the finding, such as "nobody reads". If it is set, no search was made. */
-  readonly missing: string | null
-  /** The run that shows the finding, if any. `code` is its run code. */
+  /**
+   * Why the clients' requests can never produce the finding, such as "nobody reads". If set, the search was skipped.
+   */
+  readonly whyImpossible: string | null
+  /**
+   * The counterexample, if there is one: a run that shows the finding that was searched for. `code` is its run code.
+   */
   readonly found: {
     readonly code: string
     readonly commands: string
     readonly evidence: string
-    /** The story up to the finding. */
+    /** The run's story, up to the moment when the finding occurs. */
     readonly story: readonly StoryLine[]
     readonly trace: Trace
   } | null
@@ -82,16 +91,17 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
 const MAX_STATES = 8_000_000
 
 /**
- * What to explore. `requests` are the client requests whose interleavings are searched. If it is null, `choice`
- * describes the one run to shrink.
+ * Decides between searching and shrinking. For a search, the result has the client `requests` to interleave. `requests`
+ * is null if the user specified one particular run to shrink, by a run code or by commands that are timed or are not
+ * requests.
  */
-const planOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
+const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
   const requests = shrinkOnly ? null : searchRequestsOf(lab, commands)
-  if (requests !== null && startRun(lab, { settings }).workloads.length > 0)
+  if (requests !== null && startRun(lab, { settings }).workloadStates.length > 0)
     throw new UsageError(
       `the lab ${lab.id} has a workload that never stops, so its runs cannot all be searched; turn it off with a switch, as in --set load=off`,
     )
-  const choice: RunChoice = {
+  const choice: RunInputs = {
     seed,
     settings,
     ...(requests === null ? { commands, untilUs: endUs ?? lab.untilUs } : {}),
@@ -100,22 +110,32 @@ const planOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnl
 }
 
 /**
- * Returns the work of `netsplit explore` as a generator that can be stopped between slices. Throws UsageError for an
- * invalid request before the work starts.
+ * Returns the search of `netsplit explore` as a generator that yields regularly, so that the caller can enforce a time
+ * limit. Throws UsageError for invalid options before the search starts.
  */
-export const exploreLab = (resolvedRun: ResolvedRun, request: ExploreCommandOptions): SlicedWork<ExploreReport> => {
+export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOptions): SlicedWork<ExploreReport> => {
   const findings = findingDetectors.map(({ name }) => name)
-  const finding = requireOneOf(request.finding, findings, 'finding')
-  const { lab, choice, requests } = planOf(resolvedRun, request.shrinkOnly)
-  const faults = request.faults.map(fault => requireOneOf<SearchFault>(fault, SEARCH_FAULTS, 'kind of fault'))
+  const finding = requireOneOf(options.finding, findings, 'finding')
+  const { lab, choice, requests } = explorationInputOf(resolvedRun, options.isRunCode)
+  const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
   const toReport = (exploration: Exploration): ExploreReport => {
-    const { states, depth, complete, found, why } = exploration
-    const isOneRun = requests === null
-    const result = { lab: lab.id, finding, isOneRun, states, depth, complete, why, orders: null, missing: null }
+    const { states: exploredStates, depth, complete, found, why } = exploration
+    const wasOnlyShrunk = requests === null
+    const result = {
+      lab: lab.id,
+      finding,
+      wasOnlyShrunk,
+      exploredStates,
+      depth,
+      complete,
+      why,
+      orderCounts: null,
+      whyImpossible: null,
+    }
     if (found === null) return { ...result, found: null }
     const { seed = lab.seed, settings = {}, commands = [], untilUs = null } = found
-    const run = runLab(lab, found, { findings: [finding], trace: true, narrating: true, judging: false })
-    const occurrence = run.findings.find(isSettledFinding)
+    const run = runLab(lab, found, { findings: [finding], trace: true, narrating: true, incrementalChecks: false })
+    const occurrence = run.findings.find(countsAtEndOfRun)
     return {
       ...result,
       found: {
@@ -135,14 +155,14 @@ export const exploreLab = (resolvedRun: ResolvedRun, request: ExploreCommandOpti
     finding,
     requests,
     faults,
-    maxFaults: request.maxFaults,
-    prompt: request.prompt,
-    limits: { depth: request.depth, states: MAX_STATES },
+    maxFaults: options.maxFaults,
+    prompt: options.deliversBeforeTimers,
+    limits: { depth: options.maxSteps, states: MAX_STATES },
   }
-  const orders = request.countOrders ? countRequestOrders(search) : null
-  const missing = describeMissingRequests(search)
-  const work = missing === null ? explore(search) : noSearch()
-  return mapSlicedWork(work, exploration => ({ ...toReport(exploration), orders, missing }))
+  const orderCounts = options.countOrders ? countRequestOrders(search) : null
+  const whyImpossible = describeMissingRequests(search)
+  const work = whyImpossible === null ? explore(search) : noSearch()
+  return mapSlicedWork(work, exploration => ({ ...toReport(exploration), orderCounts, whyImpossible }))
 }
 
 function* noSearch(): SlicedWork<Exploration> {

@@ -1,12 +1,13 @@
 import { type CoursePart, partsToCheck } from '../../../course/loading/check-course.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { reservedKeys } from '../../../tui/keymap.ts'
-import { findCrowdedPages } from '../../../tui/lesson/crowded-pages.tsx'
+import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
 
 /**
- * Lists the checks for a folder of lessons, or for one lesson's folder, without running them. They include the TUI's
- * rules that a lab must not bind the tutor's own keys and that a page must fit the screen. `bundled` is the course that
- * ships with netsplit, from which the lessons inherit, for example, the glossary.
+ * The parts of a folder that `netsplit lesson check` checks one by one: its lessons, routes and standalone labs.
+ * Nothing runs until a part's `check` is called. The checks include two rules of the UI: a lab must not bind a reserved
+ * key, and a page must fit the screen. `bundled` is the course that ships with netsplit, whose glossary and
+ * misconceptions the lessons may use.
  */
-export const listLessonChecks = (folder: string, bundled?: Course): readonly CoursePart[] =>
-  partsToCheck(folder, { reserved: reservedKeys, crowded: findCrowdedPages, ...(bundled && { bundled }) })
+export const listCheckableParts = (folder: string, bundled?: Course): readonly CoursePart[] =>
+  partsToCheck(folder, { reservedKeys, findOverflowingPages: findPageProblems, ...(bundled && { bundled }) })

@@ -6,7 +6,7 @@ import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import type { Session } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-steps.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
-import { pressLabLetter } from '../../../tui/stage/lab-keys.ts'
+import { onLabKey } from '../../../tui/stage/lab-keys.ts'
 import {
   createRunningLab,
   playLab,
@@ -17,28 +17,26 @@ import {
   withSession,
 } from '../../../tui/stage/running-lab.ts'
 
-/**
- * A run to draw in the printed lessons of `netsplit notes --full`. `steps` say what was done in it on the reader's
- * behalf, as phrases that follow "Here we", such as "let time run".
- */
+/** A run that the printed lessons of `netsplit notes --full` draw, because a reader cannot use the simulator. */
 export interface DemoRun {
   readonly running: RunningLab
-  readonly steps: readonly string[]
+  /** What was done on the reader's behalf, as phrases that follow "Here we", such as "let time run". */
+  readonly actionPhrases: readonly string[]
 }
 
 const LET_RUN = 'let time run'
 
-const TICK_MS = 200
+const FRAME_MS = 200
 /**
- * The limit on playback time (as a viewer would spend it, not simulated time), because a lab under load never goes
- * idle.
+ * How long a run may play, in a viewer's time rather than simulated time. Playback normally stops when the lab goes
+ * idle, but a lab under load never does.
  */
-const MAX_WATCHED_MS = 30_000
+const MAX_PLAYBACK_MS = 30_000
 
 const playUntil = (from: RunningLab, untilUs: number): RunningLab => {
   let running: RunningLab = playLab(from)
-  for (let ms = 0; ms < MAX_WATCHED_MS && running.playing && running.session.nowUs < untilUs; ms += TICK_MS)
-    running = tickLab(running, TICK_MS, ({ nowUs }) => nowUs >= untilUs)
+  for (let ms = 0; ms < MAX_PLAYBACK_MS && running.playing && running.session.nowUs < untilUs; ms += FRAME_MS)
+    running = tickLab(running, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
   return stopLab(running)
 }
 
@@ -51,7 +49,7 @@ interface KeyPress {
  * Describes the knob settings and key presses with the labels of the tutor's footer. Keys pressed at the same time
  * share one timestamp.
  */
-const describeSteps = (
+const describeActions = (
   { lab, settings }: Session,
   knobLetters: readonly string[],
   presses: readonly KeyPress[],
@@ -74,30 +72,30 @@ const describeSteps = (
 }
 
 /**
- * Runs a goal's solution up to the moment when the goal is reached. `pageRun` is the run as the page opens it. The
- * steps name the knobs that differ from it, and the presses of keys that the page offers.
+ * Runs a goal's solution until the goal is reached, and describes the knob changes and key presses that a learner would
+ * make. The knob changes are relative to `pageRun`, the run with which the page opens.
  */
 export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: RunningLab): DemoRun => {
   const { settings, seed, commands, untilUs } = goal.solution
-  const opening = createRunningLab(lab, { settings, seed, commands }, page.chatter)
+  const opening = createRunningLab(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
   const session = opening.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
   const changedKnobLetters = lab.knobs.flatMap(({ key, name }) =>
     session.settings[name] === pageRun.session.settings[name] ? [] : (key ?? []),
   )
-  const presses = session.log.flatMap(({ command: { do: command }, state, atUs }) =>
+  const presses = session.commandLog.flatMap(({ command: { do: command }, state, atUs }) =>
     command.verb === 'key' && state === 'done' && page.keys.includes(command.key)
       ? { letter: command.key, atUs: atUs ?? 0 }
       : [],
   )
-  const steps = describeSteps(
+  const actionPhrases = describeActions(
     session,
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // The script is the commands that a restart replays. A later page that restarts this run must get the page's own, not
-  // the solution's.
+  // A later page may restart this run, which replays its `script`. The restart must not replay the solution, so the
+  // original script is kept.
   const running = withSession({ ...opening, script: pageRun.script }, session)
-  return { running, steps: presses.length > 0 ? steps : [...steps, LET_RUN] }
+  return { running, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
 
 /**
@@ -114,45 +112,49 @@ const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
   )
 
 /**
- * Splits the keys into experiments, each of which gets its own picture. Changing a knob restarts the run, unless the
- * knob is `live`, so such a change directly after space (which lets time run) starts a new experiment.
+ * Splits the key presses that a page asks for into demos, each of which is drawn separately. Space lets time run. If
+ * the next key changes a knob that restarts the run, the result so far would be lost, so a new demo starts there. For
+ * example, with such a knob on m, "w space m w space" becomes "w space" and "m w space".
  */
-const experimentsIn = (keys: readonly string[], lab: Lab): readonly (readonly string[])[] => {
-  const isRestartingKnob = (key: string): boolean => lab.knobs.some(knob => knob.key === key && !knob.live)
-  const starts = keys.flatMap((key, index) =>
-    index === 0 || (isRestartingKnob(key) && keys[index - 1] === 'space') ? index : [],
+const splitIntoDemos = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
+  const isRestartingKnob = (key: string): boolean =>
+    lab.knobs.some(knob => knob.key === key && !knob.canChangeDuringRun)
+  const starts = keyPresses.flatMap((key, index) =>
+    index === 0 || (isRestartingKnob(key) && keyPresses[index - 1] === 'space') ? index : [],
   )
-  const experiments = starts.map((start, index) => keys.slice(start, starts[index + 1]))
-  const firstMoves = experiments[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // An experiment of only knobs stands for "change the setting and try again", so it repeats the moves of the first.
-  return experiments.map((experiment, index) =>
-    index > 0 && experiment.every(isRestartingKnob) ? [...experiment, ...firstMoves] : experiment,
-  )
+  const demos = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
+  const firstDemoActions = demos[0]?.filter(key => !isRestartingKnob(key)) ?? []
+  // A later demo that only changes knobs means "change the setting and try again", so it repeats the other key presses
+  // of the first demo.
+  return demos.map((demo, index) => (index > 0 && demo.every(isRestartingKnob) ? [...demo, ...firstDemoActions] : demo))
 }
 
-const perform = (keys: readonly string[], from: RunningLab): DemoRun => {
+const playDemo = (keys: readonly string[], from: RunningLab): DemoRun => {
   const presses: KeyPress[] = []
   let running = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
     const { lab, nowUs, settings } = running.session
     // Play only half of the remaining time, to leave room for the keys that follow.
     if (key === 'space') running = playUntil(running, (nowUs + lab.untilUs) / 2)
-    else running = key === 'u' ? restartLab(running, settings) : pressLabLetter(running, key).running
+    else running = key === 'u' ? restartLab(running, settings) : onLabKey(running, key).running
     presses.push({ letter: key, atUs: nowUs })
   }
   running = playUntil(running, Number.POSITIVE_INFINITY)
   const undone = keys.includes('u') ? ['undo everything'] : []
-  return { running, steps: [...undone, ...describeSteps(running.session, [...new Set(keys)], presses), LET_RUN] }
+  return {
+    running,
+    actionPhrases: [...undone, ...describeActions(running.session, [...new Set(keys)], presses), LET_RUN],
+  }
 }
 
 /**
- * Presses the keys that a page's prose asks for, starting from `opening`, the run as the page opens it. Returns one run
- * per experiment: a new one begins where the prose lets time run and then changes a knob that restarts the run. If the
- * prose asks for no keys, returns just `opening`.
+ * Follows a page's instructions: presses the keys that its prose names, starting from `opening`, the run with which the
+ * page opens. Returns one run for each result to draw, such as before and after changing a knob. If the prose names no
+ * keys, the only result is `opening`.
  */
 export const runPageInstructions = (page: Page, opening: RunningLab): readonly DemoRun[] => {
   const runs: DemoRun[] = []
-  for (const keys of experimentsIn(keysNamedBy(page), opening.session.lab))
-    runs.push(perform(keys, runs.at(-1)?.running ?? opening))
-  return runs.length > 0 ? runs : [{ running: opening, steps: [] }]
+  for (const keys of splitIntoDemos(keysNamedBy(page), opening.session.lab))
+    runs.push(playDemo(keys, runs.at(-1)?.running ?? opening))
+  return runs.length > 0 ? runs : [{ running: opening, actionPhrases: [] }]
 }

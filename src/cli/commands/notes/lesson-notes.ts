@@ -1,9 +1,9 @@
 import { foldProgress } from '../../../course/learner/progress.ts'
+import { labViewNames } from '../../../course/lesson/lab-view.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ViewName } from '../../../course/lesson/page.ts'
 import type { Block, Inline } from '../../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../../course/lesson/takeaway.ts'
-import { chosenViewNames } from '../../../course/lesson/view-choice.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
@@ -33,20 +33,20 @@ import {
   withFullStop,
 } from './task-blocks.ts'
 
-/** The options of `netsplit notes --full`. */
 export interface NotesOptions {
-  /** Whether pictures may use non-ASCII characters. */
+  /** Whether the drawings of the runs may use non-ASCII characters. */
   readonly unicode: boolean
   /** The value of `--lessons`, which the printed commands need too; null for the bundled course. */
   readonly folder: string | null
 }
 
-/** The context for printing one page. */
+/** The context for printing one page. A page's "picture" is the panels of its stage, drawn as text. */
 interface PageContext extends NotesOptions {
   readonly state: LessonState
   readonly theme: Theme
   /**
-   * Maps the text of each panel printed so far in this lesson to the title of its page. Printing a picture adds to it.
+   * The panels printed so far in this lesson, so that none is printed twice. Maps a panel's text to the title of the
+   * page that it was printed on.
    */
   readonly printedPanels: Map<string, string>
 }
@@ -54,43 +54,49 @@ interface PageContext extends NotesOptions {
 const commandFor = ({ state, folder }: PageContext): Inline =>
   inlineCode(learnCommandLine(state.lesson.id, currentPageOf(state).id, folder))
 
-/** Strips the clock from a panel's heading, so that panels that differ only in their time count as the same picture. */
-const withoutClock = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
+/**
+ * Removes the time, such as "1.5 s", from a panel's heading, so that a panel is not printed again if only its time has
+ * changed.
+ */
+const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
 
-/** A caption that says what was done, followed by the panels of the stage that have not been printed before. */
+/**
+ * Prints a run: a caption such as "Here we let time run.", then those of its panels that have not been printed before.
+ */
 const pictureBlocks = (
-  { running, steps }: DemoRun,
+  { running, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
   views = currentPageOf(state).views,
 ): readonly Block[] => {
   const panels = renderPanelsAsText(running, views, theme)
-  const newPanels = panels.filter(text => !printedPanels.has(withoutClock(text)))
-  const earlierTitle = newPanels.length > 0 ? undefined : printedPanels.get(withoutClock(panels[0] ?? ''))
-  for (const text of newPanels) printedPanels.set(withoutClock(text), currentPageOf(state).title)
+  const newPanels = panels.filter(text => !printedPanels.has(withoutTimeInHeading(text)))
+  const earlierTitle = newPanels.length > 0 ? undefined : printedPanels.get(withoutTimeInHeading(panels[0] ?? ''))
+  for (const text of newPanels) printedPanels.set(withoutTimeInHeading(text), currentPageOf(state).title)
   const reference = earlierTitle === undefined ? '' : ` The picture is the same as under "${earlierTitle}".`
-  const caption = paragraphBlock({ text: `Here we ${steps.join(', then ')}.${reference}`, style: 'emphasis' })
+  const caption = paragraphBlock({ text: `Here we ${actionPhrases.join(', then ')}.${reference}`, style: 'emphasis' })
   const picture: Block = { kind: 'code', language: 'text', lines: newPanels.join('\n\n').split('\n') }
-  return [...(steps.length > 0 ? [caption] : []), ...(newPanels.length > 0 ? [picture] : [])]
+  return [...(actionPhrases.length > 0 ? [caption] : []), ...(newPanels.length > 0 ? [picture] : [])]
 }
 
 const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[]): readonly Block[] =>
-  pictureBlocks({ running: context.state.running, steps: [] }, context, views)
+  pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
 
 /**
- * The options and the picture of a prediction. Only still diagrams are printed, unless there is already something to
- * see: some of the run's commands come before the page opens, or the page shows the `logs` view.
+ * Prints a prediction's options, and the stage before the run starts. The panels that draw the run are normally still
+ * empty then, so only fixed diagrams are printed. All panels are printed if some commands have already run, or if the
+ * page shows the `logs` view.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
   const { views } = currentPageOf(context.state)
   const { prediction } = task
-  const hasHistory =
+  const hasRunStateToShow =
     views.includes('logs') ||
     upcomingPredictionCommands(context.state.lab, prediction).length < prediction.run.commands.length
-  const diagrams = views.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
+  const fixedDiagrams = views.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
   return [
-    ...(task.switches === null ? [] : [paragraphBlock({ text: task.switches, style: 'emphasis' })]),
+    ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlocks(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasHistory ? views : diagrams),
+    ...initialPictureBlocks(context, hasRunStateToShow ? views : fixedDiagrams),
   ]
 }
 
@@ -112,7 +118,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
     case 'predict':
       return [...blocks, ...predictionBlocks(task, context)]
     case 'answer': {
-      const outcome = task.prediction.options[task.truth]?.say ?? ''
+      const outcome = task.prediction.options[task.correctIndex]?.say ?? ''
       return [labelledParagraph('Outcome:', withFullStop(outcome)), ...blocks, ...pictures.flat()]
     }
     case 'goal':
@@ -148,16 +154,17 @@ const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
 /**
- * The lab with only the panels and goals that this page needs, or a later page that continues its run. A run updates
- * every panel and goal at every event, which would take a third of its time.
+ * Removes the panels and goals that are not needed on this page or on the following pages that continue its run.
+ * Updating all panels and goals at every event would take a third of the simulation time.
  */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ views }) => chosenViewNames(views, 'panel'))
+    .flatMap(({ views }) => labViewNames(views, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
-  // A prediction page needs the goals too, because its knob settings depend on the solutions of earlier goals.
+  // A prediction page needs the goals too, because it lists any knob that the learner may have changed to solve an
+  // earlier goal.
   const needsGoals = ['goal', 'predict'].includes(currentPageOf({ lesson, page: index }).task.kind)
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }

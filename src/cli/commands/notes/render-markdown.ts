@@ -5,14 +5,14 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 /** Characters that could start markup, HTML, a formula or an autolink. */
 const MARKUP = /[\\`*_[\]<>&~#$@]|:(?=\/\/)|(?<=www)\./gi
 
-/** At the start of a line, these would begin a list or a rule. */
-const BLOCK_MARK = /^[-+]|(?<=^\d+)[.)](?= |$)/
+/** Matches the punctuation that would turn a line into a Markdown list item or horizontal rule. */
+const BLOCK_MARKUP = /^[-+]|(?<=^\d+)[.)](?= |$)/
 
 /** A run of backticks that is longer than any in the code. */
 const fenceFor = (code: string, minLength: number): string =>
   '`'.repeat(Math.max(minLength, ...(code.match(/`+/g) ?? []).map(run => run.length + 1)))
 
-const MARKS = { strong: '**', term: '**', lit: '', emphasis: '*', code: '`', plain: '' } as const
+const MARKS = { strong: '**', term: '**', highlight: '', emphasis: '*', code: '`', plain: '' } as const
 
 const renderSpan = (text: string, mark: string): string => {
   if (mark !== MARKS.code) return text.replace(MARKUP, '\\$&').replace(/\S(?:.*\S)?/, `${mark}$&${mark}`)
@@ -29,7 +29,7 @@ const renderInlines = (inlines: readonly Inline[]): string => {
     else spans.push({ text, mark })
   }
   const rendered = spans.map(({ text, mark }) => renderSpan(sanitizeLine(text), mark))
-  return rendered.join('').trim().replace(BLOCK_MARK, '\\$&')
+  return rendered.join('').trim().replace(BLOCK_MARKUP, '\\$&')
 }
 
 const linesOf = (block: Block): readonly string[] => {

@@ -8,18 +8,18 @@ import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 
 /**
- * Pictures are designed for the height of the stage at 80x24. On paper there is no prose pane next to the stage, so it
- * can be wider.
+ * The layout for drawing the stage in Markdown. The height is that on an 80x24 terminal, for which the panels are
+ * designed. The width is greater, because no prose is printed beside the stage.
  */
 const LAYOUT = { ...layoutOf({ columns: 80, rows: 24 }), stageColumns: 64 }
 
-/** A reader cannot scroll on paper, so the story gets more rows than on the screen. */
+/** Printed text cannot be scrolled, so the story gets more rows than on the screen. */
 const STORY_ROWS = 18
 
 const textOf = (lines: readonly Line[], theme: Theme): string =>
   lines
     .map(line => theme.text(plainText(line).replace(` s ${theme.glyph.paused}`, ' s')).trimEnd())
-    // Collapse the padding rows of a panel, which hold nothing but its guide lines.
+    // Collapse repeated padding rows, which are blank or hold a single character such as a vertical line.
     .filter((row, index, rows) => row !== rows[index - 1] || /\S.*\S/.test(row))
     .join('\n')
     .replace(/^\n+|\n+$/g, '')
@@ -41,9 +41,9 @@ export const renderPanelsAsText = (
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
   return stageSlots(running, LAYOUT, { views, story })
-    .filter(({ panel }) => panel.name !== 'story' || story.lines.length > 0)
+    .filter(({ panel }) => panel.kind !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
-      textOf(panel.draw(width, panel.name === 'story' ? STORY_ROWS + 2 : height, theme), theme),
+      textOf(panel.draw(width, panel.kind === 'story' ? STORY_ROWS + 2 : height, theme), theme),
     )
     .filter(text => text !== '')
 }

@@ -2,8 +2,8 @@ import type { Block, Inline } from '../../../course/lesson/prose.ts'
 import type { Goal } from '../../../lab/definition/lab.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import type { PuzzleTask } from '../../../tui/lesson/puzzle-state.ts'
-import type { GradableItem } from '../../../tui/quiz/gradable-items.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
+import type { ResolvedQuizItem } from '../../../tui/quiz/resolved-items.ts'
 
 export const paragraphBlock = (...text: readonly (Inline | string)[]): Block => ({
   kind: 'paragraph',
@@ -24,28 +24,30 @@ export const listBlocks = (items: readonly string[], ordered = false): readonly 
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
 /** A goal and its steps as blocks for the printed notes, without its tips or solution. */
-export const goalBlocks = ({ say, steps }: Goal): readonly Block[] => [
-  labelledParagraph('Goal:', withFullStop(say)),
-  ...listBlocks(steps.map(step => step.say)),
+export const goalBlocks = ({ description, steps }: Goal): readonly Block[] => [
+  labelledParagraph('Goal:', withFullStop(description)),
+  ...listBlocks(steps.map(step => step.description)),
 ]
 
 /**
- * A puzzle's goal, its days (the scenarios on which the goal must hold) and the available moves, without its tips,
- * solution or explanation. `letters` are the keys that its page offers.
+ * Prints a puzzle's goal, the scenarios in which the goal must hold, and the keys that the learner may press
+ * (`letters`). Leaves out the tips, the solution and the explanation.
  */
 export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, letters: readonly string[]): readonly Block[] => {
-  const days = puzzle.days.map(({ say }) => say)
-  const moves = labKeyHints(lab, letters, {}).map(
+  const scenarios = puzzle.scenarios.map(({ description }) => description)
+  const keyDescriptions = labKeyHints(lab, letters, {}).map(
     ({ key, label, values }) => `${label} (${key})${values ? `: ${values.join(' / ')}` : ''}`,
   )
   return [
     ...goalBlocks(puzzle),
-    ...(days.length > 0 ? [paragraphBlock('It has to hold on each of these days:'), ...listBlocks(days, true)] : []),
-    ...(moves.length > 0 ? [paragraphBlock('You have these keys:'), ...listBlocks(moves)] : []),
+    ...(scenarios.length > 0
+      ? [paragraphBlock('It has to hold on each of these days:'), ...listBlocks(scenarios, true)]
+      : []),
+    ...(keyDescriptions.length > 0 ? [paragraphBlock('You have these keys:'), ...listBlocks(keyDescriptions)] : []),
   ]
 }
 
-const codeOf = (item: GradableItem): readonly Block[] => {
+const codeOf = (item: ResolvedQuizItem): readonly Block[] => {
   if (!('code' in item) || item.code === undefined) return []
   const lines = item.code.trimEnd().split('\n')
   if (item.kind !== 'line') return [{ kind: 'code', language: '', lines }]
@@ -53,8 +55,8 @@ const codeOf = (item: GradableItem): readonly Block[] => {
   return [{ kind: 'code', language: item.language, lines: numbered }]
 }
 
-/** The options are in the tutor's shuffled order, because their order in the file can give the answer away. */
-const choicesOf = (item: GradableItem): readonly Block[] => {
+/** A question's options, shuffled as on the screen, because their order in the file can give the answer away. */
+const choicesOf = (item: ResolvedQuizItem): readonly Block[] => {
   if (item.kind === 'estimate') return []
   if (item.kind === 'line')
     return [
@@ -68,14 +70,14 @@ const choicesOf = (item: GradableItem): readonly Block[] => {
   return listBlocks(optionOrderOf(item).flatMap(index => options[index]?.say ?? []))
 }
 
-const instructionOf = (item: GradableItem): string => {
+const instructionOf = (item: ResolvedQuizItem): string => {
   if (item.kind === 'estimate') return item.unit === '' ? '(Give a number.)' : `(Give a number: ${item.unit}.)`
   if (item.kind === 'multiple') return '(Choose all that apply.)'
   return item.kind === 'order' ? '(The steps are shuffled.)' : ''
 }
 
 /** A quiz question as blocks for the printed notes, without its answer. It is numbered `index + 1`. */
-export const questionBlocks = (item: GradableItem, index: number): readonly Block[] => [
+export const questionBlocks = (item: ResolvedQuizItem, index: number): readonly Block[] => [
   labelledParagraph(`Question ${index + 1}.`, `${item.stem} ${instructionOf(item)}`),
   ...codeOf(item),
   ...choicesOf(item),

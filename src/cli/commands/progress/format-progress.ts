@@ -50,13 +50,15 @@ export const formatProgress = ({ progress, recommendations, tracks, path, events
   })
   const exercises = [...progress.exercises].map(([id, { passed }]) => [sanitizeLine(id), passed ? 'passed' : 'started'])
   const solved = [...progress.lessons.values()].filter(({ puzzleMoves }) => puzzleMoves !== null)
-  const alone = solved.filter(({ solvedAlone }) => solvedAlone).length
+  const alone = solved.filter(({ solvedUnaided }) => solvedUnaided).length
   const puzzles = [
     [`${alone}`, 'solved on your own'],
     [`${solved.length - alone}`, 'solved after watching the solution'],
   ]
   const later =
-    progress.notUnderstood === 0 ? '' : `, ${progress.notUnderstood} of them kept for a later version of netsplit`
+    progress.unsupportedEventCount === 0
+      ? ''
+      : `, ${progress.unsupportedEventCount} of them kept for a later version of netsplit`
   return [
     ...positionLines(progress, recommendations),
     '',

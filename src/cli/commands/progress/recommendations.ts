@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../../../course/catalogue/course.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
-import { courseScores, weakTopics } from '../../../course/quiz/scores.ts'
+import { courseScores, weakLessons } from '../../../course/quiz/scores.ts'
 import { routeToContinue } from '../../../course/route/route-progress.ts'
 import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
@@ -17,7 +17,10 @@ export interface Recommendations {
     readonly title: string
     readonly right: number
     readonly asked: number
-    /** The id of the page to read, as `netsplit learn ID --page` takes it; null if the questions name none. */
+    /**
+     * The id of the page to reread, for `netsplit learn ID --page`. Null if none of the wrongly answered questions
+     * refers to a page.
+     */
     readonly page: string | null
   }[]
 }
@@ -27,7 +30,7 @@ export const recommendationsOf = (course: CourseIndex, progress: Progress): Reco
   const next = routeToContinue(course, progress) ?? lessonToContinue(course, progress)
   return {
     next: next === undefined ? null : { id: next.id, title: next.title },
-    weakTopics: weakTopics(courseScores(course, progress)).map(({ id, title, right, asked, page }) => ({
+    weakTopics: weakLessons(courseScores(course, progress)).map(({ id, title, right, asked, page }) => ({
       id,
       title,
       right,

@@ -3,21 +3,20 @@ import { formatRunCode } from '../../../lab/session/run-code.ts'
 import type { ResolvedRun } from '../../resolve-run.ts'
 
 /**
- * How many search steps a consistency checker may take before it answers "unknown". This is more than in the tutor,
- * because `netsplit run` is not interactive.
+ * How many search steps a consistency checker may take before it answers "unknown". The budget is larger than in the
+ * interactive UI, because `netsplit run` need not stay responsive.
  */
 const CHECKER_STEP_BUDGET = 500_000
 
 /**
- * Simulates the run and returns the data of `netsplit run`. `phenomena` holds the findings, and `skipped` the commands
- * that could not be carried out. `--format json` prints every field except `story`, so fields may be added, but never
- * changed.
+ * Simulates the run and returns the data of `netsplit run`. `--format json` prints every field except `story`, so
+ * fields may be added, but never changed. That is why the findings keep the field name `phenomena`.
  */
 export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
   const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, narrating: true })
-  const goals = lab.goals.map(({ id, say }) => {
+  const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null
-    return { id, say, reached: reached !== null, atUs: reached?.atUs ?? null }
+    return { id, say: description, reached: reached !== null, atUs: reached?.atUs ?? null }
   })
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs }),
@@ -30,7 +29,7 @@ export const buildRunReport = ({ lab, seed, settings, commands, endUs }: Resolve
     verdicts: run.verdicts(CHECKER_STEP_BUDGET),
     goals,
     story: run.story,
-    skipped: run.log.flatMap(({ text, why }) => (why === null ? [] : [{ command: text, why }])),
+    skipped: run.commandLog.flatMap(({ text, why }) => (why === null ? [] : [{ command: text, why }])),
   }
 }
 

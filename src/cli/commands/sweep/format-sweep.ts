@@ -2,10 +2,15 @@ import { formatWithCommas } from '../../../kernel/format-number.ts'
 import type { PublishedLatencyName } from '../../../lab/staleness/published-latencies.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDING_SUMMARIES } from '../../../lab/story/default-sentences.ts'
-import type { FindingShare, LatencyPercentiles, RunShare, ViolationShare } from '../../../lab/sweep/lab-runs.ts'
+import type {
+  FindingProportion,
+  LatencyPercentiles,
+  RunProportion,
+  ViolationProportion,
+} from '../../../lab/sweep/lab-runs.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
-import { barText } from '../../../tui/stage/bars.ts'
+import { barText } from '../../../tui/stage/charts.ts'
 import { formatTable } from '../../format-table.ts'
 
 /** The output of `netsplit sweep LAB --format json`. This format is stable: fields may be added, but never changed. */
@@ -15,17 +20,18 @@ export interface LabSweepReport {
   readonly seed: number
   /** The number of runs that were made, which is fewer than requested after ctrl+c. */
   readonly trials: number
-  readonly findings: readonly FindingShare[]
-  /** The latency of successful reads (and of writes, below), or null if none succeeded. */
+  readonly findings: readonly FindingProportion[]
+  /** The latency of successful reads, or null if none succeeded. */
   readonly readMs: LatencyPercentiles | null
+  /** The latency of successful writes, or null if none succeeded. */
   readonly writeMs: LatencyPercentiles | null
   /**
    * The commands that some runs could not carry out, each with the number of those runs and the reason from one of
    * them.
    */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
-  /** The share of runs whose history is not linearizable. Null if the lab does not check linearizability. */
-  readonly notLinearizable: ViolationShare | null
+  /** The fraction of runs whose history is not linearizable. Null if the lab does not check linearizability. */
+  readonly notLinearizable: ViolationProportion | null
 }
 
 /**
@@ -36,14 +42,14 @@ export type QuorumStoreOptions = Readonly<{ latency: PublishedLatencyName; n: nu
 
 const BAR_COLUMNS = 20
 
-const bar = (share: number, unicode: boolean, width = BAR_COLUMNS): string =>
-  barText(share, 1, width, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
+const bar = (fraction: number, unicode: boolean, width = BAR_COLUMNS): string =>
+  barText(fraction, 1, width, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
 
-/** Formats a share as `43.69 %`. A share below 1 is never rounded up to 100. */
-const formatEstimate = (share: number, digits: number): string => {
+/** Formats a fraction as `43.69 %`. A fraction below 1 is never rounded up to 100. */
+const formatEstimate = (fraction: number, digits: number): string => {
   const unit = 10 ** digits
-  const rounded = Math.round(share * 100 * unit) / unit
-  return `${(share < 1 ? Math.min(rounded, 100 - 1 / unit) : 100).toFixed(digits)} %`
+  const rounded = Math.round(fraction * 100 * unit) / unit
+  return `${(fraction < 1 ? Math.min(rounded, 100 - 1 / unit) : 100).toFixed(digits)} %`
 }
 
 const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
@@ -61,11 +67,11 @@ const latencyRow = (name: string, latency: LatencyPercentiles | null): readonly 
     ? [name, 'none']
     : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${formatWithCommas(ms)} ms`)]
 
-const formatLinearizability = ({ runs, undecided }: ViolationShare, trials: number): string =>
+const formatLinearizability = ({ runs, undecided }: ViolationProportion, trials: number): string =>
   `Not linearizable: ${formatWithCommas(runs)} of ${formatWithCommas(trials)}.${undecided > 0 ? ` The checker could not decide ${formatWithCommas(undecided)}.` : ''}`
 
 const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, unicode: boolean): readonly string[] => {
-  const row = (share: RunShare, name: string, description: string): readonly string[] => [
+  const row = (share: RunProportion, name: string, description: string): readonly string[] => [
     formatEstimate(share.p, 1),
     bar(share.p, unicode),
     name,
@@ -162,8 +168,8 @@ const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): stri
   rows.map(row => `${row.map(cell => cell ?? '').join(',')}\n`).join('')
 
 /**
- * A row for each finding: how many `runs` showed it, their share `p` with its 95 % confidence interval (`lo` to `hi`),
- * and the first `seed` that shows it.
+ * A row for each finding: how many `runs` showed it, their fraction `p` with its 95 % confidence interval (`lo` to
+ * `hi`), and the first `seed` that shows it.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([
@@ -172,7 +178,7 @@ export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string 
   ])
 
 /**
- * A row for each delay `tMs` after a write: the share `p` of reads that see the write, with its 95 % confidence
+ * A row for each delay `tMs` after a write: the fraction `p` of reads that see the write, with its 95 % confidence
  * interval (`lo` to `hi`).
  */
 export const formatStalenessCsv = ({ trials, pConsistent }: StalenessReport): string =>

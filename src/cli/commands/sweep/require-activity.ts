@@ -1,15 +1,15 @@
 import type { Lab } from '../../../lab/definition/lab.ts'
-import type { RunChoice } from '../../../lab/run/run-state.ts'
+import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
- * Throws UsageError if no client would do anything in the run (it has no commands, script or workload), because a sweep
- * would take minutes to find nothing. A lab with no keys that send requests is let through, since there is no `--do` to
- * suggest for it.
+ * Throws UsageError if no client would send a request in the run, because `netsplit sweep` would spend minutes
+ * repeating it and find nothing. The error suggests key presses for `--do`, so it is thrown only if the lab has a key
+ * press that sends a request.
  */
-export const requireActivity = (lab: Lab, choice: RunChoice): void => {
-  const isIdle = [choice.commands ?? [], lab.script, startRun(lab, choice).workloads].every(
+export const requireClientActivity = (lab: Lab, choice: RunInputs): void => {
+  const isIdle = [choice.commands ?? [], lab.script, startRun(lab, choice).workloadStates].every(
     ({ length }) => length === 0,
   )
   const requestKeys = lab.keys.filter(({ commands }) => commands.some(({ do: command }) => command.verb === 'request'))

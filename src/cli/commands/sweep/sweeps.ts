@@ -1,6 +1,6 @@
-import { quorumStoreOfProfile } from '../../../lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../../../lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
-import { findingShares, latencyPercentilesOf, linearizabilityViolationShare } from '../../../lab/sweep/lab-runs.ts'
+import { findingProportions, latencyPercentilesOf, nonLinearizableProportion } from '../../../lab/sweep/lab-runs.ts'
 import { sweepRuns, sweepTrials } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
@@ -17,10 +17,10 @@ import {
   type LabSweepReport,
   type QuorumStoreOptions,
 } from './format-sweep.ts'
-import { requireActivity } from './require-activity.ts'
+import { requireClientActivity } from './require-activity.ts'
 
-/** A report in every format; undefined if ctrl+c came before the first result. */
-type FormattedReport = Record<'text' | 'json' | 'csv', string> | undefined
+/** A report in every format, or undefined if ctrl+c came before the first result. */
+type FormattedReportOrUndefined = Record<'text' | 'json' | 'csv', string> | undefined
 
 /** Runs a sweep with a progress bar, and returns its final result, or the latest one if the user presses ctrl+c. */
 const runWithProgress = async <Result extends { readonly count: number }>(
@@ -55,8 +55,8 @@ export const sweepStaleness = async (
   seed: number,
   trials: number,
   io: Io,
-): Promise<FormattedReport> => {
-  const store = quorumStoreOfProfile(options.latency, options.n, options.r, options.w)
+): Promise<FormattedReportOrUndefined> => {
+  const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
   const last = await runWithProgress(signal => sweepTrials(store, { seed, count: trials }, signal), trials, io)
   if (last === undefined) return undefined
   const report = stalenessReport(last)
@@ -75,25 +75,25 @@ export const sweepLab = async (
   args: RunArguments,
   trials: number,
   context: CommandContext,
-): Promise<FormattedReport> => {
+): Promise<FormattedReportOrUndefined> => {
   const { lab, seed, settings, commands, endUs } = await resolveRunArguments(args, context)
   if (!Number.isSafeInteger(seed + (trials - 1)))
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')
-  const choice = { seed, settings, commands, untilUs: endUs }
-  if (!isRunCode(args.what)) requireActivity(lab, choice)
-  const last = await runWithProgress(signal => sweepRuns({ lab, choice, count: trials }, signal), trials, context)
+  const inputs = { seed, settings, commands, untilUs: endUs }
+  if (!isRunCode(args.what)) requireClientActivity(lab, inputs)
+  const last = await runWithProgress(signal => sweepRuns({ lab, inputs, count: trials }, signal), trials, context)
   if (last === undefined) return undefined
   const report: LabSweepReport = {
     lab: lab.id,
     seed,
     trials: last.count,
-    findings: findingShares(last),
+    findings: findingProportions(last),
     readMs: latencyPercentilesOf(last.readMs),
     writeMs: latencyPercentilesOf(last.writeMs),
     skipped: Object.entries(last.skipped)
       .map(([command, { runs, why }]) => ({ command, runs, why }))
       .sort((a, b) => (a.command < b.command ? -1 : 1)),
-    notLinearizable: linearizabilityViolationShare(last),
+    notLinearizable: nonLinearizableProportion(last),
   }
   return {
     text: formatLabSweep(report, context.unicode),

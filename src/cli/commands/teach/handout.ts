@@ -1,16 +1,16 @@
-import { bodyPagesOf } from '../../../course/lesson/core.ts'
+import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import { type Activity, incidentsIn, type PagesActivity } from '../../../course/workshop/activities.ts'
-import { EXERCISE_FOLDER } from '../../../exercise/assignment.ts'
+import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
 import { version } from '../../version.ts'
 import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
-  exampleGoToAddress,
+  exampleGoToInput,
   formatFileNames,
-  goToAddressOf,
+  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -26,13 +26,13 @@ const KEY_TABLE = [
   ['?  q', 'list all keys, quit'],
 ]
 
-const howToInstall = ({ copies }: WorkshopContext): readonly string[] => [
+const howToInstall = ({ handedOutFiles }: WorkshopContext): readonly string[] => [
   wrapParagraph(
     'If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
   ),
   `  npm install -g ./netsplit-${version}.tgz`,
   wrapParagraph(
-    `If you get the folder netsplit-offline, there is nothing to install. ${copies.length > 0 ? `Copy ${formatFileNames(copies)} into it. ` : ''}Open the terminal in that folder, and begin each command with "node netsplit" instead of "netsplit".`,
+    `If you get the folder netsplit-offline, there is nothing to install. ${handedOutFiles.length > 0 ? `Copy ${formatFileNames(handedOutFiles)} into it. ` : ''}Open the terminal in that folder, and begin each command with "node netsplit" instead of "netsplit".`,
   ),
 ]
 
@@ -42,28 +42,32 @@ const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working 
 
 /** The lesson's description. It is left out for a shortened lesson, because it would promise pages that are missing. */
 const aboutLesson = ({ lesson, pages }: PagesActivity): readonly string[] =>
-  pages.length < bodyPagesOf(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
+  pages.length < corePageCandidates(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
 
 const lessonTasks = ({ lesson, number, pages }: PagesActivity): readonly string[] =>
   pages.flatMap(({ page: { task, title }, position }) => {
     const place = `${number}.${position}`
     if (task.kind === 'predict') return checkbox(`${place} Vote: ${title} (first __, second __)`)
     if (task.kind !== 'goal') return []
-    return labOf(lesson.lab).goals.flatMap(({ id, say }) =>
-      task.goals.includes(id) ? checkbox(`${place} ${say}`) : [],
+    return labOf(lesson.lab).goals.flatMap(({ id, description }) =>
+      task.goals.includes(id) ? checkbox(`${place} ${description}`) : [],
     )
   })
 
 const puzzleTasks = ({ lesson, pages }: PagesActivity): readonly string[] => {
-  const { steps = [], days = [] } = (lesson.puzzle && labOf(lesson.puzzle).puzzle) || {}
+  const { steps = [], scenarios = [] } = (lesson.puzzle && labOf(lesson.puzzle).puzzle) || {}
   return [
     ...pages.flatMap(({ page }) => plainParagraphsOf(page.blocks).map(text => wrapParagraph(text))),
-    ...days.map(({ say }, index) => wrapParagraph(say, `  Day ${index + 1}: `)),
-    ...steps.map(({ say }) => {
-      const dayLabels = days.flatMap(({ goal }, index) =>
-        goal.steps.some(step => step.say === say) ? `day ${index + 1}` : [],
+    ...scenarios.map(({ description }, index) => wrapParagraph(description, `  Day ${index + 1}: `)),
+    ...steps.map(({ description }) => {
+      const dayLabels = scenarios.flatMap(({ goal }, index) =>
+        goal.steps.some(step => step.description === description) ? `day ${index + 1}` : [],
       )
-      return checkbox(dayLabels.length > 0 && dayLabels.length < days.length ? `${say} (${dayLabels.join(', ')})` : say)
+      return checkbox(
+        dayLabels.length > 0 && dayLabels.length < scenarios.length
+          ? `${description} (${dayLabels.join(', ')})`
+          : description,
+      )
     }),
   ]
 }
@@ -102,15 +106,15 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
 
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
-  const { title, launch, learnArgument, plan, copies } = workshop
-  const example = exampleGoToAddress(plan)
+  const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
+  const example = exampleGoToInput(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(
-      `Open a terminal of at least 80 columns and 24 rows${copies.length > 0 ? `, in a folder with your copy of ${formatFileNames(copies)}` : ''}. Paste this line:`,
+      `Open a terminal of at least 80 columns and 24 rows${handedOutFiles.length > 0 ? `, in a folder with your copy of ${formatFileNames(handedOutFiles)}` : ''}. Paste this line:`,
     ),
     pasteableCommand(workshop, `learn ${learnArgument} --workshop`),
-    ...(launch === null ? howToInstall(workshop) : []),
+    ...(launchCommand === null ? howToInstall(workshop) : []),
     formatTable(KEY_TABLE, ['left', 'left']).join('\n'),
     wrapParagraph(
       'When a page asks what will happen, press the number of your answer and hold it up with V. Talk to your neighbour, then vote again. Wait for the leader before you start the run with space.',
@@ -119,7 +123,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
       `If you are late or lost, press @ and type where the group is: ${example.place} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
     ...plan.slots.flatMap(slot => {
-      const place = goToAddressOf(slot)
+      const place = goToInputFor(slot)
       return slot.kind === 'break'
         ? []
         : [underlinedHeading(activityTitle(slot) + (place && ` (@ ${place})`)), ...tasksOf(slot, workshop)].join('\n')

@@ -6,11 +6,12 @@ import { adviceForGoal } from '../../../lab/tasks/advice.ts'
 import { runAfterEarlierGoals } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { openPage } from '../../../tui/lesson/lesson-state.ts'
-import { onLabAction, pressLabLetter } from '../../../tui/stage/lab-keys.ts'
+import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
 
 /**
- * A safety limit, both on the presses of → while waiting for a line of the story and on the pieces of advice followed.
+ * Guards against endless loops: the most times to press → while waiting for a line of the story, and the most actions
+ * to take towards a goal.
  */
 const MAX_STEPS = 40
 
@@ -18,14 +19,15 @@ const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
   const hasAppeared = ({ session }: RunningLab): boolean =>
     session.story.some(({ index, text }) => index >= from.session.index && text === storyText)
   let running = from
-  for (let step = 0; step < MAX_STEPS && !hasAppeared(running); step++) running = onLabAction(running, 'right').running
+  for (let step = 0; step < MAX_STEPS && !hasAppeared(running); step++)
+    running = onRunControlKey(running, 'right').running
   return running
 }
 
 /**
- * Describes the keys that reach a goal, as in "Press p, then w, then space." They are found by opening the page and
- * following the tutor's own advice (`adviceForGoal`) as a person would. Null if that does not lead there, for example
- * because the screen gives no cue for the right moment.
+ * Describes the key presses that reach a goal, as in "Press p, then w, then space." To find them, opens the page and
+ * repeatedly does what `adviceForGoal` suggests. Null if that does not reach the goal, for example because the screen
+ * gives no cue for the right moment.
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
@@ -41,7 +43,7 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
       steps.push(`→ until you read "${when.afterLine}"`)
       running = stepUntil(running, when.afterLine)
     }
-    running = pressLabLetter(running, advice.key).running
+    running = onLabKey(running, advice.key).running
     const value = labKeyHints(lab, [advice.key], running.session.settings)[0]?.current
     if (advice.do === 'press') steps.push(advice.key)
     else if (advice.times === 1) steps.push(`${advice.key} until it says "${value}"`)

@@ -6,23 +6,23 @@ import { contentPathOf } from '../../../course/workshop/chosen-course.ts'
 import { splitSelection } from '../../../course/workshop/split-selection.ts'
 import { findFile } from '../../../files/list-files.ts'
 
-/** A file or folder that the leader hands out. */
+/** A file or folder that the instructor gives to a workshop's participants. */
 export interface HandedOutFile {
-  /** The name that the copy must have. */
+  /** The name under which to hand the file out. The commands in the handout refer to this name. */
   readonly name: string
   /**
-   * Whether the copy has to be named differently from the original, for example because that name would not work in
-   * every shell.
+   * Whether the instructor has to rename the file first, for example because its original name would not work in every
+   * shell.
    */
   readonly isRenamed: boolean
 }
 
 /**
- * The files that the group needs, and the arguments that open them from the folder that holds the copies. Nothing here
- * reveals where the originals are.
+ * The files that a workshop's participants need, and the arguments that open the workshop from the folder with those
+ * files. Nothing here reveals where the instructor keeps the originals.
  */
 export interface WorkshopMaterials {
-  readonly copies: readonly HandedOutFile[]
+  readonly handedOutFiles: readonly HandedOutFile[]
   /** The value of `--lessons`, quoted for the shell if necessary; null for the bundled course. */
   readonly lessons: string | null
   /** The argument of `netsplit learn` that opens the workshop, quoted for the shell if necessary. */
@@ -30,11 +30,13 @@ export interface WorkshopMaterials {
 }
 
 /**
- * What sh, cmd.exe or PowerShell interprets even within double quotes, what Windows forbids in a file name, and a
- * leading dash, which would begin an option. & and ^ are included because PowerShell drops the quotes before it calls
- * npm's .cmd shim.
+ * Matches the characters that are unsafe in the name of a handed-out file:
+ * - those that sh, cmd.exe or PowerShell interprets even within double quotes;
+ * - those that Windows forbids in a file name;
+ * - a leading dash, which would begin an option;
+ * - & and ^, because PowerShell drops the quotes before it calls npm's .cmd shim.
  */
-const NOT_PORTABLE = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
+const UNSAFE_IN_FILE_NAME = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 
 /**
  * Quotes a word for sh, cmd.exe and PowerShell alike, if it needs it. Double quotes are the only kind that all three
@@ -43,21 +45,25 @@ const NOT_PORTABLE = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 const quotePortably = (word: string): string => (/^(\.\/|[a-z])[\w./:-]*$/i.test(word) ? word : `"${word}"`)
 
 interface MaterialsRequest {
-  /** The argument of `teach`. `folder` is the value of its `--lessons`. */
+  /** The argument of `netsplit teach`: the id of a track, route or lesson, or a path. */
   readonly name: string
+  /** The value of `--lessons`; null for the bundled course. */
   readonly folder: string | null
   /**
-   * The lessons and pages that the plan covers, in the notation that `learn` accepts after a colon, as in
-   * `fallacies:1c.3-5c`. Undefined if it takes everything.
+   * The part of the course that the workshop covers, in the notation of `formatSelection`. For example, `1c.3-5` is the
+   * core pages of lesson 1 and all of lessons 3 to 5. Undefined if nothing is left out.
    */
   readonly selection: string | undefined
-  /** The ids of the exercises beside a workshop file. */
+  /**
+   * The ids of the instructor's own exercises, from the `exercises` folder next to the workshop file. Undefined if no
+   * workshop file assigns exercises.
+   */
   readonly exercises: readonly string[] | undefined
 }
 
 /**
- * Works out what the leader has to hand out. `toPrintable` converts a text to the form in which the handout prints it,
- * such as ASCII, so that the copies get names that match the printed commands.
+ * Works out which files the instructor has to hand out, and under which names. `toPrintable` converts text as the
+ * handout does, for example to ASCII, so that the file names match the printed commands.
  */
 export const workshopMaterialsOf = (
   { name: target, folder, selection: plannedSelection, exercises = [] }: MaterialsRequest,
@@ -67,17 +73,17 @@ export const workshopMaterialsOf = (
   const { base, selection = plannedSelection } = splitSelection(target)
   const isId = (name: string): boolean =>
     [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
-  const toPortableName = (name: string): string => toPrintable(name).replace(NOT_PORTABLE, '_')
-  const copies = new Map<string, HandedOutFile>()
+  const toPortableName = (name: string): string => toPrintable(name).replace(UNSAFE_IN_FILE_NAME, '_')
+  const filesByPath = new Map<string, HandedOutFile>()
 
   const handOut = (path: string): string => {
     // A home folder's name would reveal its owner.
     const preferredName = path === homedir() ? 'my-lessons' : toPortableName(basename(path)) || 'my-lessons'
-    const isTaken = [...copies].some(
+    const isTaken = [...filesByPath].some(
       ([otherPath, { name }]) => otherPath !== path && name.toLowerCase() === preferredName.toLowerCase(),
     )
     const name = isTaken ? `other-${preferredName}` : preferredName
-    copies.set(path, { name, isRenamed: name !== basename(path) })
+    filesByPath.set(path, { name, isRenamed: name !== basename(path) })
     return name
   }
 
@@ -90,14 +96,15 @@ export const workshopMaterialsOf = (
     if (isInCourse && inner.every(name => toPortableName(name) === name))
       return [handOut(courseFolder), ...inner].join('/')
     const name = handOut(path)
-    // `learn` prefers the id of a track, route or lesson to a folder of the same name, so ./ marks it as a path.
+    // If the folder is named like a track, route or lesson, `netsplit learn` would open that instead. The prefix ./
+    // prevents this.
     return isId(name) ? `./${name}` : name
   }
 
   const lessons = folder === null ? null : quotePortably(handOut(resolve(folder)))
   const argument = isId(base) ? base : argumentFor(resolve(contentPathOf(base)))
   return {
-    copies: [...copies.values(), ...exercises.map(id => ({ name: `exercises/${id}`, isRenamed: false }))],
+    handedOutFiles: [...filesByPath.values(), ...exercises.map(id => ({ name: `exercises/${id}`, isRenamed: false }))],
     lessons,
     learnArgument: quotePortably(selection === undefined ? argument : `${argument}:${selection}`),
   }

@@ -9,13 +9,13 @@ import { shuffle } from '../../../course/quiz/shuffle.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
-import { type GradableItem, toGradableItems } from '../../../tui/quiz/gradable-items.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
+import { type ResolvedQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
-import { describeAttempt, describeMistakes } from './describe-attempt.ts'
+import { describeHowToReproduce, describeMistakes } from './describe-attempt.ts'
+import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
-import { type LeaderNote, labelledNotes, tipNotes } from './leader-note.ts'
-import { incidentNotes } from './problem-notes.ts'
+import { instructorNotesForIncident } from './problem-notes.ts'
 
 /** The text of the blocks without styles: one string for each paragraph, list item, table cell or line of code. */
 export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =>
@@ -23,51 +23,60 @@ export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =
     block.kind === 'code' ? block.lines : blockTexts(block).map(spans => spans.map(({ text }) => text).join('')),
   )
 
-const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly LeaderNote[] => [
-  ['Goal', goal.steps.length > 0 ? `${goal.say}: ${goal.steps.map(({ say }) => say).join('; ')}.` : goal.say],
+const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly InstructorNote[] => [
+  [
+    'Goal',
+    goal.steps.length > 0
+      ? `${goal.description}: ${goal.steps.map(({ description }) => description).join('; ')}.`
+      : goal.description,
+  ],
   ...tipNotes(goal.tips),
-  ...describeMistakes(lab, page, goal).map((text): LeaderNote => ['Mistake', text]),
+  ...describeMistakes(lab, page, goal).map((text): InstructorNote => ['Mistake', text]),
   ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
 
-const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly LeaderNote[] => {
+const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly InstructorNote[] => {
   const lab = puzzle && labOf(puzzle)
   if (!lab?.puzzle) return []
   const { why } = lab.puzzle
   return [
-    ...goalNotes(lab, page, lab.puzzle, `${describeAttempt(lab, page, lab.puzzle.solution)}, then space.`),
+    ...goalNotes(lab, page, lab.puzzle, `${describeHowToReproduce(lab, page, lab.puzzle.solution)}, then space.`),
     ...labelledNotes('Why', why ? [why.works, why.tempting, why.production] : []),
   ]
 }
 
-const beliefNotes = (names: readonly string[], misconceptions: Misconceptions): readonly LeaderNote[] =>
+const misconceptionNotes = (names: readonly string[], misconceptions: Misconceptions): readonly InstructorNote[] =>
   [...new Set(names)]
     .flatMap(name => misconceptions[name] ?? [])
     .map(({ belief, fact }) => ['Belief', `"${belief}" In fact: ${fact}`])
 
 /**
- * The leader's notes on a prediction: each option with its reason, and the misconceptions behind the wrong ones. The
- * options are numbered as on the participants' screens.
+ * The instructor's notes on a prediction: each option with its reason, and the misconceptions behind the wrong ones.
+ * The options are numbered as on the participants' screens.
  */
-const voteNotes = (lab: Lab, prediction: Prediction, misconceptions: Misconceptions): readonly LeaderNote[] => {
+const predictionNotes = (
+  lab: Lab,
+  prediction: Prediction,
+  misconceptions: Misconceptions,
+): readonly InstructorNote[] => {
   const { id, options } = prediction
   const truth = options[trueOptionIndex(lab, prediction)]
   const shuffled = shuffle(options, id)
   return [
     ...shuffled.map((option, position) => optionNote(option, position, option === truth)),
-    ...beliefNotes(
+    ...misconceptionNotes(
       options.flatMap(option => (option === truth ? [] : option.misconceptions)),
       misconceptions,
     ),
   ]
 }
 
-const optionNote = ({ say, why }: { say: string; why: string }, position: number, isRight: boolean): LeaderNote => [
+const optionNote = ({ say, why }: { say: string; why: string }, position: number, isRight: boolean): InstructorNote => [
   `${position + 1} ${isRight ? 'RIGHT' : 'wrong'}`,
   `${withFullStop(say)} Why: ${why}`,
 ]
 
-const answerNotes = (item: GradableItem): readonly LeaderNote[] => {
+const answerNotes = (item: ResolvedQuizItem): readonly InstructorNote[] => {
   if (item.kind === 'estimate') return [['Answer', `${`${item.answer} ${item.unit}`.trim()}. Why: ${item.why}`]]
   const order = optionOrderOf(item)
   if (item.kind === 'order')
@@ -81,13 +90,13 @@ const answerNotes = (item: GradableItem): readonly LeaderNote[] => {
     .flatMap((option, position) => (option.right ? [optionNote(option, position, true)] : []))
 }
 
-/** The workshop leader's notes on a page: what to say, ask and show, and what people get wrong there. */
-export const leaderNotesForPage = (
+/** The instructor's notes on a page: what to say, ask and show, and what people get wrong there. */
+export const instructorNotesForPage = (
   lesson: Lesson,
   lab: Lab,
   page: Page,
   misconceptions: Misconceptions,
-): readonly LeaderNote[] => {
+): readonly InstructorNote[] => {
   const { task } = page
   const say = labelledNotes('Say', plainParagraphsOf(page.blocks))
   switch (task.kind) {
@@ -104,14 +113,14 @@ export const leaderNotesForPage = (
       return [
         ...labelledNotes('Ask', plainParagraphsOf(page.blocks)),
         ...lab.predictions.flatMap(prediction =>
-          prediction.id === task.prediction ? voteNotes(lab, prediction, misconceptions) : [],
+          prediction.id === task.prediction ? predictionNotes(lab, prediction, misconceptions) : [],
         ),
       ]
     case 'incidents':
-      return [...say, ...task.incidents.flatMap(incidentNotes)]
+      return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
     case 'questions':
-      return toGradableItems(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
-        (item, index): readonly LeaderNote[] => [[`No. ${index + 1}`, item.stem], ...answerNotes(item)],
+      return resolveQuizItems(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
+        (item, index): readonly InstructorNote[] => [[`No. ${index + 1}`, item.stem], ...answerNotes(item)],
       )
   }
 }

@@ -1,13 +1,13 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { incidentHints, incidentOf } from '../../../course/incidents/incident.ts'
 import { substituteDb } from '../../../course/incidents/shop.ts'
-import { type LeaderNote, labelledNotes, tipNotes } from './leader-note.ts'
+import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
 
 /**
- * The workshop leader's notes on an exercise: what to say, the rule that the starter code breaks, the tips, and why the
- * solution works.
+ * What an instructor needs to teach an exercise: what to say, the rule that the starter code breaks, the tips, and why
+ * the solution works.
  */
-export const exerciseNotes = (exercise: Exercise): readonly LeaderNote[] => {
+export const instructorNotesForExercise = (exercise: Exercise): readonly InstructorNote[] => {
   const broken = exercise.rules[exercise.starter.breaks]
   return [
     ['Say', exercise.about],
@@ -17,13 +17,13 @@ export const exerciseNotes = (exercise: Exercise): readonly LeaderNote[] => {
   ]
 }
 
-/** The leader's notes on the incident with this number: its cause, the tips and the questions to ask. */
-export const incidentNotes = (id: string): readonly LeaderNote[] => {
+/** What an instructor needs to teach an incident: its cause, the tips and the questions to ask. */
+export const instructorNotesForIncident = (id: string): readonly InstructorNote[] => {
   const incident = incidentOf(id)
-  const { cause, db } = incident
+  const { cause, affectedDb } = incident
   return [
-    [`Cause ${id}`, substituteDb(cause.why, db)],
+    [`Cause ${id}`, substituteDb(cause.explanation, affectedDb)],
     ...tipNotes(incidentHints(incident)),
-    ['Ask', substituteDb(cause.questions.join(' '), db)],
+    ['Ask', substituteDb(cause.questions.join(' '), affectedDb)],
   ]
 }

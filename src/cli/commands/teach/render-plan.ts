@@ -1,9 +1,9 @@
-import { countedPages } from '../../../course/workshop/counted-pages.ts'
+import { numberedPages } from '../../../course/workshop/counted-pages.ts'
 import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
-import { activityTitle, goToAddressOf, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
+import { activityTitle, goToInputFor, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
 
 const remarksOn = (slot: WorkshopSlot): readonly string[] => {
   if (!('pages' in slot)) return slot.isExtra ? ['extra'] : []
@@ -18,17 +18,17 @@ const remarksOn = (slot: WorkshopSlot): readonly string[] => {
   ]
 }
 
-const describeTimeSources = ({ plan, exportCount }: WorkshopContext): string => {
+const describeTimeSources = ({ plan, pastProgressFileCount }: WorkshopContext): string => {
   if (plan.slots.some(slot => 'pages' in slot && slot.pages.some(({ isMeasured }) => isMeasured)))
-    return `Measured times are the median of each page in ${formatCount(exportCount, 'export')}, so half of that group needed longer. All other times are estimates.`
+    return `Measured times are the median of each page in ${formatCount(pastProgressFileCount, 'export')}, so half of that group needed longer. All other times are estimates.`
   const remedy =
-    exportCount > 0
+    pastProgressFileCount > 0
       ? 'The exports have no times for these lessons.'
       : 'Next time, pass the exports from this group to --times.'
   return `These times are estimates, and a group may well need longer. ${remedy}`
 }
 
-const describeSelection = ({ slots, leftOut, minutesToCover }: WorkshopPlan): readonly string[] => {
+const describeSelection = ({ slots, leftOut, minutesToCoverAllLessons }: WorkshopPlan): readonly string[] => {
   const lessons = leftOut.flatMap(activity => (activity.kind === 'lesson' ? `"${activity.lesson.title}"` : []))
   const exercises = leftOut.flatMap(activity => (activity.kind === 'exercise' ? `"${activity.exercise.title}"` : []))
   const puzzles = leftOut.filter(({ kind }) => kind === 'puzzle').length
@@ -42,7 +42,9 @@ const describeSelection = ({ slots, leftOut, minutesToCover }: WorkshopPlan): re
       ? ['A shortened lesson does not count as finished, so people can take it in full later.']
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),
-    ...(minutesToCover === undefined ? [] : [`To cover the subject, give at least --minutes ${minutesToCover}.`]),
+    ...(minutesToCoverAllLessons === undefined
+      ? []
+      : [`To cover the subject, give at least --minutes ${minutesToCoverAllLessons}.`]),
   ]
   return [wrapParagraph(sentences.join(' '))]
 }
@@ -66,7 +68,7 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
 const describeOptionalPages = ({ slots }: WorkshopPlan): readonly string[] => {
   const places = slots.flatMap(slot => {
     if (slot.kind !== 'lesson') return []
-    const first = countedPages(slot.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
+    const first = numberedPages(slot.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
     return first < 0 ? [] : `${slot.number}.${first + 1}`
   })
   return places.length === 0
@@ -77,19 +79,19 @@ const describeOptionalPages = ({ slots }: WorkshopPlan): readonly string[] => {
 const row = (startMinute: number, minutes: number, activity: string, place = ''): string =>
   wrapParagraph(activity, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${place.padEnd(6)}`)
 
-/** The workshop's timetable as paragraphs of plain text: one page to lead it from. */
+/** The workshop's one-page timetable for the instructor, as paragraphs of plain text. */
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
   const { title, learnArgument, plan } = workshop
-  const { minutes, slots, spare } = plan
+  const { minutes, slots, spareMinutes } = plan
   const closing = minutes - ACTIVITY_MINUTES.closing
   const rows = [
     '  start  length @     activity',
     row(0, ACTIVITY_MINUTES.welcome, 'Welcome'),
     ...slots.map(slot => {
       const remarks = remarksOn(slot).join(', ')
-      return row(slot.at, slot.minutes, activityTitle(slot) + (remarks && ` (${remarks})`), goToAddressOf(slot))
+      return row(slot.at, slot.minutes, activityTitle(slot) + (remarks && ` (${remarks})`), goToInputFor(slot))
     }),
-    ...(spare > 0 ? [row(closing - spare, spare, 'Spare time, open questions')] : []),
+    ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
     row(closing, ACTIVITY_MINUTES.closing, 'Closing'),
   ]
   const incidents = slots.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''

@@ -4,33 +4,38 @@ import type { Activity, PagesActivity } from '../../../course/workshop/activitie
 import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
 import type { WorkshopMaterials } from './materials.ts'
 
-/** Everything that is needed to print a workshop's plan, leader's notes and handout. */
+/** Everything that is needed to print a workshop's timetable, instructor's notes and handout. */
 export interface WorkshopContext extends WorkshopMaterials {
   readonly title: string
   readonly plan: WorkshopPlan
   readonly misconceptions: Misconceptions
-  /** The command that starts netsplit (`--launch`), such as "node netsplit"; null if the leader has named none. */
-  readonly launch: string | null
-  /** The number of progress exports from an earlier group, given with `--times`, whose times the plan can use. */
-  readonly exportCount: number
+  /**
+   * The command with which participants start netsplit, such as "node netsplit" (`--launch`). Null for plain
+   * "netsplit".
+   */
+  readonly launchCommand: string | null
+  /**
+   * How many progress files from an earlier workshop were given with `--times`, to measure how long each page takes.
+   */
+  readonly pastProgressFileCount: number
 }
 
 /**
- * A netsplit command line for the group to paste, with the workshop's launch command and `--lessons`. Print it on a
- * line of its own, so that it is never wrapped.
+ * A command line for participants to paste, such as "node netsplit --lessons my-course review" for the `args` "review".
+ * Print it on a line of its own, so that it is never wrapped.
  */
-export const pasteableCommand = ({ launch, lessons }: WorkshopContext, args: string): string =>
-  `  ${launch ?? 'netsplit'}${lessons === null ? '' : ` --lessons ${lessons}`} ${args}`
+export const pasteableCommand = ({ launchCommand, lessons }: WorkshopContext, args: string): string =>
+  `  ${launchCommand ?? 'netsplit'}${lessons === null ? '' : ` --lessons ${lessons}`} ${args}`
 
 /** Lists the names of handed-out files for a sentence: `"a" and "b"`. */
-export const formatFileNames = (copies: WorkshopMaterials['copies']): string =>
-  copies.map(({ name }) => `"${name}"`).join(' and ')
+export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): string =>
+  files.map(({ name }) => `"${name}"`).join(' and ')
 
 /**
  * What to type after pressing @ (the tutor's "go to" key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which @ cannot open.
  */
-export const goToAddressOf = (activity: Activity): string =>
+export const goToInputFor = (activity: Activity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.position}`
     : activity.kind === 'exercise'
@@ -38,9 +43,10 @@ export const goToAddressOf = (activity: Activity): string =>
       : ''
 
 /**
- * An address from this plan, such as "2.5", and its meaning in words, as an example for explaining the @ ("go to") key.
+ * An example for explaining the @ ("go to") key: what to type to reach a place in this workshop, such as "2.5", and its
+ * meaning, "lesson 2, page 5".
  */
-export const exampleGoToAddress = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
+export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
   const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.position
@@ -56,7 +62,7 @@ export const activityTitle = (activity: Activity): string => {
       return activity.isPart ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
     }
     case 'puzzle':
-      return `Puzzle: ${activity.lesson.puzzle && labOf(activity.lesson.puzzle).puzzle?.say}`
+      return `Puzzle: ${activity.lesson.puzzle && labOf(activity.lesson.puzzle).puzzle?.description}`
     case 'exercise':
       return `Exercise: ${activity.exercise.title}`
     case 'incident':

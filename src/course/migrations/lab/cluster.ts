@@ -5,19 +5,22 @@ import { type MigrationLog, mapValues, type YamlPath } from '../migration-log.ts
 import type { LegacyLab, LegacyPatch } from './lab-schema.ts'
 import { migrateScript, parseLegacyScript } from './language.ts'
 import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
-import { type MigrationRefusals, removedFeatureMessage } from './refusals.ts'
+import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
 
 /**
- * The stand-in for a protocol that netsplit no longer has. Commands may still name a node that ran one, so the node
- * stays in the lab and runs this protocol, in which it does nothing.
+ * The stand-in for a protocol that netsplit no longer has. Commands may still name a node that ran one, so the node has
+ * to stay in the lab. As a name registry that nobody queries, it does nothing.
  */
 const IDLE_PROTOCOL = 'name-registry'
 
 interface Context {
   readonly lab: LegacyLab
   readonly log: MigrationLog
-  /** Called where the part that is being migrated needs a removed feature. */
-  readonly refuse: (path: YamlPath, feature: string) => void
+  /**
+   * Called when the YAML at `path` needs a feature that netsplit no longer has. Within a knob value that is not the
+   * initial one, it marks that value to be dropped. Anywhere else it throws.
+   */
+  readonly onRemovedFeature: (path: YamlPath, feature: string) => void
 }
 
 /**
@@ -27,13 +30,13 @@ interface Context {
 export const expandNodePatterns = (patterns: readonly string[]): readonly string[] =>
   patterns.flatMap(pattern => pattern.split(/\s*,\s*/)).flatMap(name => expandNodeRange(name) ?? name)
 
-/** The nodes of a lab in the first format, one for each id that its patterns expand to. */
+/** The nodes of a legacy lab, one for each id that its patterns expand to. */
 export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][string] & { readonly id: string })[] =>
   Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
 
 /**
- * The role's name in the migrated lab. A knob's `set` addresses both roles and nodes by name, so a role that shares its
- * name with a node is renamed.
+ * The name that an entry of `roles` (a configuration shared by several nodes) gets in the migrated lab. In the current
+ * format, a knob writes `NAME.option` for both roles and nodes. So a role with the same name as a node is renamed.
  */
 export const migratedRoleName = (lab: LegacyLab, role: string): string =>
   Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
@@ -45,7 +48,7 @@ const protocolsOf = (lab: LegacyLab, role: string): readonly string[] =>
   [lab, ...patchesOf(lab)].flatMap(({ roles }) => roles?.[role]?.protocol ?? [])
 
 const migrateConfig = (
-  { lab, log, refuse }: Context,
+  { lab, log, onRemovedFeature }: Context,
   role: string,
   { protocol, config }: { readonly protocol?: string | undefined; readonly config?: ProtocolConfig | undefined },
   path: YamlPath,
@@ -55,13 +58,13 @@ const migrateConfig = (
   const base = lab.roles[role]?.config ?? {}
   const directory = legacyNodesOf(lab).find(({ id }) => id === (config.directory ?? base.directory))
   if ((config.finds ?? base.finds) === 'asks' && lab.roles[directory?.role ?? '']?.protocol === 'resolver')
-    refuse(path, 'the protocol resolver')
+    onRemovedFeature(path, 'the protocol resolver')
   const options = Object.entries(names.includes('api') ? withJoinedApiFields(config, base) : config)
   return Object.fromEntries(
     options.flatMap(([option, value]) => {
-      const { entry, needs, change } = migrateOption(names, option, value)
-      if (needs) refuse([...path, 'config', option], needs)
-      if (change) log.note('changed', [...path, 'config', option], change)
+      const { entry, missingFeature, behaviourChange } = migrateOption(names, option, value)
+      if (missingFeature) onRemovedFeature([...path, 'config', option], missingFeature)
+      if (behaviourChange) log.note('changed', [...path, 'config', option], behaviourChange)
       return entry ? [entry] : []
     }),
   )
@@ -84,7 +87,7 @@ const leavesOut = (patch: LegacyPatch | undefined, id: string): boolean =>
 const initialOf = (knob: LegacyLab['knobs'][string]): string => knob.initial ?? Object.keys(knob.values)[0] ?? ''
 
 const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: LegacyPatch, path: YamlPath): object => {
-  const { lab, log, refuse } = context
+  const { lab, log, onRemovedFeature } = context
   const set: [string, Json][] = []
   const replaced: [string, object][] = []
   const setAll = (target: string, config: ProtocolConfig | undefined, from: YamlPath): void => {
@@ -97,7 +100,7 @@ const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: Leg
     const from = [...path, 'roles', role]
     const config = migrateConfig(context, role, change, from)
     if (change.protocol === undefined) setAll(migratedRoleName(lab, role), config, from)
-    else if (REMOVED_PROTOCOLS.includes(change.protocol)) refuse(from, `the protocol ${change.protocol}`)
+    else if (REMOVED_PROTOCOLS.includes(change.protocol)) onRemovedFeature(from, `the protocol ${change.protocol}`)
     else replaced.push([migratedRoleName(lab, role), { ...change, config }])
   }
   for (const [pattern, change] of Object.entries(nodes)) {
@@ -113,38 +116,40 @@ const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: Leg
 }
 
 /**
- * Migrates the knobs. A value that needs a removed feature is dropped, and the feature is added to `needs` under
- * `knob=value`. If that value is the initial one, the whole lab is refused.
+ * Migrates the knobs. A knob value that relies on a removed feature is dropped, and recorded in `removedFeatureByInput`
+ * as `knob=value`. Throws ContentError if it is the knob's initial value.
  */
-const migrateKnobs = (context: Context, needs: Record<string, string>): object =>
+const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(context.lab.knobs, (knob, name) => ({
     ...knob,
     values: mapValues(knob.values, (patch, value) => {
       const path = ['knobs', name, 'values', value]
       const setting = `${name}=${value}`
-      const refuse: Context['refuse'] = (at, feature) => {
-        if (value === initialOf(knob)) context.refuse(at, feature)
-        if (!needs[setting]) context.log.note('refused', at, removedFeatureMessage(`the switch ${setting}`, feature))
-        needs[setting] ??= feature
+      const onRemovedFeature: Context['onRemovedFeature'] = (at, feature) => {
+        if (value === initialOf(knob)) context.onRemovedFeature(at, feature)
+        if (!removedFeatureByInput[setting])
+          context.log.note('refused', at, removedFeatureMessage(`the switch ${setting}`, feature))
+        removedFeatureByInput[setting] ??= feature
       }
       for (const { id, feature } of removedNodes(context.lab))
-        if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(patch, id)) refuse(path, feature)
-      const migrated = migratePatch({ ...context, refuse }, patch, path)
-      return needs[setting] ? undefined : migrated
+        if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(patch, id)) onRemovedFeature(path, feature)
+      const migrated = migratePatch({ ...context, onRemovedFeature }, patch, path)
+      return removedFeatureByInput[setting] ? undefined : migrated
     }),
   }))
 
 /**
- * Migrates the keys. A key that sets a knob value listed in `needs` is dropped, and added to `needs` under its letter.
+ * Migrates the lab's keyboard bindings. A binding whose script sets a dropped knob value is dropped too, and recorded
+ * in `removedFeatureByInput` under its letter.
  */
-const migrateKeys = ({ lab, log }: Context, needs: Record<string, string>): object =>
+const migrateLabKeys = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(lab.keys ?? {}, (key, letter) => {
     const text = migrateScript(typeof key === 'string' ? key : key.do)
     const [feature] = parseLegacyScript(text).flatMap(({ do: command }) =>
-      command.verb === 'set' ? (needs[`${command.knob}=${command.value}`] ?? []) : [],
+      command.verb === 'set' ? (removedFeatureByInput[`${command.knob}=${command.value}`] ?? []) : [],
     )
     if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }
-    needs[letter] = feature
+    removedFeatureByInput[letter] = feature
     log.note('refused', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
     return undefined
   })
@@ -161,22 +166,25 @@ const migrateRoles = (context: Context): object =>
   )
 
 /**
- * Migrates a lab's nodes, roles, knobs and keys, and returns them as `fields` of the new lab file. `refusals` lists the
- * knob values and keys that were dropped because they need a removed feature. Throws ContentError if the lab needs one
- * with its initial settings.
+ * Migrates a lab's nodes, roles, knobs and keyboard bindings, and returns them as `fields` of the new lab file. Knob
+ * values and bindings that rely on a removed feature are dropped, and listed in `unsupportedInputs`. Throws
+ * ContentError if the lab cannot even start without a removed feature.
  */
-export const migrateCluster = (lab: LegacyLab, log: MigrationLog): { fields: object; refusals: MigrationRefusals } => {
-  const refuse: Context['refuse'] = (path, feature) => {
+export const migrateCluster = (
+  lab: LegacyLab,
+  log: MigrationLog,
+): { fields: object; unsupportedInputs: UnsupportedInputs } => {
+  const onRemovedFeature: Context['onRemovedFeature'] = (path, feature) => {
     throw log.error(
       path,
       `${removedFeatureMessage('this lab', feature)}; remove it, or see docs/protocols.md for what is available`,
     )
   }
-  const context = { lab, log, refuse }
+  const context = { lab, log, onRemovedFeature }
   for (const { id, role, feature } of removedNodes(lab))
     if (!Object.values(lab.knobs).some(knob => leavesOut(knob.values[initialOf(knob)], id)))
-      refuse(['roles', role, 'protocol'], feature)
-  const needs: Record<string, string> = {}
+      onRemovedFeature(['roles', role, 'protocol'], feature)
+  const removedFeatureByInput: Record<string, string> = {}
   const fields = {
     nodes: mapValues(lab.nodes, (node, pattern) => ({
       ...node,
@@ -184,11 +192,11 @@ export const migrateCluster = (lab: LegacyLab, log: MigrationLog): { fields: obj
       config: migrateConfig(context, node.role, node, ['nodes', pattern]),
     })),
     roles: migrateRoles(context),
-    knobs: migrateKnobs(context, needs),
-    keys: migrateKeys(context, needs),
+    knobs: migrateKnobs(context, removedFeatureByInput),
+    keys: migrateLabKeys(context, removedFeatureByInput),
   }
-  const knobs = Object.entries(lab.knobs)
+  const originalKnobs = Object.entries(lab.knobs)
     .map(([name, knob]) => ({ name, key: knob.key, initial: initialOf(knob), values: Object.keys(knob.values) }))
-    .filter(({ name, values }) => values.some(value => needs[`${name}=${value}`]))
-  return { fields, refusals: { needs, knobs } }
+    .filter(({ name, values }) => values.some(value => removedFeatureByInput[`${name}=${value}`]))
+  return { fields, unsupportedInputs: { removedFeatureByInput, originalKnobs } }
 }

@@ -43,7 +43,10 @@ const goal = z.looseObject({
 const gauge = z.strictObject({ say: z.string(), unit: z.string().optional(), measure: z.string(), most: z.number() })
 const chart = z.looseObject({ meter: z.string(), series: z.string(), gauges: z.array(gauge) }).partial()
 
-/** A lab file in the first format, as far as the migration reads it. The current schema checks the rest afterwards. */
+/**
+ * The schema of a legacy lab file. It checks only the fields that the migration reads, and leaves the rest to the
+ * current schema.
+ */
 export const legacyLabSchema = labSchema
   .omit({ map: true, titles: true, words: true, called: true, story: true, tradeoff: true, invariants: true })
   .extend({
@@ -66,9 +69,9 @@ export const legacyLabSchema = labSchema
     claims: z.array(z.looseObject({ id: z.string(), run, expect: z.json().optional() })).default([]),
   })
 
-/** A lab in the format of netsplit's first release. */
+/** A lab in the legacy file format. */
 export type LegacyLab = z.infer<typeof legacyLabSchema>
-/** What a knob value changes, in the first format. */
+/** What a knob value changes in a legacy lab. */
 export type LegacyPatch = z.infer<typeof patch>
-/** The run of a goal, prediction or claim, in the first format. */
+/** The run of a goal, prediction or claim in a legacy lab. */
 export type LegacyRun = z.infer<typeof run>

@@ -4,15 +4,15 @@ import { printValue, ScriptError } from '../../../lab/language/scanner.ts'
 import { parseScript } from '../../../lab/language/script-text.ts'
 
 /**
- * Rewrites a script of the first format in the current syntax: `isolate` becomes `cut`, and `@after` becomes `@when`.
- * They were synonyms.
+ * Rewrites a legacy script in the current syntax. The legacy syntax also allowed `isolate` for `cut`, and `@after` for
+ * `@when`.
  */
 export const migrateScript = (text: string): string =>
   text.replace(/\bisolate(?=\s*\()/g, 'cut').replace(/([@&]\s*)after(?=\s*\()/g, '$1when')
 
 /**
- * Parses a script in the first format. An invalid one yields no commands, because validating the migrated file reports
- * the error later, with its position.
+ * Parses a legacy script. An invalid one yields no commands, because validating the migrated file reports the error
+ * later, with its position.
  */
 export const parseLegacyScript = (text: string): readonly ScheduledCommand[] => {
   try {
@@ -39,12 +39,12 @@ const OUTCOME_FIELDS = ['is', 'value', 'key', 'from', 'min']
 const COMPARISONS = Object.entries({ atLeast: '>=', atMost: '<=', is: '=' })
 
 /**
- * A form of condition record: the field that identifies it, the other fields that it may have, and how to write it as
- * text.
+ * One shape of a condition in the legacy object syntax, such as `{ node: n1, is: leader }`: the field that identifies
+ * the shape, the other fields that it may have, and a function that writes it as text.
  */
-type Form = readonly [member: string, others: readonly string[], text: (fields: JsonObject) => string]
+type ConditionShape = readonly [member: string, others: readonly string[], text: (fields: JsonObject) => string]
 
-const FORMS: readonly Form[] = [
+const CONDITION_SHAPES: readonly ConditionShape[] = [
   ['all', [], m => joinConditions(m.all, 'and')],
   ['any', [], m => joinConditions(m.any, 'or')],
   ['not', [], m => `not (${migrateCondition(m.not ?? null)})`],
@@ -65,7 +65,7 @@ const FORMS: readonly Form[] = [
       ),
   ],
   ...['read', 'write', 'cas', 'get', 'put', 'append', 'add', 'txn'].map(
-    (kind): Form => [
+    (kind): ConditionShape => [
       kind,
       ['nth', ...OUTCOME_FIELDS],
       m => `${m[kind]}.${kind}${m.nth ? `#${m.nth}` : ''} ${outcome(m)}`,
@@ -74,17 +74,17 @@ const FORMS: readonly Form[] = [
 ]
 
 /**
- * Converts a condition to the current text syntax. The first format also allowed a record, such as `{ node: n1, is:
- * leader }` for `n1 is leader`, or a list of conditions that must all hold. A record of unknown form becomes JSON,
+ * Converts a condition to the current text syntax. The legacy format also allowed an object, such as `{ node: n1, is:
+ * leader }` for `n1 is leader`, or a list of conditions that must all hold. An object of unknown shape becomes JSON,
  * which the current parser rejects.
  */
 export const migrateCondition = (condition: Json): string => {
   if (typeof condition === 'string') return condition
   if (Array.isArray(condition)) return joinConditions(condition, 'and')
   const names = Object.keys(condition ?? {})
-  const form = FORMS.find(
+  const shape = CONDITION_SHAPES.find(
     ([mainField, otherFields]) =>
       names.includes(mainField) && names.every(name => name === mainField || otherFields.includes(name)),
   )
-  return form?.[2](condition as JsonObject) ?? JSON.stringify(condition)
+  return shape?.[2](condition as JsonObject) ?? JSON.stringify(condition)
 }

@@ -3,46 +3,52 @@ import { MigrationLog, type MigrationNote, mapValues } from '../migration-log.ts
 import { expandNodePatterns, legacyNodesOf, migrateCluster, migratedRoleName } from './cluster.ts'
 import { type LegacyLab, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
-import type { MigrationRefusals } from './refusals.ts'
-import { migrateTasks, type RefusedTasks } from './tasks.ts'
+import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
+import type { UnsupportedInputs } from './unsupported-inputs.ts'
 
-/** What was lost or changed when a lab was migrated from the first format. It is stored with the lab's definition. */
+/**
+ * What was lost or changed when a lab file was migrated from the legacy format. It is stored with the lab's definition.
+ */
 export interface MigrationReport {
-  readonly refusals: MigrationRefusals
+  readonly unsupportedInputs: UnsupportedInputs
   readonly notes: readonly MigrationNote[]
 }
 
 /** The YAML of a lab, ready to be validated in the current format. */
 export interface LabSource {
-  /** The lab in the current format, with the line numbers of the original. */
+  /**
+   * The lab in the current format. After a migration, its line numbers still refer to the file as its author wrote it.
+   */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
   readonly migration?: MigrationReport
 }
 
-/** A lab that was in the first format, with what the migration of its lesson needs to know about it. */
+/** A lab migrated from the legacy lab-file format, with the details that are needed to migrate its lesson. */
 export interface MigratedLab extends LabSource {
   readonly migration: MigrationReport
-  readonly original: LegacyLab
-  /** The goals, predictions and claims that were dropped because they need a removed feature. */
-  readonly refused: RefusedTasks
+  readonly legacyLab: LegacyLab
+  /**
+   * The goals, predictions and claims (statements verified by simulation) that needed a feature netsplit has removed.
+   */
+  readonly droppedTasks: DroppedTaskReasons
 }
 
 /**
- * Migrates the first format's `places` (named sets of nodes) to `groups`, and its links `between` places to links
- * between their nodes.
+ * Migrates the `network` section of a legacy lab file. Its `places` (named sets of nodes) become `groups`. Each
+ * `between` entry, which links two places, becomes a `links` entry that lists the nodes of both.
  */
 const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
   const { places, between = {}, links = {}, ...network } = lab.network ?? {}
   if (places === undefined) return {}
   const nodesByPlace = mapValues(places, expandNodePatterns)
   const placed = Object.values(nodesByPlace).flat()
-  const clientsAt = (nodeIds: readonly string[]): readonly string[] =>
+  const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // Leave out a client that is in the same place as the node that it is `at`. It inherits that node's links anyway, and
-  // naming it in a link would override the short link between the two.
+  // A client can be located next to a node (`at` in the lab file). It then inherits that node's links, and reaches the
+  // node itself over a low-latency link. Listing both as endpoints would override that link, so leave the client out.
   const endpoints = new Map(
-    Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsAt(ids).includes(id))]),
+    Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
   const mergedLinks = new Map<string, object>()
   for (const [pair, link] of Object.entries(between)) {
@@ -53,14 +59,17 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
   for (const [name, link] of Object.entries(links)) mergedLinks.set(name, { ...mergedLinks.get(name), ...link })
   const groups = mapValues(nodesByPlace, (nodeIds, place) => {
     log.recordMove(['network', 'places', place], ['groups', place])
-    return [...nodeIds, ...clientsAt(nodeIds).filter(id => !placed.includes(id))]
+    return [...nodeIds, ...clientsNextTo(nodeIds).filter(id => !placed.includes(id))]
   })
   return { network: { ...network, links: Object.fromEntries(mergedLinks) }, groups: { ...groups, ...lab.groups } }
 }
 
 /**
- * Builds the `cards` templates that show what a card showed in the first format: its node's value for each key in use,
- * and the facts that `show` lists for its role. The empty `words` hide a line whose value the node lacks.
+ * Builds the `cards` templates that reproduce a legacy card: the node's value for each data key in use, and the facts
+ * that the lab file's `show` lists for the node's role.
+ *
+ * A legacy card had no line for a missing value. To hide such lines, the lab's table of display texts (`words`) maps
+ * `no NAME` to the empty string.
  */
 const migrateCards = (lab: LegacyLab): object => {
   const scripts = [
@@ -88,7 +97,7 @@ const meterBars = (measure: string, max: unknown): readonly object[] => [
   { say: 'full scale', value: max },
 ]
 
-/** Migrates the charts. The first format's `meter`, `gauges` and `series` all become bar charts. */
+/** Migrates the charts of a legacy lab file. Its `meter`, `gauges` and `series` charts all become bar charts. */
 const migrateCharts = (lab: LegacyLab, log: MigrationLog): readonly object[] =>
   log.migrateList(['charts'], lab.charts, ({ scale, meter, most, series, gauges, ...chart }, path): object[] => {
     if (scale === 'log' || series) log.note('display', path, `the chart "${chart.title}" is drawn as plain bars`)
@@ -111,8 +120,7 @@ const migratePrices = ({ prices }: LegacyLab, log: MigrationLog): object | undef
 }
 
 /**
- * Migrates a lab from the first format to the current one. Throws ContentError if the file is invalid in the first
- * format too.
+ * Migrates a lab file from the legacy format to the current one. Throws ContentError if it is not a valid legacy file.
  */
 export const migrateLab = (source: YamlFile): MigratedLab => {
   const lab = validateYaml(source, legacyLabSchema)
@@ -121,9 +129,9 @@ export const migrateLab = (source: YamlFile): MigratedLab => {
   for (const [at, { say, out }] of lamps.entries())
     log.note('display', ['lamps', at], `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`)
   if (lab.cards.length > 0) log.note('display', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
-  const { fields, refusals } = migrateCluster(lab, log)
-  const tasks = migrateTasks(lab, log, refusals)
-  const yaml = log.fileWith({
+  const { fields, unsupportedInputs } = migrateCluster(lab, log)
+  const tasks = migrateTasks(lab, log, unsupportedInputs)
+  const yaml = log.toMigratedFile({
     ...rest,
     ...fields,
     ...tasks.fields,
@@ -135,5 +143,5 @@ export const migrateLab = (source: YamlFile): MigratedLab => {
     charts: migrateCharts(lab, log),
     prices: migratePrices(lab, log),
   })
-  return { yaml, migration: { refusals, notes: log.notes }, original: lab, refused: tasks.refused }
+  return { yaml, migration: { unsupportedInputs, notes: log.notes }, legacyLab: lab, droppedTasks: tasks.droppedTasks }
 }

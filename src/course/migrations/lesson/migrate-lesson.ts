@@ -6,7 +6,7 @@ import type { Lesson } from '../../lesson/lesson.ts'
 import type { Page } from '../../lesson/page.ts'
 import type { LabRunner } from '../../loading/lab-runner.ts'
 import { labOf } from '../../loading/lab-runner.ts'
-import type { LessonFormat } from '../../loading/lesson-format.ts'
+import type { LessonSource } from '../../loading/lesson-source.ts'
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
 import { MigrationLog, type MigrationNote } from '../migration-log.ts'
@@ -23,9 +23,9 @@ const itemSchema = z.looseObject({
 })
 type Item = z.infer<typeof itemSchema>
 
-const migrateItems = (items: readonly Item[], log: MigrationLog, { refused }: MigratedLab): readonly object[] =>
+const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks }: MigratedLab): readonly object[] =>
   log.migrateList(['items'], items, (item, path) => {
-    const why = refused.get(`prediction ${item.prediction}`)
+    const why = droppedTasks.get(`prediction ${item.prediction}`)
     if (why !== undefined) {
       log.note('refused', path, `the question "${item.stem}" cannot be run: ${why}`)
       return []
@@ -39,10 +39,11 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { refused }: Mi
   })
 
 /**
- * Adapts a migrated lesson's predictions in three ways, because the first format kept their texts elsewhere:
- * - the `stem` of a quiz question about a prediction goes into the prediction's `ask`;
- * - the option that comes true loses its misconceptions;
- * - the explanations of the options, which were shown after the run, go under "More" on the answer page.
+ * Moves the texts of a legacy lesson's predictions to where the current format keeps them:
+ * - The text of a quiz question about a prediction (`stem`) goes into the prediction's own question (`ask`).
+ * - The explanations of the options go into the "More" section of the page that reveals the answer.
+ *
+ * It also removes any misconceptions listed for the correct option.
  */
 const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson => {
   const lab = labOf(lesson.lab)
@@ -64,20 +65,21 @@ const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson 
 }
 
 /**
- * Simulates a claim and returns one of its figures. If the claim is refused or no longer holds, it adds to `remarks`
- * and returns a placeholder, because neither should make the whole lesson fail to load.
+ * Returns a function that simulates a claim (a statement in a lesson) and gives one of its statistics, such as
+ * `percent`. If the claim was dropped by the migration or no longer holds, the function adds to `remarks` and returns a
+ * placeholder, so that the lesson still loads.
  */
 const measureClaimOrPlaceholder =
-  (labRunner: LabRunner, { original }: MigratedLab, remarks: Set<string>) =>
-  (lab: LabDefinition, claim: string, figure: string): number | string => {
+  (labRunner: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
+  (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
-      return labRunner.measure(lab, claim, figure)
+      return labRunner.measure(lab, claimId, statistic)
     } catch (error) {
       const isKnown =
-        original.claims.some(({ id }) => id === claim) && /^(value|hits|seeds|percent|low|high)\b/.test(figure)
+        legacyLab.claims.some(({ id }) => id === claimId) && /^(value|hits|seeds|percent|low|high)\b/.test(statistic)
       if (!isKnown) throw error
       remarks.add(
-        `lesson.md: {{${claim}.${figure}}} is not measured, because its claim cannot be run or no longer holds.`,
+        `lesson.md: {{${claimId}.${statistic}}} is not measured, because its claim cannot be run or no longer holds.`,
       )
       return '(not measured)'
     }
@@ -95,34 +97,36 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
 }
 
 /**
- * Migrates a lesson in netsplit's first format, given its front matter (`head`), lab and quiz. The result has the
- * remaining steps for `loadLesson` to take. Anything that cannot be migrated is listed under "More" on the first page.
+ * Migrates a lesson in the legacy format, given its front matter (`head`), lab and quiz. The lab and quiz are converted
+ * at once. The pages are converted later, when `loadLesson` calls the methods of the result.
+ *
+ * Anything that cannot be migrated is listed in the first page's "More" section, which the learner can expand.
  */
 export const migrateLesson = (
   head: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
   labRunner: LabRunner,
-): LessonFormat => {
+): LessonSource => {
   const { covers, ...written } = validateYaml(head, headSchema)
-  const front: FrontMatter = { ...written, teaches: [] }
+  const frontMatter: FrontMatter = { ...written, teaches: [] }
   const lab = migrateLab(labFile)
   const { items } = validateYaml(quiz, z.strictObject({ items: z.array(itemSchema) }))
   const log = new MigrationLog(quiz)
-  const migrated = log.fileWith({ items: migrateItems(items, log, lab) })
+  const migrated = log.toMigratedFile({ items: migrateItems(items, log, lab) })
   const remarks = new Set([
     ...(covers.length === 0 ? [] : [`It covers ${covers.join(', ')} of its source text.`]),
     ...remarksOn('lab.yaml', lab.migration.notes),
     ...remarksOn('quiz.yaml', log.notes),
   ])
   return {
-    front,
+    frontMatter,
     lab,
     quiz: migrated,
-    measure: measureClaimOrPlaceholder(labRunner, lab, remarks),
-    pages: (text, file, line) => migratePages(text, file, line, lab),
+    measureClaim: measureClaimOrPlaceholder(labRunner, lab, remarks),
+    parsePages: (text, file, line) => migratePages(text, file, line, lab),
     settingPrefix: () => '> lab:',
-    finish: lesson =>
+    finishMigration: lesson =>
       migratePredictionTexts(
         { ...lesson, pages: lesson.pages.map((page, at) => (at === 0 ? withRemarks(page, remarks) : page)) },
         items,

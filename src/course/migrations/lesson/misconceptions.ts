@@ -1,6 +1,6 @@
 import type { MigrationLog, YamlPath } from '../migration-log.ts'
 
-/** The first format numbered its misconceptions. This maps the numbers to the current names, where there is one. */
+/** The legacy lesson format numbered its misconceptions. This maps each number to the current name, if there is one. */
 const NAMES: Readonly<Record<string, string>> = {
   M1: 'pick-two-of-three',
   M2: 'consistent-stores-stop',
@@ -57,8 +57,8 @@ const NAMES: Readonly<Record<string, string>> = {
 }
 
 /**
- * Converts the first format's misconception numbers, such as `M13`, to names. A number without a name is dropped, with
- * a note in `log` at `path`.
+ * Converts the misconception numbers of the legacy lesson format, such as `M13`, to names. A number without a name is
+ * dropped, and reported in `log` at `path`.
  */
 export const migrateMisconceptions = (
   numbers: readonly string[],

@@ -6,7 +6,7 @@ import { ContentError } from '../../loading/content-error.ts'
 import type { LegacyLab } from '../lab/lab-schema.ts'
 import { migrateScript, parseLegacyScript } from '../lab/language.ts'
 import type { MigratedLab } from '../lab/migrate-lab.ts'
-import { whyLegacyRunIsRefused } from '../lab/refusals.ts'
+import { whyLegacyRunIsUnsupported } from '../lab/unsupported-inputs.ts'
 import { PROSE_PANE_COLUMNS, PROSE_PANE_ROWS, paginateBlocks, wrappedRowCount } from './paginate.ts'
 
 const PAGE_KINDS = 'hook attempt predict observe explain myth goal handle picture quiz recap reflect'.split(' ')
@@ -14,15 +14,20 @@ const GOAL_PAGE_KINDS = ['attempt', 'goal', 'handle']
 const SETTING = /(?<=^(?:\S+=\S+\s+)*)([\w-]+)=([\w-]+)/g
 
 /**
- * Matches a page heading of the first format, such as `## goal lost: Lose a write`. It captures the page's kind
- * (`goal`), its subjects (`lost`), which are the ids of its goals or its prediction, and its title.
+ * Matches a page heading in the legacy format, such as `## goal lose-data: Lose a write`. It captures the page's kind
+ * (`goal`), the ids of its goals or prediction (`lose-data`), and its title.
  */
 export const LEGACY_PAGE_HEADING = new RegExp(`^## (${PAGE_KINDS.join('|')})((?: [a-z0-9-]+)*): (\\S.*)$`, 'm')
 
-/** A page in the first format: a heading `## kind subject: Title`, an optional line `> lab: ...`, and prose. */
+/**
+ * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional line `> lab: ...`, and
+ * prose.
+ */
 interface LegacyPage extends Pick<Page, 'title' | 'start' | 'blocks' | 'line'> {
+  /** The first word of the heading, such as `goal`, `predict` or `explain`. */
   readonly kind: string
-  readonly subjects: readonly string[]
+  /** The ids of the page's goals or of its prediction. */
+  readonly taskIds: readonly string[]
   readonly text: string
 }
 
@@ -39,7 +44,7 @@ const readPage = ([heading = '', ...lines]: readonly string[], file: string, lin
   const start = setup === undefined ? null : migrateScript(setup.trim())
   return {
     kind,
-    subjects: ids.split(' ').slice(1),
+    taskIds: ids.split(' ').slice(1),
     title,
     start,
     text,
@@ -48,13 +53,12 @@ const readPage = ([heading = '', ...lines]: readonly string[], file: string, lin
   }
 }
 
-/** The page id under which the first release saved a learner's position. */
-const idOf = ({ kind, subjects, title }: LegacyPage): string => {
+/** The page id under which a learner's position was saved in legacy progress events. */
+const idOf = ({ kind, taskIds, title }: LegacyPage): string => {
   const slug = title.toLowerCase().replace(/[^a-z0-9]+/g, '-')
-  return [kind, ...subjects, slug.replace(/^-|-$/g, '').slice(0, 48)].join('-')
+  return [kind, ...taskIds, slug.replace(/^-|-$/g, '').slice(0, 48)].join('-')
 }
 
-/** A paragraph of unstyled text. */
 export const plainParagraph = (text: string): Block => ({ kind: 'paragraph', text: [{ text }] })
 
 const setupOf = (knobs: object = {}): string =>
@@ -62,34 +66,43 @@ const setupOf = (knobs: object = {}): string =>
     .map(pair => pair.join('='))
     .join(' ')
 
-/** A page's task, and what the task adds to the page. */
+/**
+ * A page's task (what the learner does on it, such as predicting or reaching a goal), with the text, space and lab
+ * setup that it needs.
+ */
 interface MigratedTask {
   readonly task: PageTask
+  /** Text to append to the page's prose. */
   readonly blocks?: readonly Block[]
-  /** The screen rows that the task takes up. */
-  readonly rows?: number
+  /** How many screen rows the task takes up. Splitting a long page has to leave room for them. */
+  readonly screenRows?: number
+  /** The knob settings with which the page's run starts, as `name=value` pairs. */
   readonly start?: string
   /**
-   * What the first format showed for a prediction (its `watch`). Only `numbers` still has an effect: it shows the bars.
+   * The view that a legacy prediction asked for in its `watch` field. The value `numbers` selects the lab's bar charts;
+   * any other value gives the default views.
    */
-  readonly view?: unknown
-  /** Candidates for the keys that the task needs. Words that are not keys of the lab are filtered out later. */
-  readonly keys?: readonly string[]
+  readonly legacyView?: unknown
+  /**
+   * The lab keys that the task may need. Some are guessed from the words of a goal's tips, so not all are real lab
+   * keys.
+   */
+  readonly candidateLabKeys?: readonly string[]
 }
 
 const READ: PageTask = { kind: 'read' }
 
 const migratePredictionTask = (
-  { kind, subjects: [id = ''] }: LegacyPage,
-  { original, refused }: MigratedLab,
+  { kind, taskIds: [id = ''] }: LegacyPage,
+  { legacyLab, droppedTasks }: MigratedLab,
 ): MigratedTask => {
   const {
     ask = '',
     options = [],
     run,
-    watch: view,
-  } = original.predictions.find(prediction => prediction.id === id) ?? {}
-  const why = refused.get(`prediction ${id}`)
+    watch: legacyView,
+  } = legacyLab.predictions.find(prediction => prediction.id === id) ?? {}
+  const why = droppedTasks.get(`prediction ${id}`)
   if (why !== undefined) {
     const texts =
       kind === 'predict'
@@ -98,14 +111,22 @@ const migratePredictionTask = (
     return { task: READ, blocks: [...texts, `This prediction cannot be run: ${why}.`].map(plainParagraph) }
   }
   if (kind === 'observe') {
-    const rows = 1 + Math.max(0, ...options.map(({ say }) => wrappedRowCount(`You said: ${say}`, 2)))
-    return { task: { kind: 'answer', prediction: id }, rows, view }
+    const screenRows = 1 + Math.max(0, ...options.map(({ say }) => wrappedRowCount(`You said: ${say}`, 2)))
+    return { task: { kind: 'answer', prediction: id }, screenRows, legacyView }
   }
-  const rows = sum(options.map(({ say }) => 1 + wrappedRowCount(say, 3)))
-  return { task: { kind: 'predict', prediction: id }, blocks: [plainParagraph(ask)], rows, start: setupOf(run?.knobs) }
+  const screenRows = sum(options.map(({ say }) => 1 + wrappedRowCount(say, 3)))
+  return {
+    task: { kind: 'predict', prediction: id },
+    blocks: [plainParagraph(ask)],
+    screenRows,
+    start: setupOf(run?.knobs),
+  }
 }
 
-const keysOfGoal = ({ solution, tips = [] }: LegacyLab['goals'][number], { knobs }: LegacyLab): readonly string[] => {
+const candidateLabKeysOfGoal = (
+  { solution, tips = [] }: LegacyLab['goals'][number],
+  { knobs }: LegacyLab,
+): readonly string[] => {
   const run = typeof solution === 'string' ? { do: solution } : solution
   return [
     ...parseLegacyScript(run.do ?? '').flatMap(({ do: command }) =>
@@ -117,18 +138,18 @@ const keysOfGoal = ({ solution, tips = [] }: LegacyLab['goals'][number], { knobs
   ]
 }
 
-const migrateGoalTask = ({ subjects }: LegacyPage, { original, refused }: MigratedLab): MigratedTask => {
-  const goals = subjects.flatMap(id => original.goals.find(goal => goal.id === id) ?? [])
-  const ids = subjects.filter(id => !refused.has(`goal ${id}`))
+const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, droppedTasks }: MigratedLab): MigratedTask => {
+  const goals = taskIds.flatMap(id => legacyLab.goals.find(goal => goal.id === id) ?? [])
+  const ids = taskIds.filter(id => !droppedTasks.has(`goal ${id}`))
   const runnable = goals.filter(({ id }) => ids.includes(id))
   return {
     task: ids.length === 0 ? READ : { kind: 'goal', goals: ids },
     blocks: goals
       .filter(goal => !runnable.includes(goal))
-      .map(({ id, say }) => plainParagraph(`The goal "${say}" cannot be run: ${refused.get(`goal ${id}`)}.`)),
-    rows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
+      .map(({ id, say }) => plainParagraph(`The goal "${say}" cannot be run: ${droppedTasks.get(`goal ${id}`)}.`)),
+    screenRows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
     start: setupOf(runnable[0]?.knobs),
-    keys: runnable.flatMap(goal => keysOfGoal(goal, original)),
+    candidateLabKeys: runnable.flatMap(goal => candidateLabKeysOfGoal(goal, legacyLab)),
   }
 }
 
@@ -139,27 +160,28 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
 }
 
 /**
- * In the first format, every key worked on every page. A migrated page offers those that its prose mentions or its task
- * needs, and `?` lists the others.
+ * The lab keys to list in a migrated page's footer: those that its prose mentions or its task needs. Legacy pages had
+ * no such list. Pressing `?` shows the lab's other keys.
  */
-const keysOf = (
+const labKeysToOffer = (
   page: LegacyPage,
-  { keys = [] }: MigratedTask,
-  { original, migration }: MigratedLab,
+  { candidateLabKeys = [] }: MigratedTask,
+  { legacyLab, migration }: MigratedLab,
 ): readonly string[] => {
-  const works = (name: string): boolean => !Object.hasOwn(migration.refusals.needs, name)
-  const knobKeys = Object.entries(original.knobs).flatMap(([name, { key, values }]) =>
+  const works = (name: string): boolean => !Object.hasOwn(migration.unsupportedInputs.removedFeatureByInput, name)
+  const knobKeys = Object.entries(legacyLab.knobs).flatMap(([name, { key, values }]) =>
     key !== undefined && Object.keys(values).filter(value => works(`${name}=${value}`)).length > 1 ? key : [],
   )
-  const letters = [...Object.keys(original.keys ?? {}).filter(works), ...knobKeys]
+  const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
-  const wanted = [...new Set([...keys, ...mentioned])].filter(key => letters.includes(key))
-  // If no key was found for a goal, offer the lab's first five, which is the most that a page should have.
+  const wanted = [...new Set([...candidateLabKeys, ...mentioned])].filter(key => letters.includes(key))
+  // If neither the goal nor the prose suggests a key, offer the lab's first five. The lesson format allows five per
+  // page.
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 
-const viewsOf = ({ views, charts }: LegacyLab, { view = views?.[0] }: MigratedTask): readonly ViewName[] =>
-  view === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story']
+const viewsOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ViewName[] =>
+  legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story']
 
 const isWide = (block: Block): boolean =>
   block.kind === 'code' && block.lines.some(line => line.length > PROSE_PANE_COLUMNS)
@@ -167,33 +189,33 @@ const isWide = (block: Block): boolean =>
 const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'number'>[] => {
   const migrated = migrateTask(page, lab)
   const setup = page.start ?? migrated.start ?? null
-  const why = whyLegacyRunIsRefused(
-    lab.migration.refusals,
+  const why = whyLegacyRunIsUnsupported(
+    lab.migration.unsupportedInputs,
     {},
     parseLegacyScript(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
   )
-  const refused = why === undefined ? [] : [plainParagraph(`The lab cannot be set up for this page: ${why}.`)]
-  const keys = keysOf(page, migrated, lab)
+  const setupWarning = why === undefined ? [] : [plainParagraph(`The lab cannot be set up for this page: ${why}.`)]
+  const keys = labKeysToOffer(page, migrated, lab)
   const taskOn = migrated.task.kind === 'answer' || migrated.task.kind === 'read' ? 'first' : 'last'
-  const blocks = [...page.blocks, ...refused, ...(migrated.blocks ?? [])]
-  const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.rows ?? 0, taskOn)
+  const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
+  const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.screenRows ?? 0, taskOn)
   const main = taskOn === 'first' ? 0 : parts.length - 1
   return parts.map((part, at) => ({
     id: at === main ? idOf(page) : `${idOf(page)}-part-${at + 1}`,
     title: page.title,
     task: at === main ? migrated.task : READ,
-    views: viewsOf(lab.original, migrated),
+    views: viewsOf(lab.legacyLab, migrated),
     keys,
     start: at === 0 && why === undefined ? setup : null,
     at: null,
-    chatter: false,
+    showsBackgroundTraffic: false,
     blocks: part,
     more: part.filter(isWide),
     line: page.line,
   }))
 }
 
-/** Migrates the pages of a lesson in the first format. A page that is too long for the current layout is split. */
+/** Migrates the pages of a lesson in the legacy format. A page that is too long for the current layout is split. */
 export const migratePages = (text: string, file: string, firstLine: number, lab: MigratedLab): readonly Page[] => {
   const lines = text.split('\n')
   const first = lines.findIndex(line => line.trim() !== '')

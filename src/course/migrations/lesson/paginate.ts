@@ -2,8 +2,8 @@ import { sum } from '../../../kernel/sum.ts'
 import type { Block, Inline } from '../../lesson/prose.ts'
 
 /**
- * The width of the prose pane in an 80x24 terminal. In the first format, prose had the full width, so its pages must be
- * split to fit this pane.
+ * The width of the prose pane in an 80x24 terminal. Legacy pages were written for the full width, so they must be split
+ * to fit this pane.
  */
 export const PROSE_PANE_COLUMNS = 30
 /** The height of the prose pane in an 80x24 terminal, including the page's title. */
@@ -51,9 +51,10 @@ const splitToFit = (block: Block, rows: number): readonly Block[] => {
 }
 
 /**
- * Distributes blocks over pages of `rows` rows each, and splits a block that is taller than a page if it can. The task,
- * such as a goal or a prediction, takes up `taskRows` rows on the first or the last page, as `taskOn` says. Pages are
- * filled starting from that one.
+ * Distributes blocks over pages of `rows` rows each, and splits a block that is taller than a page if it can.
+ *
+ * The task, such as a goal or a prediction, takes up `taskRows` rows on the first or the last page, as `taskOn` says.
+ * If it is on the last, the pages are filled backwards.
  */
 export const paginateBlocks = (
   blocks: readonly Block[],
@@ -61,10 +62,10 @@ export const paginateBlocks = (
   taskRows: number,
   taskOn: 'first' | 'last',
 ): readonly (readonly Block[])[] => {
-  const fromTask = <T>(list: readonly T[]): readonly T[] => (taskOn === 'first' ? list : list.toReversed())
+  const inFillOrder = <T>(list: readonly T[]): readonly T[] => (taskOn === 'first' ? list : list.toReversed())
   const pages: Block[][] = [[]]
   let used = taskRows
-  for (const block of fromTask(blocks.flatMap(original => splitToFit(original, rows)))) {
+  for (const block of inFillOrder(blocks.flatMap(original => splitToFit(original, rows)))) {
     if (used > 0 && used + rowsOf(block) > rows) {
       pages.push([])
       used = 0
@@ -72,5 +73,5 @@ export const paginateBlocks = (
     pages.at(-1)?.push(block)
     used += rowsOf(block)
   }
-  return fromTask(pages.map(fromTask))
+  return inFillOrder(pages.map(inFillOrder))
 }

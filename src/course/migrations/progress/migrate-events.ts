@@ -3,12 +3,12 @@ import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
 import { OLD_PAGE_REDIRECTS } from './old-pages.ts'
 import { CHANGED_QUESTIONS } from './old-questions.ts'
 
-// The lessons were rewritten after the first release. That release's events are migrated when they are read, never on
-// disk, so it does not matter whether they come from a progress.json, the journal or an export.
+// Legacy progress events refer to lessons that have since been rewritten. They are migrated when they are read, never
+// on disk, so it does not matter whether they come from a progress.json, the journal or an export.
 
 /**
- * Goals, predictions and questions that moved when their lesson was split in two. It maps the old lesson's id and their
- * own id, joined by a space, to the new lesson's id.
+ * The lesson that now holds each goal, prediction or question that moved when its old lesson was split in two. A key is
+ * `OLD_LESSON_ID TASK_ID`.
  */
 const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['failures/byzantine longest-chain', 'failures/proof-of-work'],
@@ -18,19 +18,20 @@ const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['fallacies/secure words', 'fallacies/behind-the-firewall'],
 ])
 
-/** Only the first release wrote `by`, the id of the installation. */
-const isFromFirstRelease = (event: ProgressEvent): boolean => 'by' in event
+/** Only legacy events have the field `by`, which held the id of the installation. */
+const isLegacyEvent = (event: ProgressEvent): boolean => 'by' in event
 
 const taskIdOf = (event: ProgressEvent): string =>
   'goal' in event ? event.goal : 'prediction' in event ? event.prediction : 'item' in event ? event.item : ''
 
 /**
- * Translates a progress event of the first release so that it refers to the current lessons. Other events, and those
- * already translated, stay as they are.
+ * Translates a legacy progress event so that it refers to the current lessons. Other events, and those already
+ * translated, stay as they are.
  */
 export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
-  if (!isFromFirstRelease(event) || !('lesson' in event)) return event
-  // The retired lesson's successor has different goals and questions, so only the status carries over.
+  if (!isLegacyEvent(event) || !('lesson' in event)) return event
+  // One legacy lesson was replaced by a lesson with different goals and questions. Only the events that mark it as
+  // started (`position`) or finished carry over.
   if (event.lesson === RETIRED_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${taskIdOf(event)}`) ?? event.lesson
@@ -42,11 +43,13 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
 }
 
 /**
- * The current id of the page that a `position` event refers to, which differs only for an event of the first release.
- * The event itself keeps the old id, because the time spent on an old page says nothing about its replacement.
+ * The current id of the page that a `position` event refers to. It differs from `event.page` only for a legacy event.
+ *
+ * `migrateEvent` does not translate the page id, because these events are also used to measure reading times, and the
+ * time for an old page does not apply to its replacement.
  */
 export const pageToReopen = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
-  if (!isFromFirstRelease(event)) return event.page
+  if (!isLegacyEvent(event)) return event.page
   const matches = (prefix: string): boolean => `${event.page}-`.startsWith(`${prefix}-`)
   const found = Object.entries(OLD_PAGE_REDIRECTS[event.lesson] ?? {}).find(([, old]) => old.split(' ').some(matches))
   return found?.[0] ?? event.page

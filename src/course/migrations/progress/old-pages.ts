@@ -1,9 +1,9 @@
 /**
- * Where to resume a lesson that was left in the first release, whose pages had other ids. It maps lesson id → current
- * page id → the old pages that redirect to it, as a space-separated list of prefixes of their ids.
+ * Where to resume a lesson whose saved position is the id of a legacy page. It maps lesson id → current page id → the
+ * legacy pages that redirect to it, as a space-separated list of prefixes of their ids.
  *
- * An old page redirects to the page with the same task or subject, or, if there is none, to wherever the old page
- * before it does. Pages that redirect to the start of the lesson are not listed.
+ * The table was written by this rule: a legacy page redirects to the current page with the same task or subject. If
+ * there is none, it shares the target of the preceding legacy page. Redirects to the start of a lesson are not listed.
  */
 export const OLD_PAGE_REDIRECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {

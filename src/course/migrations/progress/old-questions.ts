@@ -1,6 +1,6 @@
 /**
- * By lesson id, the questions that kept their id after the first release although options were added, removed or
- * reordered.
+ * The questions whose options have been added to, removed or reordered since legacy progress events recorded answers to
+ * them, by lesson id.
  */
 export const CHANGED_QUESTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['cap/availability', ['which-line']],

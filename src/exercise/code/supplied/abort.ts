@@ -51,10 +51,10 @@ export const installEvents = ({ define }: RealmHost): void => {
 }
 
 /**
- * Gives the realm `AbortController` and `AbortSignal`, with timeouts in simulated time. It must run after
- * `installEvents`.
+ * Gives the realm (the `node:vm` context of an exercise's code) `AbortController` and `AbortSignal`, with timeouts in
+ * simulated time. It must run after `installEvents`.
  */
-export const installAbort = ({ ambient, define }: RealmHost): void => {
+export const installAbort = ({ currentRuntime, define }: RealmHost): void => {
   const abort = (signal: Signal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')) => {
     if (signal.aborted) return signal
     Object.assign(signal, { aborted: true, reason }).dispatchEvent(new Event('abort'))
@@ -78,7 +78,7 @@ export const installAbort = ({ ambient, define }: RealmHost): void => {
       const signal = new Signal()
       // Created before the timer fires, so that its stack trace has the learner's line.
       const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError')
-      ambient().startTimer(ms, () => abort(signal, reason), false)
+      currentRuntime().startTimer(ms, () => abort(signal, reason), false)
       return signal
     }
     static any(sources: Iterable<Signal>): Signal {

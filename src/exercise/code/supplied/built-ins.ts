@@ -18,11 +18,13 @@ export const watchHandledRejections = (onHandled: (error: unknown) => void): voi
 }
 
 /**
- * Seals the built-in objects, and returns a function that undoes assignments such as `Math.random = ...`. All machines
- * and runs share one realm (`node:vm` context), so a run must leave no trace on them. Freezing them instead would also
- * forbid `this.name = ...` in a subclass of Error.
+ * Protects the built-in objects, which all machines and runs share. It applies `Object.seal` to them, so that no
+ * property can be added or deleted. It returns a function that restores overwritten properties, such as `Math.random`,
+ * between runs.
+ *
+ * `Object.freeze` would need no restoring, but would also forbid `this.name = ...` in a subclass of Error.
  */
-export const sealBuiltIns = (): (() => void) => {
+export const sealAndSnapshotBuiltIns = (): (() => void) => {
   type Properties = Record<PropertyKey, unknown>
   const globals = Object.getOwnPropertyNames(globalThis).map(name => Reflect.get(globalThis, name))
   // The prototypes of typed arrays and of array iterators have no global name.
@@ -35,6 +37,7 @@ export const sealBuiltIns = (): (() => void) => {
       .filter(key => Object.getOwnPropertyDescriptor(object, key)?.writable)
       .map(key => ({ object, key, value: object[key] })),
   )
+  // Restores the original values.
   return () => {
     // An index loop, because the array iterator may be one of the things to restore.
     for (let index = 0; index < originals.length; index++) {

@@ -1,27 +1,27 @@
 import type { RealmHost } from './realm-host.ts'
 
 /** Gives the realm timers, `Date` and `performance.now` that follow the running machine's simulated clocks. */
-export const installTime = ({ ambient, define }: RealmHost): void => {
+export const installTime = ({ currentRuntime, define }: RealmHost): void => {
   const createTimerFunction =
     (repeats: boolean) =>
     (action: (...values: unknown[]) => unknown, ms: unknown = 0, ...values: unknown[]): number =>
       typeof action === 'function'
-        ? ambient().startTimer(ms, () => action(...values), repeats)
-        : ambient().halt('A timer takes a function first; to wait, use "await machine.sleep(ms)".')
-  const stop = (id: number): void => ambient().stopTimer(id)
+        ? currentRuntime().startTimer(ms, () => action(...values), repeats)
+        : currentRuntime().halt('A timer takes a function first; to wait, use "await machine.sleep(ms)".')
+  const stop = (id: number): void => currentRuntime().stopTimer(id)
   // A timer is a number, as in a browser, but people call `.unref()` on it as in Node. That can be a no-op, because no
   // timer keeps a run alive.
   function itself(this: number): number {
     return this
   }
   define(Number.prototype, { ref: itself, unref: itself })
-  Date.now = () => ambient().dateMs()
+  Date.now = () => currentRuntime().dateMs()
   Object.assign(globalThis, {
     Date: new Proxy(Date, {
       construct: (real, values, target) => Reflect.construct(real, values.length > 0 ? values : [real.now()], target),
       apply: real => new real(real.now()).toString(),
     }),
-    performance: { now: () => ambient().uptimeMs() },
+    performance: { now: () => currentRuntime().uptimeMs() },
     setTimeout: createTimerFunction(false),
     setInterval: createTimerFunction(true),
     setImmediate: (action: () => unknown, ...values: unknown[]) => createTimerFunction(false)(action, 0, ...values),
@@ -33,10 +33,10 @@ export const installTime = ({ ambient, define }: RealmHost): void => {
 }
 
 /**
- * Makes date formatting default to simulated time, and disables `Atomics.wait` and whatever reveals garbage collection,
- * because these would make runs unrepeatable. `installTime` replaces the clocks and timers themselves.
+ * Removes sources of nondeterminism other than clocks, timers and random numbers. Date formatting defaults to simulated
+ * time, `Atomics.wait` is disabled, and garbage collection cannot be observed.
  */
-export const removeRealTime = ({ ambient, define }: RealmHost): void => {
+export const removeOtherNondeterminism = ({ currentRuntime, define }: RealmHost): void => {
   const formats = Intl.DateTimeFormat.prototype
   const { formatToParts } = formats
   const formatOf = Object.getOwnPropertyDescriptor(formats, 'format')!.get!
@@ -50,9 +50,11 @@ export const removeRealTime = ({ ambient, define }: RealmHost): void => {
       return formatToParts.call(this, date)
     },
   })
-  const wait = (): never => ambient().halt('Atomics cannot wait in simulated time; use "await machine.sleep(ms)".')
+  const wait = (): never =>
+    currentRuntime().halt('Atomics cannot wait in simulated time; use "await machine.sleep(ms)".')
   define(Atomics, { wait, waitAsync: wait })
-  // The language never guarantees that an object is collected, so a WeakRef may simply hold on to its target.
+  // A real WeakRef would make a run depend on when garbage is collected. The language never guarantees collection, so
+  // this one may simply hold on to its target.
   class StrongRef {
     readonly #target: unknown
     constructor(target: unknown) {
@@ -67,9 +69,11 @@ export const removeRealTime = ({ ambient, define }: RealmHost): void => {
 }
 
 // cspell:ignore yxxx
-/** Makes the realm's `Math.random` and `crypto` take their numbers from the run's seed, so that a run repeats. */
-export const installSeededRandomness = ({ ambient }: RealmHost): void => {
-  Math.random = () => ambient().random()
+/**
+ * Makes the realm's `Math.random` and `crypto` take their numbers from the run's seed, so that runs are reproducible.
+ */
+export const installSeededRandomness = ({ currentRuntime }: RealmHost): void => {
+  Math.random = () => currentRuntime().random()
   const randomDigit = (placeholder: string): string =>
     Math.floor(placeholder === 'x' ? Math.random() * 16 : 8 + Math.random() * 4).toString(16)
   const getRandomValues = (array: ArrayBufferView): ArrayBufferView => {
@@ -82,9 +86,10 @@ export const installSeededRandomness = ({ ambient }: RealmHost): void => {
   })
 }
 
-/** Gives the realm a console that prints into the run's story, and `structuredClone`. */
-export const installConsoleAndClone = ({ ambient }: RealmHost): void => {
-  // Node's own structuredClone would return host objects, for which `instanceof Map` is false in the realm.
+/** Gives the realm `structuredClone`, and a console whose output appears in the run's story. */
+export const installConsoleAndClone = ({ currentRuntime }: RealmHost): void => {
+  // Node's own structuredClone would create its copies outside the learner's `node:vm` context, so `copy instanceof
+  // Map` would be false there.
   const clone = (value: unknown, seen: Map<unknown, unknown>): unknown => {
     if (typeof value !== 'object' || value === null) return value
     if (seen.has(value)) return seen.get(value)
@@ -98,7 +103,7 @@ export const installConsoleAndClone = ({ ambient }: RealmHost): void => {
     else for (const [key, field] of Object.entries(value)) Reflect.set(copy, key, clone(field, seen))
     return copy
   }
-  const log = (...values: unknown[]): void => ambient().log(values)
+  const log = (...values: unknown[]): void => currentRuntime().log(values)
   Object.assign(console, { log, info: log, warn: log, error: log, debug: log, dir: log, table: log, trace: log })
   console.assert = (condition: unknown, ...values: unknown[]) => void (condition || log('Assertion failed', ...values))
   Object.assign(globalThis, { structuredClone: (value: unknown) => clone(value, new Map()) })

@@ -1,6 +1,6 @@
 import { type Context, runInContext } from 'node:vm'
 import { installAbort, installEvents } from './abort.ts'
-import { installConsoleAndClone, installSeededRandomness, installTime, removeRealTime } from './globals.ts'
+import { installConsoleAndClone, installSeededRandomness, installTime, removeOtherNondeterminism } from './globals.ts'
 import {
   installEagerIteratorHelpers,
   installLazyIteratorHelpers,
@@ -14,7 +14,7 @@ import { installTextEncoding } from './text.ts'
 
 const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
-  removeRealTime,
+  removeOtherNondeterminism,
   installStaticMethods,
   installSetMethods,
   installLazyIteratorHelpers,
@@ -42,10 +42,10 @@ export const installGlobals = (context: Context, host: RealmHost): void => {
 }
 
 /**
- * Creates the realm's version of a Node module and returns its exports, or undefined if a simulated machine does not
- * have it.
+ * Creates a stand-in for a Node module, such as `node:crypto`, inside the realm, and returns its exports. Returns
+ * undefined if simulated machines do not have that module.
  */
-export const createSuppliedModule = (context: Context, host: RealmHost, name: string): object | undefined => {
+export const createNodeModuleStandIn = (context: Context, host: RealmHost, name: string): object | undefined => {
   const source = findModuleFactory(name)
   if (source === undefined) return undefined
   const [createExports, wrap] = copyIntoRealm(context, source, toImportableModule)

@@ -143,7 +143,7 @@ export const installEagerIteratorHelpers = ({ define }: RealmHost): void => {
 
 /**
  * Removes the features that only newer versions of Node have and that have no polyfill here. WebAssembly is removed
- * too, because it compiles in real time.
+ * too, because compiling it takes wall-clock time, which would make runs nondeterministic.
  */
 export const removeUnsupportedBuiltIns = (): void => {
   const remove = (target: object, names: string): void => {
@@ -163,7 +163,8 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(RegExp, 'escape')
   remove(Uint8Array, 'fromBase64 fromHex')
   remove(Uint8Array.prototype, 'setFromBase64 setFromHex toBase64 toHex')
-  // Well-known symbols cannot be deleted, so older versions get them instead.
+  // These symbols cannot be deleted from newer versions of Node. To make all versions alike, add them to the older
+  // ones.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol(`Symbol.${name}`) })
 }

@@ -19,7 +19,7 @@ const cryptoModule = (host: RealmHost): object => {
     const [min, max] = second === undefined ? [0, first] : [first, second]
     if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min >= max)
       throw new RangeError(`randomInt needs integers with min < max, but got ${min} and ${max}`)
-    return min + Math.floor(host.ambient().random() * (max - min))
+    return min + Math.floor(host.currentRuntime().random() * (max - min))
   }
   const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(bytesOf(length))
   return { ...crypto, webcrypto: crypto, randomInt, randomBytes, createHash }
@@ -34,31 +34,31 @@ const timersModule = (): object => ({
   clearImmediate,
 })
 
-const timerPromisesModule = ({ ambient }: RealmHost): object => {
+const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   type Options = { readonly signal?: AbortSignal | undefined }
   // `wait` calls this before its timer starts, so that the error's stack trace has the learner's line.
   const abortError = (): Error =>
     Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' })
   const wait = (ms: unknown = 1, value?: unknown, { signal }: Options = {}): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      if (signal === undefined) return void ambient().startTimer(ms, () => resolve(value), false)
+      if (signal === undefined) return void currentRuntime().startTimer(ms, () => resolve(value), false)
       const error = abortError()
       if (signal.aborted) return reject(Object.assign(error, { cause: signal.reason }))
       const abort = (): void => {
-        ambient().stopTimer(timer)
+        currentRuntime().stopTimer(timer)
         reject(Object.assign(error, { cause: signal.reason }))
       }
       const finish = (): void => {
         signal.removeEventListener('abort', abort)
         resolve(value)
       }
-      const timer = ambient().startTimer(ms, finish, false)
+      const timer = currentRuntime().startTimer(ms, finish, false)
       signal.addEventListener('abort', abort)
     })
   // As in Node, ticks that pass while the loop's body is busy are not lost.
   async function* ticks(ms = 1, value?: unknown, options?: Options) {
-    for (let dueMs = ambient().uptimeMs() + Math.max(1, ms); ; dueMs += Math.max(1, ms)) {
-      const leftMs = dueMs - ambient().uptimeMs()
+    for (let dueMs = currentRuntime().uptimeMs() + Math.max(1, ms); ; dueMs += Math.max(1, ms)) {
+      const leftMs = dueMs - currentRuntime().uptimeMs()
       yield leftMs <= 0 && !options?.signal?.aborted ? value : await wait(leftMs, value, options)
     }
   }
@@ -115,12 +115,14 @@ const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object
   'timers/promises': timerPromisesModule,
 }
 
-/** The Node modules that code on a simulated machine may import, in the realm's own versions. */
-export const SUPPLIED_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
+/**
+ * The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each, not the original.
+ */
+export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
 /**
- * The function that creates the realm's version of a Node module, or undefined if a simulated machine does not have it.
- * The `node:` prefix of the name is optional.
+ * Returns the function that creates the stand-in for a Node.js module, or undefined if simulated machines lack the
+ * module. The `node:` prefix of the name is optional.
  */
 export const findModuleFactory = (name: string): (typeof MODULES)[string] | undefined =>
   lookup(MODULES, name.replace(/^node:/, ''))

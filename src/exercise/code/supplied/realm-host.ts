@@ -1,13 +1,16 @@
 import { createRequire } from 'node:module'
 import { inspect, types } from 'node:util'
 
-// The installers and module factories in the other files of this folder are evaluated inside the realm (the `node:vm`
-// context of an exercise's code), from their source text, because their objects and promises have to belong to it. They
-// can refer to nothing but their arguments and the realm's globals.
+// Exercise code runs in a realm, a `node:vm` context with its own globals. The `install...` functions and module
+// factories in this folder are evaluated inside the realm from their source text, so that their objects and promises
+// belong to the realm. They can use nothing but their arguments and the realm's globals.
 
-/** The machine whose code is running, as the realm's globals (timers, clocks, `Math.random`, the console) need it. */
-export interface AmbientMachine {
-  /** Whether it runs the learner's file, rather than the exercise's own code. */
+/**
+ * One simulated machine's timers, clocks, random numbers and console. Globals such as `setTimeout` and `Date.now`
+ * delegate to the runtime of whichever machine is running.
+ */
+export interface MachineRuntime {
+  /** Whether the machine runs the learner's solution, rather than code that the exercise provides. */
   readonly isSolution: boolean
   /** The machine's wall clock, as `Date.now` returns it. */
   dateMs(): number
@@ -22,15 +25,17 @@ export interface AmbientMachine {
   halt(text: string): never
 }
 
-/** Loads modules lazily, because few solutions need them and every save would pay for loading them. */
+/**
+ * Loads modules lazily. Few solutions need them, and a new judge process starts each time the learner saves their file.
+ */
 const lazyRequire = createRequire(import.meta.url)
 
 /**
- * Creates the object through which the functions inside the realm reach Node. `ambient` returns the machine whose code
- * is running, and throws if there is none.
+ * Creates the bridge from the sandboxed exercise code (the realm) to Node.js. `currentRuntime` returns the runtime of
+ * the simulated machine that is running, and throws if none is.
  */
-export const createRealmHost = (ambient: () => AmbientMachine) => ({
-  ambient,
+export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
+  currentRuntime,
   /** Adds or replaces properties. Like built-in ones they are not enumerable, so `for...in` does not see them. */
   define: (target: object, properties: object): void => {
     for (const [key, value] of Object.entries(properties))
@@ -46,5 +51,8 @@ export const createRealmHost = (ambient: () => AmbientMachine) => ({
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),
 })
 
-/** What the functions inside the realm may use of Node and of the running machine. */
+/**
+ * What functions inside the realm (the `node:vm` context of exercise code) may use of Node.js and of the simulated
+ * machine that is running.
+ */
 export type RealmHost = ReturnType<typeof createRealmHost>

@@ -1,6 +1,9 @@
 import type { RealmHost } from './realm-host.ts'
 
-/** Gives the realm `TextEncoder`, `TextDecoder`, `atob` and `btoa`. */
+/**
+ * Defines `TextEncoder`, `TextDecoder`, `atob` and `btoa` in the realm, the `node:vm` context in which exercise code
+ * runs.
+ */
 export const installTextEncoding = (host: RealmHost): void => {
   // Replaces the host's errors with the realm's, because `instanceof Error` is false in the realm for a host error.
   const attempt = <Result>(action: () => Result, createError: () => Error): Result => {

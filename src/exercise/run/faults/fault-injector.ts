@@ -3,10 +3,10 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
 import type { Recorder } from '../recorder.ts'
-import { isAimedFault, type PlannedFault } from '../run-plan.ts'
+import { type ScenarioFault, waitsForOpportunity } from '../scenario.ts'
 import type { Simulation } from '../simulation.ts'
-import type { AimedFaults } from './aimed-faults.ts'
 import type { FaultLog } from './fault-log.ts'
+import type { FaultSampler } from './fault-sampler.ts'
 
 /** Ends a fault early. It does nothing if the fault is over. */
 type EndFault = () => void
@@ -16,7 +16,7 @@ export class FaultInjector {
   readonly #cuts = new Set<SimAction>()
   readonly #machines: Exercise['machines']
   readonly #simulation: Simulation
-  readonly #aimed: AimedFaults
+  readonly #sampler: FaultSampler
   readonly #log: FaultLog
   readonly #recorder: Recorder | null
   readonly #onCrash: (machine: string) => void
@@ -24,37 +24,35 @@ export class FaultInjector {
   constructor(
     machines: Exercise['machines'],
     simulation: Simulation,
-    aimed: AimedFaults,
+    sampler: FaultSampler,
     log: FaultLog,
     recorder: Recorder | null,
     onCrash: (machine: string) => void,
   ) {
     this.#machines = machines
     this.#simulation = simulation
-    this.#aimed = aimed
+    this.#sampler = sampler
     this.#log = log
     this.#recorder = recorder
     this.#onCrash = onCrash
   }
 
-  /**
-   * Schedules the faults that strike at a fixed time, and ignores those that wait for a message, an action or a note.
-   */
-  schedule(faults: readonly PlannedFault[]): void {
+  /** Schedules the faults that strike at a fixed time, and ignores the others. */
+  schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
-      if (isAimedFault(fault)) continue
-      // A clock that is wrong from the start is already wrong when the machine boots.
+      if (waitsForOpportunity(fault)) continue
+      // Inject a clock fault at time 0 at once. If it were scheduled, the machine would boot with the correct time.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)
       else this.#simulation.at(fault.atMs ?? 0, () => this.inject(fault))
     }
   }
 
   /**
-   * Called after each action of a machine, such as a send. If a crash or pause waits for that action, it is injected
-   * once the current event is over. For `type`, see `AimedFaults.faultAfter`.
+   * Called after each action of a machine, such as a send. If that triggers a crash or pause, the fault is injected
+   * once the current event is over. `type` is the type of the message or note, the key of a write, or '' for a sync.
    */
   afterAction(machine: string, action: MachineFault['after'], type: string): void {
-    const fault = this.#aimed.faultAfter(machine, action, type)
+    const fault = this.#sampler.faultAfter(machine, action, type)
     if (fault !== undefined) this.#simulation.at(this.#simulation.nowMs, () => this.inject(fault))
   }
 
@@ -66,21 +64,22 @@ export class FaultInjector {
     const simulation = this.#simulation
     if (fault.kind === 'crash' || fault.kind === 'pause') return this.#stop(fault)
     if (fault.kind === 'cut') return this.#cut(fault)
-    if (fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate') this.#aimed.activate(fault)
+    if (fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate') this.#sampler.activate(fault)
     else if (fault.kind === 'clock') {
       simulation.apply({ act: 'clock', node: nodeId(fault.machine), stepUs: fault.byMs * 1000 })
-      this.#log.add(fault, 0)
+      this.#log.addAndExtendRun(fault, 0)
       this.#recorder?.recordClockStep(fault.machine, fault.byMs)
     } else if (fault.kind === 'slow-disk') {
-      simulation.slowDisks.add(fault)
-      simulation.at(simulation.nowMs + fault.forMs, () => simulation.slowDisks.delete(fault))
-      this.#log.add(fault, fault.forMs + fault.byMs)
+      simulation.activeSlowDiskFaults.add(fault)
+      simulation.at(simulation.nowMs + fault.forMs, () => simulation.activeSlowDiskFaults.delete(fault))
+      this.#log.addAndExtendRun(fault, fault.forMs + fault.byMs)
       this.#recorder?.recordSlowDisk(fault.machine, simulation.syncMsOf(fault.machine))
     } else if (fault.kind === 'event') {
       const { machines, type, body, forMs = 0 } = fault
-      this.#log.add(fault, forMs)
-      this.#recorder?.recordWorldEvent('event', machines[0] ?? '', type, body)
-      for (const machine of machines) simulation.deliverWorldEvent(machine, { id: type, type, body, done: () => {} })
+      this.#log.addAndExtendRun(fault, forMs)
+      this.#recorder?.recordScenarioInput('event', machines[0] ?? '', type, body)
+      for (const machine of machines)
+        simulation.deliverScenarioInput(machine, { rootCause: type, type, body, done: () => {} })
     }
     return undefined
   }
@@ -104,13 +103,13 @@ export class FaultInjector {
     const action = { act: 'cut', from: machines.map(nodeId), to: from.map(nodeId), oneWay } as const
     this.#cuts.add(action)
     this.#simulation.apply(action)
-    this.#recorder?.recordCut(machines, from, oneWay ? 'can no longer send to' : 'can no longer reach')
+    this.#recorder?.recordLinkChange(machines, from, oneWay ? 'can no longer send to' : 'can no longer reach')
     return this.#undoAfter({ ...fault, from }, forMs, () => {
       // Cuts can overlap, and a link stays down until the last of them ends.
       this.#cuts.delete(action)
       this.#simulation.apply({ act: 'heal' })
       for (const other of this.#cuts) this.#simulation.apply(other)
-      this.#recorder?.recordCut(machines, from, 'can again reach')
+      this.#recorder?.recordLinkChange(machines, from, 'can again reach')
     })
   }
 

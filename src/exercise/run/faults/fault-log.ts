@@ -1,37 +1,40 @@
 import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.ts'
-import { isAimedFault, type PlannedFault } from '../run-plan.ts'
+import { type ScenarioFault, waitsForOpportunity } from '../scenario.ts'
 import type { Simulation } from '../simulation.ts'
 
-/** The faults that have struck in a run. */
+/** Records the faults of a run in two forms: for the exercise's rules to read, and for replaying the run. */
 export class FaultLog {
-  /** Each strike with its start and end, which the exercise's rules read as `Run.faults`. */
-  readonly struck: Run['faults'] = []
   /**
-   * The plan's faults with chance taken out: those with a fixed time, those that a note has triggered, and one for each
-   * other strike, tied to the very message or action that it hit. They reproduce the same run, and shrinking can remove
-   * them one at a time.
+   * One entry for each time that a fault has struck, with its start and end. The exercise's rules read it as
+   * `Run.faults`.
    */
-  readonly pinned: PlannedFault[]
+  readonly occurrences: Run['faults'] = []
+  /**
+   * Deterministic faults that reproduce this run, and that shrinking can remove one at a time. A random fault becomes
+   * one fault for each message or action that it hit. Faults with a fixed time, and those whose `when` trigger has
+   * fired, are listed unchanged.
+   */
+  readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: Simulation
 
-  constructor(simulation: Simulation, faults: readonly PlannedFault[]) {
+  constructor(simulation: Simulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
-    this.pinned = faults.filter(fault => !isAimedFault(fault))
+    this.deterministicFaults = faults.filter(fault => !waitsForOpportunity(fault))
   }
 
   /**
-   * Logs a fault that starts now and needs no action to end it, such as a message's delay. It counts as activity for
-   * `forMs`, so the run does not settle before then.
+   * Logs a fault that starts now and ends by itself, such as a message's delay. The run is kept going for at least
+   * `forMs`.
    */
-  add(fault: Fault, forMs: number): void {
-    this.#simulation.keepBusyUntil(this.open(fault, forMs).endMs)
+  addAndExtendRun(fault: Fault, forMs: number): void {
+    this.#simulation.extendScenarioUntil(this.open(fault, forMs).endMs)
   }
 
   /** Logs a fault that starts now. The caller schedules its end, and corrects `endMs` if it ends early. */
   open(fault: Fault, forMs: number): { endMs: number } {
     const { nowMs } = this.#simulation
     const entry = { ...fault, atMs: nowMs, endMs: nowMs + forMs }
-    this.struck.push(entry)
+    this.occurrences.push(entry)
     return entry
   }
 }

@@ -2,7 +2,7 @@ import type { Data, Machine, World } from '../../../../lessons/exercises/netspli
 import type { SeededRandom } from '../../../course/generated/seeded-random.ts'
 import { toShortLine } from '../../code/code-error.ts'
 import { formatLogValues } from '../../code/format-log-values.ts'
-import type { AmbientMachine } from '../../code/supplied/realm-host.ts'
+import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
 import type { Network } from '../network.ts'
 import type { NoteLog } from '../note-log.ts'
 import type { Recorder } from '../recorder.ts'
@@ -19,27 +19,28 @@ const DEFAULT_TIMEOUT_MS = 1000
 const EPOCH_MS = Date.UTC(2030, 0, 1)
 
 /**
- * Creates what stands behind the globals of the realm (the `node:vm` context) for one machine: timers, clocks,
- * `Math.random` and the console. `Realm.ambient` is set to it while that machine's code runs.
+ * Creates the timers, clocks, random numbers and console of one machine. While the machine's code runs, globals such as
+ * `setTimeout` and `Date.now` delegate to them.
  */
-export const createAmbientMachine = (
+export const createMachineRuntime = (
   code: RunningCode,
   timers: MachineTimers,
   random: SeededRandom,
   recorder: Recorder | null,
-): AmbientMachine => ({
+): MachineRuntime => ({
   isSolution: code.isSolution,
-  dateMs: () => EPOCH_MS + Math.floor(code.clockUs / 1000),
+  dateMs: () => EPOCH_MS + Math.floor(code.wallClockUs / 1000),
   uptimeMs: () => code.uptimeMs(),
   random: () => random.next(),
-  // Bound functions add no frame to the stack trace, which is short and must reach the solution's line.
+  // `bind` adds no stack frame, unlike an arrow function. A stack trace holds only a few frames, and must reach the
+  // solution's line.
   startTimer: timers.start.bind(timers),
   halt: code.halt.bind(code),
   stopTimer: id => timers.stop(id),
   log: values => {
     code.spend('logs')
     recorder?.beforeAction(code)
-    recorder?.recordAction(code.id, `prints: ${formatLogValues(code.realm.meter, values)}`, code.line())
+    recorder?.recordSentence(code.id, `prints: ${formatLogValues(code.realm.monitor, values)}`, code.line())
   },
 })
 
@@ -88,7 +89,7 @@ export const createMachineApi = (
       checkArguments(typeof action === 'function', 'every(ms, () => { ... })')
       timers.start(ms, action, true)
     }),
-    show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.meter, [text]))),
+    show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.monitor, [text]))),
     inspect: wrapInRealm(state => {
       code.inspector = state
     }),
@@ -98,8 +99,8 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * A hint to append to a complaint about a reply, or ''. If the sender made a call of its own at the same instant as it
- * replied, it has probably mistaken that call's promise for the result.
+ * A hint to append to the error message about a malformed reply, or ''. If the replying machine made a call at the same
+ * instant, it has probably replied with that call's promise instead of awaiting it.
  */
 const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): string => {
   const unawaited = calls.find(
@@ -110,10 +111,13 @@ const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): stri
     : ''
 }
 
-/** The handlers that `world.on` has registered, by type. */
-export type WorldHandlers = Map<string, (body: unknown) => unknown>
+/**
+ * A machine's handlers for the scenario's requests and events, by type. The exercise's machines.ts registers them with
+ * `world.on`.
+ */
+export type ScenarioInputHandlers = Map<string, (body: unknown) => unknown>
 
-/** The parts of a run that the exercise's own machines may see. */
+/** The parts of a run that are visible to the machines that the exercise provides, but not to the solution. */
 interface WorldAccess {
   readonly solutionFile: string
   readonly setup: unknown
@@ -123,20 +127,20 @@ interface WorldAccess {
 }
 
 /**
- * Creates the `world` object, through which the exercise's own machines (such as its clients) take the plan's requests,
- * record notes and complain about the solution. The solution does not receive it. It is unrelated to the simulator's
- * `World`.
+ * Creates the `world` argument of a machine that the exercise provides, such as a client. Through it, the machine
+ * receives the scenario's requests, records facts for the rules (`note`), and rejects malformed messages from the
+ * solution (`complain`, `expect`). The type is the `World` of `netsplit.d.ts`, not the simulator's.
  */
 export const createWorldApi = (
   code: RunningCode,
   messaging: MachineMessaging,
-  handlers: WorldHandlers,
+  handlers: ScenarioInputHandlers,
   access: WorldAccess,
 ): World => {
   const { id, realm } = code
   const { solutionFile, simulation, network, notes } = access
   const complain = (message: string): never =>
-    realm.meter.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, toShortLine(message))
+    realm.monitor.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, toShortLine(message))
   let setup: unknown
   return {
     get setup() {

@@ -1,5 +1,5 @@
 import type { Data } from '../../../../lessons/exercises/netsplit.d.ts'
-import { type DiskContents, diskSlotOf } from '../disk-contents.ts'
+import { type DiskContents, diskPropertyOf } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
@@ -8,10 +8,10 @@ import type { RunningCode } from './running-code.ts'
 /** The disk of one machine. The simulator decides what a crash leaves of its contents. */
 export class MachineDisk {
   /**
-   * The pending syncs. The simulator performs one sync per event, however many the code requests, and completes them in
-   * order. Each event has its own `outbox`, which therefore identifies it.
+   * The pending syncs, oldest first. The simulator merges all syncs requested during one event into one. `outbox` tells
+   * the events apart, because each event has its own.
    */
-  readonly #syncs: { readonly outbox: unknown; readonly origin: string; readonly waiting: (() => void)[] }[] = []
+  readonly #syncs: { readonly outbox: unknown; readonly rootCause: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents
   readonly #code: RunningCode
   readonly #simulation: Simulation
@@ -33,17 +33,17 @@ export class MachineDisk {
   }
 
   get(key: string): Data {
-    const json = this.#contents[diskSlotOf(key)]
+    const json = this.#contents[diskPropertyOf(key)]
     return json === undefined ? undefined : this.#code.realm.natives.parse(json)
   }
 
   set(key: string, value: unknown): void {
     const code = this.#code
-    const slot = diskSlotOf(key)
-    if (value === undefined) delete this.#contents[slot]
-    else this.#contents[slot] = code.serialize(value, 'The value for', `${key}`)
+    const property = diskPropertyOf(key)
+    if (value === undefined) delete this.#contents[property]
+    else this.#contents[property] = code.serialize(value, 'The value for', `${key}`)
     this.#recorder?.beforeAction(code)
-    if (code.isSolution) this.#recorder?.recordWrite(code.id, `${key}`, this.#contents[slot], code.line(`${key}`))
+    if (code.isSolution) this.#recorder?.recordWrite(code.id, `${key}`, this.#contents[property], code.line(`${key}`))
     this.#injector.afterAction(code.id, 'write', key)
   }
 
@@ -55,7 +55,7 @@ export class MachineDisk {
     return new code.realm.natives.Promise<void>(resolve => {
       const { outbox } = code
       if (this.#syncs.at(-1)?.outbox !== outbox)
-        this.#syncs.push({ outbox, origin: this.#simulation.origin, waiting: [] })
+        this.#syncs.push({ outbox, rootCause: this.#simulation.rootCause, waiting: [] })
       this.#syncs.at(-1)?.waiting.push(() => {
         if (code.isSolution) this.#recorder?.recordSync(code.id, line)
         resolve()
@@ -66,8 +66,8 @@ export class MachineDisk {
 
   /** Completes the oldest pending sync, on the simulator's `synced` event. */
   finishSync(): void {
-    const { origin, waiting } = this.#syncs.shift()!
-    this.#simulation.origin = origin
+    const { rootCause, waiting } = this.#syncs.shift()!
+    this.#simulation.rootCause = rootCause
     this.#injector.afterAction(this.#code.id, 'sync', '')
     for (const done of waiting) done()
   }

@@ -1,5 +1,5 @@
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
-import { RUNS_SOLUTION } from '../../../course/exercises/exercise.ts'
+import { LEARNER_PROGRAM } from '../../../course/exercises/exercise.ts'
 import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
 import { toShortLine } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
@@ -7,7 +7,7 @@ import type { Network } from '../network.ts'
 import { CallExchange, ExercisePacket } from '../packet.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
-import { callErrorSourceOf, createCallError, uncaughtErrorOf } from './call-error.ts'
+import { callErrorSiteOf, createCallError, uncaughtErrorOf } from './call-error.ts'
 import type { RunningCode } from './running-code.ts'
 import type { MachineTimers } from './timers.ts'
 
@@ -16,11 +16,14 @@ interface Handler {
   readonly line: number | null
 }
 
-/** Sends and receives the messages of one running machine: calls, their answers and refusals, and one-way sends. */
+/**
+ * Sends and receives the messages of one running machine: one-way sends, calls, and replies. A reply is either an
+ * answer (a result) or a refusal (an error from `machine.refuse`).
+ */
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /** The message that arrived last. `world.complain` and `world.expect` refer to it. */
+  /** The message that arrived last. It takes the blame when the exercise's code rejects a malformed message. */
   lastReceived: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
@@ -65,7 +68,10 @@ export class MachineMessaging {
     return this.#transmit(kind, to, type, code.serialize(body, 'The message', type), code.line(type), null)
   }
 
-  /** Sends a call and resolves with its answer. It rejects with a `CallError` after a refusal or a timeout. */
+  /**
+   * Sends a call and resolves with the result. It rejects with a `CallError` after a timeout, or if the receiver
+   * replies with an error (`machine.refuse`).
+   */
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#code
     const request = this.send('call', to, type, body)
@@ -122,7 +128,12 @@ export class MachineMessaging {
       realm.natives.runAsync(
         () => handler.handle(realm.natives.parse(packet.json), packet.from),
         (answer = {}) =>
-          this.#reply(packet, 'answer', answer, realm.meter.returnedAt?.get(answer as object) ?? handler.line),
+          this.#reply(
+            packet,
+            'answer',
+            answer,
+            realm.monitor.returnLineByObject?.get(answer as object) ?? handler.line,
+          ),
         error => this.#handleFailure(packet, error),
       )
     else if (isStarting) this.#earlyMessages.push(packet)
@@ -131,39 +142,39 @@ export class MachineMessaging {
 
   #handleFailure(packet: ExercisePacket, error: unknown): void {
     const { id } = this.#code
-    const source = callErrorSourceOf(error)
-    const { code = 'timeout', details } = source === undefined ? {} : (error as Partial<CallError>)
-    if (source === undefined) this.#reportThrown(error)
-    // The handler has let the timeout of a call of its own escape. That call may still have taken effect, so no reply
-    // is sent: a refusal would claim that nothing had happened.
-    else if (code === 'timeout') this.#recorder?.recordAction(id, `leaves ${packet.type} unanswered`, source.line)
-    else this.#reply(packet, 'refusal', { code, details }, source.line)
+    const site = callErrorSiteOf(error)
+    const { code = 'timeout', details } = site === undefined ? {} : (error as Partial<CallError>)
+    if (site === undefined) this.#reportThrown(error)
+    // The handler has made a call that timed out, and has not caught the error. That call may still have taken effect,
+    // so send no reply: a refusal would claim that nothing had happened.
+    else if (code === 'timeout') this.#recorder?.recordSentence(id, `leaves ${packet.type} unanswered`, site.line)
+    else this.#reply(packet, 'refusal', { code, details }, site.line)
   }
 
   /**
-   * Reports an error that a handler has thrown. A TypeError at the same instant as a call that is still pending
-   * suggests that the code mistook the promise for the reply, so it gets a hint.
+   * Reports an error that a handler has thrown. A TypeError right after making a call suggests a missing `await`, so
+   * the report then includes a hint.
    */
   #reportThrown(error: unknown): void {
     const { realm, module } = this.#code
     const { text, ...location } = uncaughtErrorOf(error, realm, module.file)
     const call = [...this.#pendingCalls.keys()].at(-1)
-    const isSuspect = text.includes('TypeError') && call?.atMs === this.#simulation.nowMs && call.line !== null
-    realm.meter.report(location, isSuspect ? `${text} Is an "await" missing on line ${call.line}?` : text)
+    const mayLackAwait = text.includes('TypeError') && call?.atMs === this.#simulation.nowMs && call.line !== null
+    realm.monitor.report(location, mayLackAwait ? `${text} Is an "await" missing on line ${call.line}?` : text)
   }
 
   #reportUnknown({ from, type, line }: ExercisePacket): void {
     const { id, isSolution, realm } = this.#code
     const { solution, machines } = this.#program
-    const isFromSolution = this.#program.exercise.machines[from]?.runs === RUNS_SOLUTION
+    const isFromSolution = this.#program.exercise.machines[from]?.runs === LEARNER_PROGRAM
     const name = toShortLine(type, 40)
     const known = [...this.handlers.keys()].map(other => toShortLine(other, 40))
     const similar = isSolution ? [...this.handlers].find(([other]) => isLikelyTypo(type, other)) : undefined
     if (similar !== undefined) {
-      // Either spelling may be the wrong one, if the solution has written both.
+      // The typo may be in the send or in the handler, so the error gives both lines if the solution contains both.
       const handler = `"${toShortLine(similar[0], 40)}"${line === null ? '' : ` (line ${similar[1].line})`}`
       const text = `${id} has no handler for the message "${name}", only for ${handler}; make the spelling match.`
-      realm.meter.report({ file: solution.file, line: line ?? similar[1].line }, text)
+      realm.monitor.report({ file: solution.file, line: line ?? similar[1].line }, text)
     }
     const others = known.length === 0 ? '' : `, only for "${known.join('", "')}"`
     const remedy =
@@ -171,7 +182,7 @@ export class MachineMessaging {
         ? `; ${formatSuggestion(name, known)}`
         : `${others}; add machine.on('${name}', ...).`
     const { file } = isSolution || isFromSolution ? solution : machines
-    realm.meter.report({ file, line }, `${id} has no handler for the message "${name}"${remedy}`)
+    realm.monitor.report({ file, line }, `${id} has no handler for the message "${name}"${remedy}`)
   }
 
   #reply(call: ExercisePacket, kind: 'answer' | 'refusal', body: unknown, line: number | null): void {
@@ -197,7 +208,7 @@ export class MachineMessaging {
       type,
       json,
       atMs: this.#simulation.nowMs,
-      origin: this.#simulation.origin,
+      rootCause: this.#simulation.rootCause,
       line,
       call,
     })

@@ -1,16 +1,19 @@
 import { formatWithCommas } from '../../../kernel/format-number.ts'
-import type { Meter } from '../../code/meter.ts'
+import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
 import type { Simulation } from '../simulation.ts'
 
 /**
- * What a `Quota` counts. `messages` leaves out replies, `logs` are calls of the console, and `characters` is the length
- * of the JSON that is sent or stored.
+ * What a `Quota` counts:
+ * - `messages`: calls and one-way sends, but not replies
+ * - `logs`: calls of the console
+ * - `timers`, `syncs`: timers set and disk syncs requested
+ * - `characters`: the length of the JSON that is sent or stored
  */
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * For each resource, how much a solution may use per period (ten simulated seconds) of a run, and the error message for
- * exceeding that, in which `#` stands for the limit.
+ * For each resource, the limit for a run and the error message for exceeding it. A run of over ten simulated seconds
+ * gets a multiple of the limit (`Simulation.limitMultiplier`). In the message, `#` stands for the run's actual limit.
  */
 const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
@@ -26,10 +29,10 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
 /** Limits the combined resource usage of all machines that run the solution. */
 export class Quota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
-  readonly #meter: Meter
+  readonly #meter: ExecutionMonitor
   readonly #simulation: Simulation
 
-  constructor(meter: Meter, simulation: Simulation) {
+  constructor(meter: ExecutionMonitor, simulation: Simulation) {
     this.#meter = meter
     this.#simulation = simulation
   }
@@ -37,11 +40,11 @@ export class Quota {
   /** Adds `amount` to what has been used. Returns an error message if that exceeds the limit, and otherwise null. */
   spend(resource: QuotaResource, amount: number): string | null {
     this.used[resource] += amount
-    // Show that the judge is alive, so that a flood that is slow to record hits its quota instead of being reported as
-    // a hang.
+    // Send the watchdog a heartbeat. Recording thousands of messages or log lines is slow, and should end in a quota
+    // error rather than be mistaken for a hang.
     if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#meter.heartbeat()
     const [limit, message] = LIMITS[resource]
-    const max = limit * this.#simulation.periods
+    const max = limit * this.#simulation.limitMultiplier
     return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null
   }
 }

@@ -7,8 +7,11 @@ const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /** The request, event or start that led to this timer (`Simulation.origin`), which is restored when it fires. */
-  readonly origin: string
+  /**
+   * The `Simulation.rootCause` when the timer was set. Whatever the timer's action does is attributed to the same
+   * cause.
+   */
+  readonly rootCause: string
   readonly everyMs: number | null
 }
 
@@ -31,7 +34,7 @@ export class MachineTimers {
     if (this.#pending.size >= MAX_PENDING_TIMERS)
       this.#code.halt('The code floods the machine with over 5,000 calls and timers at once; is an "await" missing?')
     const id = ++this.#lastId
-    this.#pending.set(id, { action, origin: this.#simulation.origin, everyMs: repeats ? ms : null })
+    this.#pending.set(id, { action, rootCause: this.#simulation.rootCause, everyMs: repeats ? ms : null })
     this.#arm(id, ms)
     return id
   }
@@ -42,8 +45,8 @@ export class MachineTimers {
 
   /** Runs the timer's action, on the simulator's `timer` event. */
   fire(id: number): void {
-    const { action, origin, everyMs } = this.#pending.get(id)!
-    this.#simulation.origin = origin
+    const { action, rootCause, everyMs } = this.#pending.get(id)!
+    this.#simulation.rootCause = rootCause
     if (everyMs === null) this.#pending.delete(id)
     else this.#arm(id, everyMs)
     this.#code.realm.natives.runAsync(action, () => {}, this.#code.fail)

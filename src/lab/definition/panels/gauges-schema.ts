@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import { QUANTITY_UNITS } from '../../panels/format-quantity.ts'
-import { HUES } from '../../panels/label.ts'
+import { NEUTRAL_COLOURS } from '../../panels/label.ts'
 import type { DeepReadonly } from '../deep-readonly.ts'
 import { liveLabelSchema } from './live-label-schema.ts'
 
-const term = z.union([
+const operand = z.union([
   z.number().min(0),
   z.string().min(1),
   z.strictObject({ events: z.string().min(1).describe('Counts the events at which this condition holds.') }),
@@ -14,11 +14,11 @@ const term = z.union([
 ])
 
 const choice = z.union([
-  ...term.options,
+  ...operand.options,
   z.strictObject({
-    of: term.describe('A number, a measure, `{events}` or `{bytes}`.'),
-    per: term.describe('The divisor.').optional(),
-    minus: term.describe('Subtracted after dividing; the result is never negative.').optional(),
+    of: operand.describe('A number, a measure, `{events}` or `{bytes}`.'),
+    per: operand.describe('The divisor.').optional(),
+    minus: operand.describe('Subtracted after dividing; the result is never negative.').optional(),
     when: z.string().min(1).describe('The condition under which it applies (default: always).').optional(),
   }),
 ])
@@ -27,7 +27,7 @@ const amount = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a non-negative number, a measure, {events}, {bytes}, {of, per, minus, when}, or a list of these',
 })
 
-const tint = z.enum([...HUES, 'plain', 'old', 'ok', 'bad', 'lit'])
+const tint = z.enum([...NEUTRAL_COLOURS, 'plain', 'old', 'ok', 'bad', 'lit'])
 
 const part = z.strictObject({
   name: z.string().min(1).describe('What the legend calls it.'),
@@ -61,12 +61,14 @@ export const gaugesPanelSchema = z.strictObject({
 })
 
 /**
- * One operand of a gauge's amount, as a lab file writes it: a number, a measure, or a running total of events or bytes.
- * It has nothing to do with a leader's term.
+ * One operand of a gauge's amount, as written in a lab file: a number, a measure, or a running total of events or
+ * bytes.
  */
-export type GaugeTermDefinition = DeepReadonly<z.infer<typeof term>>
+export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
- * A quantity on a gauge, as a lab file writes it: a single operand, a formula `{of, per, minus, when}` for `of / per -
- * minus`, or a list of these, of which the first that applies and has a value is used.
+ * A quantity on a gauge, as written in a lab file. It is one of:
+ * - a single operand, such as a number or a measure;
+ * - the formula `of / per - minus`, optionally restricted by the condition `when`;
+ * - a list of these, where the first that applies and has a value is used.
  */
 export type GaugeAmountDefinition = DeepReadonly<z.infer<typeof amount>>

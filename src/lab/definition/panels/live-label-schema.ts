@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { HUES } from '../../panels/label.ts'
+import { NEUTRAL_COLOURS } from '../../panels/label.ts'
 import type { DeepReadonly } from '../deep-readonly.ts'
 
 const choice = z.union([
@@ -8,19 +8,19 @@ const choice = z.union([
     text: z.string().describe('The text, with `{n1.x}`, `{knob reads}` or a measure such as `{latency of bob|ms}`.'),
     when: z.string().min(1).describe('The condition under which it is shown (default: always).').optional(),
     tint: z
-      .enum([...HUES, 'plain', 'strong', 'old', 'ok', 'bad', 'lit'])
+      .enum([...NEUTRAL_COLOURS, 'plain', 'strong', 'old', 'ok', 'bad', 'lit'])
       .describe('Its colour (default: the one that `colours` gives to the text, or to a value in it).')
       .optional(),
   }),
 ])
 
 /**
- * The schema of a live label, a text in a panel that is evaluated against the run as it plays. It is a string, `{text,
- * when, tint}`, or a list of these, of which the first that applies is shown.
+ * The schema of a live label: a text template in a panel that is re-evaluated as the run plays. A label may have a
+ * colour (`tint`) and a condition (`when`). From a list of labels, the first whose condition holds is shown.
  */
 export const liveLabelSchema = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a string, {text, when, tint}, or a list of these',
 })
 
-/** A text in a panel that is evaluated against the run as it plays, as a lab file writes it. */
+/** The unparsed form of a live label: a text template in a panel that is re-evaluated as the run plays. */
 export type LiveLabelDefinition = DeepReadonly<z.infer<typeof liveLabelSchema>>

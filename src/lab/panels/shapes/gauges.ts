@@ -4,9 +4,12 @@ import type { Label, LabelColour } from '../label.ts'
 export interface GaugePart {
   readonly amount: number
   readonly tint?: LabelColour | undefined
-  /** Named parts are listed in a legend. Each name has its own fill pattern, the same in every gauge of the shape. */
+  /** The part's name in the legend. Within a `GaugesShape`, parts with the same name have the same fill pattern. */
   readonly name?: string | undefined
-  /** The amount with its unit, for a screen reader, and for the legend if only one gauge has this part. */
+  /**
+   * The amount with its unit, for a screen reader. The legend has one entry per name, so it shows the amount only if no
+   * other gauge has a part of this name.
+   */
   readonly value?: string | undefined
 }
 
@@ -16,8 +19,8 @@ export interface Gauge {
   /** Drawn end to end. A part above zero is always visible, however small. */
   readonly parts: readonly GaugePart[]
   /**
-   * Whether to label the parts with lines that point at them, instead of a legend. It applies only if the names fit and
-   * no other gauge has named parts.
+   * Whether to name the bar's segments with lines that point at them, instead of a legend. The legend is still used if
+   * the names do not fit, or if another gauge needs it.
    */
   readonly hasPointers?: boolean | undefined
   /**
@@ -34,8 +37,8 @@ export interface Gauge {
 }
 
 /**
- * Gauges, one below the other. If there are too few rows, those with a `bad` or `lit` label, value or note have
- * priority, and only the number of the omitted ones is shown.
+ * Gauges, one below the other. If they do not all fit, those with text that is `bad` or highlighted have priority, and
+ * the rest are only counted.
  */
 export interface GaugesShape {
   readonly kind: 'gauges'

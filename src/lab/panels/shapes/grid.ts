@@ -2,9 +2,12 @@ import type { Label } from '../label.ts'
 
 /** The content of one place in a grid: a cell of the body, or the head of a row or a column. */
 export interface GridCell extends Label {
-  /** Drawn as a solid block: something that is there, as opposed to a remark such as "on its way". */
+  /**
+   * Draws the text on a solid background. This marks data, such as a log entry, as opposed to a remark such as "on its
+   * way".
+   */
   readonly filled?: boolean | undefined
-  /** With `filled`: drawn as a dashed outline, for something that is there but not final. */
+  /** With `filled`: draws a dashed outline instead, for data that is not final, such as an uncommitted entry. */
   readonly tentative?: boolean | undefined
   /** A second line, which moves beside the first if there are too few rows. An empty one still reserves its space. */
   readonly detail?: Label | undefined
@@ -43,9 +46,10 @@ export interface GridShape {
   /** A vertical line to the right of column `after`. The label says what lies to its left. */
   readonly divider?: { readonly after: number; readonly label: Label } | undefined
   /**
-   * Set if the columns are in order, like a log. They then scroll instead of wrapping, and keep the column with the
-   * index `focus` in view (default: the first framed column, or else the last). `earlier` and `later` say how many more
-   * columns exist before and after those in `columns`.
+   * Set if the columns are in order, like a log. They then scroll instead of wrapping.
+   *
+   * `focus` is the index of the column to keep in view. It defaults to the first of `frame.columns`, or else to the
+   * last column. `earlier` and `later` count the columns that exist before and after those in `columns`.
    */
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined
   /**

@@ -2,10 +2,10 @@ import type { Label } from '../label.ts'
 
 /** One worker of a `PoolShape`. `status` says what it is doing, such as `free` or `waits for db`. */
 export interface PoolWorker {
-  /** The sender of the request that it is handling, as an index into `callers`. Undefined if the worker is free. */
-  readonly caller?: number | undefined
-  /** How long the worker has waited for the service that it called, as a fraction of the timeout. */
-  readonly waited: number
+  /** The sender of the request being handled, as an index into `PoolShape.callers`. Undefined if the worker is free. */
+  readonly callerIndex?: number | undefined
+  /** How long the worker has waited for the service that it called: 0 at first, and 1 when the call times out. */
+  readonly elapsedTimeoutFraction: number
   readonly status: Label
 }
 
@@ -14,12 +14,12 @@ export interface PoolShape {
   readonly kind: 'pool'
   readonly callers: readonly Label[]
   readonly workers: readonly PoolWorker[]
-  /** The label of the line that marks the timeout. */
-  readonly timeout: string
+  /** Each worker's bar grows towards a vertical line that marks the call timeout. This is that line's label. */
+  readonly timeoutLabel: string
   /**
-   * The bulkhead, which limits how many workers may wait for a service. It is drawn below the first `after` workers.
+   * The limit on how many workers may wait for one service. It is drawn as a horizontal line below that many workers.
    */
-  readonly wall?: { readonly after: number; readonly label: Label } | undefined
-  /** The queued requests, front first. Each is given by its sender, as an index into `callers`. */
-  readonly queue: readonly number[]
+  readonly bulkhead?: { readonly limit: number; readonly label: Label } | undefined
+  /** The sender of each queued request, front first, as an index into `callers`. */
+  readonly queuedCallerIndexes: readonly number[]
 }

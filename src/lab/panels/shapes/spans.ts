@@ -45,13 +45,12 @@ export interface SpanRule extends Label {
 }
 
 /**
- * A vertical line that shows that one bar ended before another started. The fields say where the line is: it comes
- * after the bar `after`, which is the earlier one, and before the bar `before`. Its text appears only on an `order`
- * axis.
+ * A vertical line between two bars, which shows that one ended before the other started. `text` is not shown on an axis
+ * that is drawn to scale.
  */
 export interface SpanGap {
-  readonly after: SpanBar
-  readonly before: SpanBar
+  readonly earlierBar: SpanBar
+  readonly laterBar: SpanBar
   readonly text: string
 }
 
@@ -61,12 +60,12 @@ export interface TimeAxis {
   readonly fromUs: number
   readonly toUs: number
   /**
-   * A duration that several bars share. If possible, the scale is chosen so that it spans a whole number of columns,
-   * and those bars look equally long.
+   * A duration that several bars share. If possible, this duration gets a whole number of screen columns, so that
+   * rounding does not make those bars look unequal.
    */
   readonly unitUs?: number | undefined
-  /** If set, the axis is to scale only up to `toUs`. It then has a break, and ends at this later time. */
-  readonly tailUs?: number | undefined
+  /** If set, the axis has a break at `toUs`: it skips ahead from there, and ends at this later time. */
+  readonly endAfterBreakUs?: number | undefined
 }
 
 /** An axis that shows only which bars precede or overlap which. */
@@ -79,10 +78,7 @@ export interface OrderAxis {
 /** Bars and marks on a time axis. */
 export interface SpansShape {
   readonly kind: 'spans'
-  /**
-   * `time` is to scale. `order` preserves only which bars precede or overlap which, and makes each bar as wide as its
-   * text.
-   */
+  /** A `TimeAxis` draws durations to scale. An `OrderAxis` makes each bar as wide as its text. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
   readonly rules?: readonly SpanRule[] | undefined
@@ -107,8 +103,8 @@ export const niceAxisStep = (min: number): number => {
 }
 
 /**
- * An axis from `fromUs` to at least `toUs`, and at least 1 ms long. Its length is rounded up in round steps of an
- * eighth of it or more, so that the picture does not shift with every frame while `toUs` grows.
+ * An axis from `fromUs` to at least `toUs`, and at least 1 ms long. The length is rounded up to a coarse step, so that
+ * the picture does not shift with every frame while `toUs` grows.
  */
 export const growingAxis = (fromUs: number, toUs: number): TimeAxis => {
   const lengthUs = Math.max(1000, toUs - fromUs)

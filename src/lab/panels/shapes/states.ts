@@ -3,7 +3,7 @@ import type { Label } from '../label.ts'
 /** One state in the diagram of a state machine. */
 export interface StateBox {
   readonly name: string
-  /** Its position in a grid, counted from 0. */
+  /** `row` and `column` place the box in the diagram. Both count from 0. */
   readonly row: number
   readonly column: number
   readonly notes: readonly Label[]

@@ -1,12 +1,12 @@
 import type { Label } from '../label.ts'
 
-/** Lines of text: a result below another shape, or a diagram made of characters. */
+/** Lines of text, such as a caption, a legend or a diagram made of characters. */
 export interface TextShape {
   readonly kind: 'text'
   readonly lines: readonly (readonly Label[])[]
   /**
-   * Set if the lines form a diagram: they are then not wrapped, and a screen reader gets this description instead of
-   * them.
+   * For a diagram made of characters: the description that a screen reader gets instead. Lines with an `alt` are never
+   * wrapped.
    */
   readonly alt?: string
 }

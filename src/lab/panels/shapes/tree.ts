@@ -5,7 +5,7 @@ export interface TreeNode {
   readonly id: string
   /** The ids of its parents, which come before it in `TreeShape.nodes`: none for a root, several for a merge. */
   readonly parents: readonly string[]
-  /** Its tint also styles the line that leads to the node: `old` makes the line faint, and `lit` highlights it. */
+  /** The label's colour also applies to the line that leads to the node, if the label is dimmed or highlighted. */
   readonly label: Label
   /** Labels the line that leads here, such as the answer to the parent's question. */
   readonly edge?: Label | undefined
@@ -24,11 +24,11 @@ export interface BranchNode {
   /** The node is on an abandoned branch, and is drawn hollow and faint. */
   readonly isDropped?: boolean | undefined
   /**
-   * A note points at its node from above, and a mark from below. When space is short, a long series of nodes is
-   * replaced by their count, but a node with a note or a mark is not.
+   * Two annotations that point at the node. A node that has either stays visible when a long series of nodes is
+   * collapsed into a count.
    */
-  readonly note?: Label | undefined
-  readonly mark?: Label | undefined
+  readonly labelAbove?: Label | undefined
+  readonly labelBelow?: Label | undefined
 }
 
 /** One row of a `BranchesShape`: consecutive nodes, from the root or a fork to a leaf. */
@@ -37,9 +37,9 @@ export interface TreeBranch {
    * The branch that it forks from, as an index into `BranchesShape.branches`. That branch comes earlier in the list.
    */
   readonly parent?: number | undefined
-  /** How many ancestors its first node has. */
-  readonly start: number
-  /** At least one. The node without ancestors is the root, and is drawn as plain text. */
+  /** The depth of the branch's first node in the tree. The root has depth 0. */
+  readonly startDepth: number
+  /** Never empty. The root of the tree is drawn as plain text, unlike the other nodes. */
   readonly nodes: readonly BranchNode[]
   readonly caption: Label
 }

@@ -5,10 +5,10 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { StateBox } from '../shapes/states.ts'
-import type { PanelSourceFactory } from '../source.ts'
 import { markLatestTransition, type StateChange, trackStateChange } from '../state-change.ts'
 
 const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
@@ -45,10 +45,14 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: State
 }
 
 /**
- * Shows the circuit breaker that the service `definition.node` uses for its calls to `definition.to`, as a state
- * diagram.
+ * Creates the data source of a panel that shows a circuit breaker as a state diagram. The breaker guards the calls from
+ * the service `definition.node` to `definition.to`.
  */
-export const breakerSource: PanelSourceFactory<PanelDefinitionOf<'breaker'>, StateChange> = (definition, lab, path) => {
+export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, StateChange> = (
+  definition,
+  lab,
+  path,
+) => {
   const node = requireServiceNode(definition.node, lab, [...path, 'node'])
   const target = requireNode(definition.to, lab.nodes, [...path, 'to'])
   const breakerOf = (run: RunView): BreakerDetails | undefined =>

@@ -1,4 +1,4 @@
-import type { BlockDetails, ChainDetails } from '../../../kernel/details.ts'
+import type { BlockchainDetails, BlockDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
@@ -7,16 +7,19 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
 import type { BranchNode, TreeBranch } from '../shapes/tree.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 import { formatStoredValue } from '../value-text.ts'
 
-/** An abandoned branch without a payment is shown until the longest public chain is this many blocks longer than it. */
-const STALE_BLOCKS = 3
+/**
+ * An abandoned branch is hidden once it is this many blocks behind the longest published chain. A branch that holds a
+ * payment stays, to show that the payment was undone.
+ */
+const HIDE_WHEN_BLOCKS_BEHIND = 3
 
 /** A server of the blockchain, with its view of the chain. */
-type Peer = ChainDetails & { readonly id: NodeId }
+type Peer = BlockchainDetails & { readonly id: NodeId }
 /** Consecutive blocks of one chain, oldest first. */
 type Path = readonly BlockDetails[]
 
@@ -26,10 +29,10 @@ type Path = readonly BlockDetails[]
  */
 type Deliveries = Readonly<Record<string, string>>
 
-interface Network {
+interface BlockchainView {
   readonly deliveries: Deliveries
   readonly peers: readonly Peer[]
-  /** The height of the longest public chain. */
+  /** The height of the longest chain that has been published, as opposed to mined in secret. */
   readonly height: number
   pathTo(id: string): Path
   name(id: string): string
@@ -39,11 +42,16 @@ interface Network {
 const sharedLength = (a: Path, b: Path): number => a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
 
 /**
- * The path to each leaf of the block tree, except for abandoned branches that hold no payment and are `STALE_BLOCKS` or
- * more behind. They are sorted by the miner of their first block after the fork, with attackers last, so that they keep
- * their rows as they grow.
+ * The paths to draw, from the genesis block to each leaf of the block tree. An abandoned branch that is far behind is
+ * left out, unless it holds a payment, which the panel shows as undone.
+ *
+ * The paths are sorted by the miner of their first block after the fork, with attackers last. A branch thus keeps its
+ * row as it grows.
  */
-const pathsOf = (blocks: readonly BlockDetails[], { peers, height, pathTo }: Network): readonly Path[] => {
+const visiblePathsOf = (
+  blocks: readonly BlockDetails[],
+  { peers, height, pathTo }: BlockchainView,
+): readonly Path[] => {
   const parents = new Set(blocks.map(({ parent }) => parent))
   const live = peers.flatMap(({ tip, secretTip }) => [tip, secretTip ?? tip]).map(pathTo)
   const miners = peers.toSorted((a, b) => Number(a.isAttacker) - Number(b.isAttacker)).map(({ id }): string => id)
@@ -54,7 +62,8 @@ const pathsOf = (blocks: readonly BlockDetails[], { peers, height, pathTo }: Net
     .filter(path => {
       const dropped = path.slice(Math.max(...live.map(livePath => sharedLength(path, livePath))))
       return (
-        dropped.length === 0 || dropped.some(block => block.payments.length > 0 || block.height + STALE_BLOCKS > height)
+        dropped.length === 0 ||
+        dropped.some(block => block.payments.length > 0 || block.height + HIDE_WHEN_BLOCKS_BEHIND > height)
       )
     })
     .sort((a, b) => rank(a, b) - rank(b, a))
@@ -63,10 +72,11 @@ const pathsOf = (blocks: readonly BlockDetails[], { peers, height, pathTo }: Net
 const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
 
 /**
- * The caption of a branch, or undefined if it is abandoned because no peer's tip is on it. `ownBlocks` are the blocks
- * that it shares with no other branch, and `isForked` says whether other branches are shown.
+ * The caption of a branch. Returns undefined for an abandoned branch, which holds no peer's tip.
+ *
+ * `ownBlocks` are the blocks that belong to this branch alone, and `isForked` says whether other branches are shown.
  */
-const captionOf = (ownBlocks: Path, isForked: boolean, { peers, height, name }: Network): Label | undefined => {
+const captionOf = (ownBlocks: Path, isForked: boolean, { peers, height, name }: BlockchainView): Label | undefined => {
   const leaf = ownBlocks.at(-1)!
   const lead = leaf.height - height
   const owner = peers.find(({ secretTip }) => secretTip === leaf.id)
@@ -80,61 +90,72 @@ const captionOf = (ownBlocks: Path, isForked: boolean, { peers, height, name }: 
   if (peers.some(({ secretTip }) => secretTip)) return { text: 'the public chain' }
   if (followers.length < peers.length) return { text: `followed by ${followers.map(({ id }) => name(id)).join(', ')}` }
   if (isForked) return { text: `★ ${formatBlockCount(leaf)}: longest, so all follow it`, tint: 'strong' }
-  return { text: leaf.height === 0 ? 'no blocks yet' : formatBlockCount(leaf), tint: 'old' }
+  return { text: leaf.height === 0 ? 'no blocks yet' : formatBlockCount(leaf), tint: 'dim' }
 }
 
 const nodeOf = (
   block: BlockDetails,
   isFollowed: boolean,
-  network: Network,
-  { colourOf }: PanelViewpoint,
+  blockchain: BlockchainView,
+  { colourOf }: PanelPageContext,
 ): BranchNode => {
-  const { peers, deliveries, name } = network
+  const { peers, deliveries, name } = blockchain
   const payees = block.payments.map(({ value }) => formatStoredValue(value))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
   const pays = isTheft ? `the same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
-  const note: Label = isFollowed ? { text: pays, tint: 'lit' } : { text: `${pays}: undone`, tint: 'bad' }
+  const note: Label = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
   const merchant = peers.find(({ id }) => lookup(deliveries, id) === block.id)
   const mark = merchant ? `${name(merchant.id)} delivers` : isTheft ? 'mined in secret from here on' : undefined
   return {
     label: block.height === 0 ? { text: 'start' } : { text: String(block.height), tint: colourOf(block.miner) },
     isDropped: !isFollowed,
-    note: payees.length === 0 ? undefined : note,
-    mark: mark === undefined ? undefined : { text: mark },
+    labelAbove: payees.length === 0 ? undefined : note,
+    labelBelow: mark === undefined ? undefined : { text: mark },
   }
 }
 
-const branchesOf = (paths: readonly Path[], network: Network, viewpoint: PanelViewpoint): readonly TreeBranch[] => {
-  const { peers, pathTo } = network
+const branchesOf = (
+  paths: readonly Path[],
+  blockchain: BlockchainView,
+  pageContext: PanelPageContext,
+): readonly TreeBranch[] => {
+  const { peers, pathTo } = blockchain
   const followed = new Set(peers.flatMap(({ tip, secretTip }) => [tip, secretTip ?? tip]).flatMap(pathTo))
   return paths.map((path, index) => {
     const shared = paths.map(otherPath => (otherPath === path ? 0 : sharedLength(path, otherPath)))
     const alreadyDrawn = Math.max(0, ...shared.slice(0, index))
     return {
       parent: alreadyDrawn === 0 ? undefined : shared.indexOf(alreadyDrawn),
-      start: path[alreadyDrawn]!.height,
-      caption: captionOf(path.slice(Math.max(...shared)), paths.length > 1, network) ?? {
+      startDepth: path[alreadyDrawn]!.height,
+      caption: captionOf(path.slice(Math.max(...shared)), paths.length > 1, blockchain) ?? {
         text: `✗ only ${formatBlockCount(path.at(-1)!)}: abandoned`,
         tint: 'bad',
       },
-      nodes: path.slice(alreadyDrawn).map(block => nodeOf(block, followed.has(block), network, viewpoint)),
+      nodes: path.slice(alreadyDrawn).map(block => nodeOf(block, followed.has(block), blockchain, pageContext)),
     }
   })
 }
 
 /** The status of the payments to a merchant, as the merchant sees it. */
-const saleOf = ({ id, delivered, confirmations, depths }: Peer, blocks: readonly BlockDetails[]): Label => {
+const saleOf = (
+  { id, delivered, requiredConfirmations, confirmationsByPayment }: Peer,
+  blocks: readonly BlockDetails[],
+): Label => {
   const payments = blocks.flatMap(block => block.payments).filter(({ value }) => value === id)
   const sales = payments.filter(({ op }) => delivered.includes(op))
-  if (sales.some(({ op }) => depths[op] === undefined)) return { text: 'delivered, but the coin is gone', tint: 'bad' }
-  const pending = payments.find(({ op }) => !delivered.includes(op) && depths[op] !== undefined)
-  if (pending) return { text: `has ${depths[pending.op]} of ${formatCount(confirmations, 'confirmation')}` }
+  if (sales.some(({ op }) => confirmationsByPayment[op] === undefined))
+    return { text: 'delivered, but the coin is gone', tint: 'bad' }
+  const pending = payments.find(({ op }) => !delivered.includes(op) && confirmationsByPayment[op] !== undefined)
+  if (pending)
+    return {
+      text: `has ${confirmationsByPayment[pending.op]} of ${formatCount(requiredConfirmations, 'confirmation')}`,
+    }
   if (sales.length > 0) return { text: 'saw it confirmed, and delivered' }
-  return { text: `wants ${formatCount(confirmations, 'confirmation')}` }
+  return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
 /** A line of text that lists the nodes, with a partition marked between groups that are cut off from each other. */
-const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelViewpoint): readonly Label[] => {
+const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly Label[] => {
   const sides = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
   const groups = [...new Set(sides)].map(side => ids.filter((_, index) => sides[index] === side))
   return [
@@ -149,11 +170,12 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelVi
   ]
 }
 
-/**
- * The source of a blockchain panel. Shows the blocks that any node knows, including secret ones, but leaves out old
- * abandoned branches without a payment.
- */
-export const chainSource: PanelSourceFactory<PanelDefinitionOf<'chain'>, Deliveries> = (definition, lab, path) => {
+/** Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. */
+export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, Deliveries> = (
+  definition,
+  lab,
+  path,
+) => {
   const { names = {} } = definition
   if (!Object.values(lab.roles).some(({ protocol }) => protocol.name === 'chain'))
     throw new LabError(path, 'no role runs the protocol "chain"; add one, or choose another kind of panel')
@@ -162,17 +184,17 @@ export const chainSource: PanelSourceFactory<PanelDefinitionOf<'chain'>, Deliver
     observe: (deliveries, { effects }, run) => {
       const note = effects.find(effect => effect.type === 'note' && effect.text === 'delivers')
       if (note?.type !== 'note') return deliveries
-      const peer = run.details(note.node).chain
-      // A merchant also notes `delivers` when a payment to somebody else is confirmed. That is no sale of its own, so
-      // it is not recorded.
+      const peer = run.details(note.node).blockchain
+      // A merchant writes `delivers` to the trace for every payment that it sees confirmed, whoever the payee is. The
+      // panel marks a delivery only if the merchant itself was paid.
       const isPaidToMerchant = peer?.blocks.some(({ payments }) =>
         payments.some(({ op, value }) => op === peer.delivered.at(-1) && value === note.node),
       )
       return peer && isPaidToMerchant ? { ...deliveries, [note.node]: peer.tip } : deliveries
     },
-    picture: (run, viewpoint, deliveries = {}) => {
+    picture: (run, pageContext, deliveries = {}) => {
       const peers = run.servers.flatMap(id => {
-        const details = run.details(id).chain
+        const details = run.details(id).blockchain
         return details ? { ...details, id } : []
       })
       const byId = new Map(peers.flatMap(peer => peer.blocks.map(block => [block.id, block] as const)))
@@ -183,7 +205,7 @@ export const chainSource: PanelSourceFactory<PanelDefinitionOf<'chain'>, Deliver
         return found.reverse()
       }
       const name = (id: string): string => lookup(names, id) ?? displayNamesOf(run.lab)(id as NodeId)
-      const network = {
+      const blockchain = {
         peers,
         deliveries,
         pathTo,
@@ -191,18 +213,21 @@ export const chainSource: PanelSourceFactory<PanelDefinitionOf<'chain'>, Deliver
         height: Math.max(...peers.map(({ tip }) => byId.get(tip)?.height ?? 0)),
       }
       const shares = peers
-        .filter(({ power }) => power > 0)
-        .map(({ id, power }) => ({ text: ` ■ ${name(id)} ${power}%`, tint: viewpoint.colourOf(id) }))
+        .filter(({ hashPowerPercent }) => hashPowerPercent > 0)
+        .map(({ id, hashPowerPercent }) => ({
+          text: ` ■ ${name(id)} ${hashPowerPercent}%`,
+          tint: pageContext.colourOf(id),
+        }))
       const sales = peers
-        .filter(({ power }) => power === 0)
+        .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
         .map(peer => [{ text: `${name(peer.id)} ` }, saleOf(peer, blocks)])
       const ids = peers.map(({ id }) => id)
-      const links = definition.network ? [networkLine(ids, run, viewpoint)] : []
+      const links = definition.network ? [networkLine(ids, run, pageContext)] : []
       return {
         title: 'the chain of blocks',
         aside: !definition.network && ids.some(a => ids.some(b => run.isCut(a, b))) ? 'network partitioned' : undefined,
         shapes: [
-          { kind: 'branches', branches: branchesOf(pathsOf(blocks, network), network, viewpoint) },
+          { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
           { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },
         ],
       }

@@ -4,20 +4,22 @@ import type { ChartUnit } from '../../definition/numbers-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseNodes } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileCaption } from '../caption.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import { HUES } from '../label.ts'
-import { type AmountScope, type EventCounter, resolveLiveAmount } from '../live-amount.ts'
-import { resolveLiveCaption } from '../live-caption.ts'
-import { type LiveLabel, resolveLiveLabel } from '../live-label.ts'
+import { compileGaugeAmount, type EventIncrement, type GaugeCompileContext } from '../gauge-amount.ts'
+import { colourOfTint, NEUTRAL_COLOURS } from '../label.ts'
+import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/** The running total of each `EventCounter` that the panel's amounts use, in the order of `AmountScope.counters`. */
-type Counts = readonly number[]
+/**
+ * The running totals that the gauges show, such as the bytes delivered so far. There is one for each `EventIncrement`.
+ */
+type RunningTotals = readonly number[]
 /** A value that is computed from the current state of the run each time that the panel is drawn. */
-type Live<Value> = (run: RunView, viewpoint: PanelViewpoint, counts: Counts) => Value
+type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
 
 interface Reading {
   readonly gauge: Gauge
@@ -28,26 +30,31 @@ interface Reading {
 const format = (amount: number, unit: ChartUnit = 'count'): string => formatQuantity(amount, unit).replace(/\.00$/, '')
 
 /**
- * Returns a function that computes the coloured parts of a gauge's bar. A gauge that declares no `parts` has a single
- * unnamed one, or null while its amount has nothing to measure.
+ * Returns a function that computes the coloured parts of a gauge's bar from the run. A gauge that declares no `parts`
+ * gets a single unnamed part. The result is null while that part has no value, like a latency before the first reply.
  */
-const resolveLiveParts = (
+const compileParts = (
   definition: GaugeDefinition,
-  scope: AmountScope,
+  context: GaugeCompileContext,
   path: DefinitionPath,
-): Live<GaugePart[] | null> => {
-  const singleAmount = resolveLiveAmount(definition.amount, scope, [...path, 'amount'])
+): Evaluator<GaugePart[] | null> => {
+  const singleAmount = compileGaugeAmount(definition.amount, context, [...path, 'amount'])
   const sizes = definition.parts?.map(({ amount }, index) =>
-    resolveLiveAmount(amount, scope, [...path, 'parts', index, 'amount']),
+    compileGaugeAmount(amount, context, [...path, 'parts', index, 'amount']),
   )
-  return (run, { colourOf }, counts) => {
+  return (run, { colourOf }, totals) => {
     if (definition.parts === undefined) {
-      const amount = singleAmount(run, counts)
-      return amount === null ? null : [{ amount, tint: definition.tint ?? 'blue' }]
+      const amount = singleAmount(run, totals)
+      return amount === null ? null : [{ amount, tint: colourOfTint(definition.tint) ?? 'blue' }]
     }
     return definition.parts.map(({ name, tint }, index) => {
-      const amount = sizes?.[index]?.(run, counts) ?? 0
-      return { name, amount, tint: tint ?? colourOf(name) ?? HUES[index], value: format(amount, definition.unit) }
+      const amount = sizes?.[index]?.(run, totals) ?? 0
+      return {
+        name,
+        amount,
+        tint: colourOfTint(tint) ?? colourOf(name) ?? NEUTRAL_COLOURS[index],
+        value: format(amount, definition.unit),
+      }
     })
   }
 }
@@ -66,23 +73,23 @@ const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugeP
       : [part],
   )
 
-const resolveLiveGauge = (
+const compileGauge = (
   definition: GaugeDefinition,
   lab: Lab,
-  scope: AmountScope,
+  context: GaugeCompileContext,
   path: DefinitionPath,
-): Live<Reading | undefined> => {
+): Evaluator<Reading | undefined> => {
   const { unit = 'count', limitLabel = 'limit' } = definition
   const text = (key: 'label' | 'value' | 'note'): LiveLabel =>
-    resolveLiveLabel(definition[key], lab, [...path, key], scope.subject)
+    compileLiveLabel(definition[key], lab, [...path, key], context.wildcardValue)
   const [labelOf, readingOf, noteOf] = [text('label'), text('value'), text('note')]
-  const partsOf = resolveLiveParts(definition, scope, path)
-  const maxOf = resolveLiveAmount(definition.max, scope, [...path, 'max'])
-  const limitOf = resolveLiveAmount(definition.limit, scope, [...path, 'limit'])
-  return (run, viewpoint, counts) => {
-    const label = labelOf(run, viewpoint)
+  const partsOf = compileParts(definition, context, path)
+  const maxOf = compileGaugeAmount(definition.max, context, [...path, 'max'])
+  const limitOf = compileGaugeAmount(definition.limit, context, [...path, 'limit'])
+  return (run, pageContext, totals) => {
+    const label = labelOf(run, pageContext)
     if (label === undefined) return undefined
-    const [parts, max, limit] = [partsOf(run, viewpoint, counts) ?? [], maxOf(run, counts), limitOf(run, counts)]
+    const [parts, max, limit] = [partsOf(run, pageContext, totals) ?? [], maxOf(run, totals), limitOf(run, totals)]
     const total = parts.reduce((sum, { amount }) => sum + amount, 0)
     const isOver = limit !== null && total > limit
     const reading = parts.length === 0 ? 'nothing yet' : format(total, unit)
@@ -92,8 +99,8 @@ const resolveLiveGauge = (
       hasPointers: definition.pointers,
       max: Math.max(max ?? 0, limit ?? 0, total),
       limit: limit === null ? undefined : { amount: limit, label: `${limitLabel} ${format(limit, unit)}`.trim() },
-      value: readingOf(run, viewpoint) ?? { text: reading, tint: isOver ? 'bad' : 'strong' },
-      note: definition.note === undefined ? undefined : (noteOf(run, viewpoint) ?? { text: '' }),
+      value: readingOf(run, pageContext) ?? { text: reading, tint: isOver ? 'bad' : 'strong' },
+      note: definition.note === undefined ? undefined : (noteOf(run, pageContext) ?? { text: '' }),
     }
     return { gauge, scale: `${unit} ${max}` }
   }
@@ -106,34 +113,34 @@ const toSharedScales = (readings: readonly Reading[]): readonly Gauge[] => {
 }
 
 /**
- * Shows the gauges that the lab file lists: bars whose lengths are computed from the run. A gauge with `each` is
- * repeated for each of those nodes.
+ * Creates the data source of a panel of gauges: bars whose lengths are computed from the run. A gauge with `each` in
+ * the lab file is repeated for each of the nodes listed there.
  */
-export const gaugesSource: PanelSourceFactory<Definition, Counts> = (definition, lab, path) => {
-  const counters: EventCounter[] = []
+export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
+  const increments: EventIncrement[] = []
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes = gauge.each === undefined ? [undefined] : parseNodes(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
-      read: resolveLiveGauge(gauge, lab, { names: lab.names, subject: node ?? '*', counters }, gaugePath),
+      read: compileGauge(gauge, lab, { names: lab.names, wildcardValue: node ?? '*', increments }, gaugePath),
     }))
   })
-  const aside = resolveLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const caption = resolveLiveCaption(definition.caption, lab, path)
+  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const caption = compileCaption(definition.caption, lab, path)
   return {
-    observe: (counts, event, run) => {
-      const added = counters.map(counter => counter(event, run))
-      return added.some(amount => amount > 0) ? added.map((amount, index) => (counts?.[index] ?? 0) + amount) : counts
+    observe: (totals, event, run) => {
+      const added = increments.map(increment => increment(event, run))
+      return added.some(amount => amount > 0) ? added.map((amount, index) => (totals?.[index] ?? 0) + amount) : totals
     },
-    picture: (run, viewpoint, counts = []) => {
+    picture: (run, pageContext, totals = []) => {
       const readings = rows
         .filter(({ node }) => node === undefined || run.world.nodes[node] !== undefined)
-        .flatMap(({ read }) => read(run, viewpoint, counts) ?? [])
+        .flatMap(({ read }) => read(run, pageContext, totals) ?? [])
       return {
         title: definition.title,
-        aside: aside(run, viewpoint)?.text,
-        shapes: [{ kind: 'gauges', gauges: toSharedScales(readings) }, ...caption(run, viewpoint)],
+        aside: aside(run, pageContext)?.text,
+        shapes: [{ kind: 'gauges', gauges: toSharedScales(readings) }, ...caption(run, pageContext)],
       }
     },
   }

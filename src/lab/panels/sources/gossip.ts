@@ -6,25 +6,27 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseNodes } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Label } from '../label.ts'
-import type { PanelSourceFactory } from '../source.ts'
 
-/** A message from a node that had the news, which is whatever the panel's `knows` condition tests. */
-interface Exchange {
+/**
+ * A message from an informed node: one that has the update being gossiped, according to the panel's `knows` condition.
+ */
+interface GossipMessage {
   readonly from: NodeId
   readonly to: NodeId
   readonly round: number
-  /** Whether the receiver did not have the news yet. */
-  readonly isNews: boolean
-  /** The nodes that have the news once this message has arrived. */
+  /** Whether the receiver lacked the update until this message arrived. */
+  readonly informsReceiver: boolean
+  /** The nodes that have the update once this message has arrived. */
   readonly informed: readonly NodeId[]
 }
 
 interface Spread {
   readonly informed: readonly NodeId[]
-  /** The nodes that got the news other than by a message from an informed node, such as from a client. */
+  /** The nodes at which the update entered the system, for example from a client. All others learnt it by gossip. */
   readonly origins: readonly NodeId[]
-  readonly exchanges: readonly Exchange[]
+  readonly messages: readonly GossipMessage[]
 }
 
 interface Lane {
@@ -33,16 +35,16 @@ interface Lane {
   readonly column: number
 }
 
-const INITIAL_SPREAD: Spread = { informed: [], origins: [], exchanges: [] }
+const INITIAL_SPREAD: Spread = { informed: [], origins: [], messages: [] }
 /**
- * Once this many messages have been recorded, further ones are drawn only if they bring news, so that the diagram stays
- * short.
+ * Once this many messages have been recorded, further messages to nodes that already have the update are left out. This
+ * keeps the diagram short.
  */
-const MAX_EXCHANGES = 9
+const MESSAGE_SOFT_LIMIT = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly Label[] = [
   { text: '┃ knows  ', tint: 'blue' },
-  { text: '╎ has not heard  ', tint: 'old' },
+  { text: '╎ has not heard  ', tint: 'dim' },
   { text: '─▶ tells', tint: 'plain' },
 ]
 
@@ -50,17 +52,17 @@ const LEGEND: readonly Label[] = [
  * The round to which a new message from `sender` belongs. Nodes do not gossip in lockstep, so a new round starts when a
  * node sends a second time, or passes on what it learnt in this round.
  */
-const roundOf = (sender: NodeId, earlier: readonly Exchange[]): number => {
+const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   const last = earlier.at(-1)?.round ?? 1
   const isBusy = earlier.some(
-    ({ from, to, round, isNews }) => round === last && (from === sender || (to === sender && isNews)),
+    ({ from, to, round, informsReceiver }) => round === last && (from === sender || (to === sender && informsReceiver)),
   )
   return isBusy ? last + 1 : last
 }
 
 /**
- * Lays out a vertical lane for each node. The names stand side by side in the heading, and each lane runs down from the
- * middle of its name.
+ * Assigns each node the screen column of its lane. The diagram's first line lists the nodes' names, and a lane runs
+ * down from the middle of each name.
  */
 const lanesOf = (nodes: readonly NodeId[], displayName: (node: NodeId) => string): readonly Lane[] =>
   nodes.map((node, index) => {
@@ -72,25 +74,28 @@ const laneCells = (lanes: readonly Lane[], informed: readonly NodeId[]): Label[]
   Array.from({ length: (lanes.at(-1)?.column ?? 0) + 1 }, (_, x): Label => {
     const lane = lanes.find(({ column }) => column === x)
     if (lane === undefined) return { text: ' ' }
-    return informed.includes(lane.node) ? { text: '┃', tint: 'blue' } : { text: '╎', tint: 'old' }
+    return informed.includes(lane.node) ? { text: '┃', tint: 'blue' } : { text: '╎', tint: 'dim' }
   })
 
-const arrowLine = (lanes: readonly Lane[], exchange: Exchange, isFirstOfRound: boolean): readonly Label[] => {
+const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRound: boolean): readonly Label[] => {
   const columnOf = (name: NodeId): number => lanes.find(({ node }) => node === name)?.column ?? 0
-  const [tail, end] = [columnOf(exchange.from), columnOf(exchange.to)]
-  const tint = exchange.isNews ? 'lit' : 'old'
-  const cells = laneCells(lanes, exchange.informed)
+  const [tail, end] = [columnOf(message.from), columnOf(message.to)]
+  const tint = message.informsReceiver ? 'highlight' : 'dim'
+  const cells = laneCells(lanes, message.informed)
   cells.fill({ text: '─', tint }, Math.min(tail, end) + 1, Math.max(tail, end))
   cells[end + Math.sign(tail - end)] = { text: tail < end ? '▶' : '◀', tint }
   return [
-    { text: (isFirstOfRound ? `  ${exchange.round}` : '').padEnd(ROUND_HEADING.length) },
+    { text: (isFirstOfRound ? `  ${message.round}` : '').padEnd(ROUND_HEADING.length) },
     ...cells,
-    { text: exchange.isNews ? ` ${exchange.informed.length} know` : ' old news', tint },
+    { text: message.informsReceiver ? ` ${message.informed.length} know` : ' old news', tint },
   ]
 }
 
-/** Shows the messages that spread a piece of news, as arrows between lanes. */
-export const gossipSource: PanelSourceFactory<PanelDefinitionOf<'gossip'>, Spread> = (
+/**
+ * Creates the data source of a panel that shows how an update spreads by gossip. Each node has a vertical lane, and
+ * each message is an arrow between two lanes.
+ */
+export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, Spread> = (
   { title, nodes, knows },
   lab,
   path,
@@ -102,8 +107,8 @@ export const gossipSource: PanelSourceFactory<PanelDefinitionOf<'gossip'>, Sprea
     ]),
   )
   const displayName = (node: NodeId): string => lookup(lab.called, node) ?? node
-  const describeExchange = ({ from, to, round, isNews, informed }: Exchange): string =>
-    `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${isNews ? `so ${informed.length} know` : 'who knew already'}.`
+  const describeMessage = ({ from, to, round, informsReceiver, informed }: GossipMessage): string =>
+    `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
   return {
     observe: (before, { cause }, run) => {
       if (cause.type === 'act') return before
@@ -111,23 +116,23 @@ export const gossipSource: PanelSourceFactory<PanelDefinitionOf<'gossip'>, Sprea
       const spread = before ?? INITIAL_SPREAD
       const condition = conditions.get(node)
       if (condition === undefined || !conditionHolds(condition, run)) return before
-      const isNews = !spread.informed.includes(node)
-      if (!isNews && spread.exchanges.length >= MAX_EXCHANGES) return before
-      const informed = isNews ? [...spread.informed, node] : spread.informed
+      const informsReceiver = !spread.informed.includes(node)
+      if (!informsReceiver && spread.messages.length >= MESSAGE_SOFT_LIMIT) return before
+      const informed = informsReceiver ? [...spread.informed, node] : spread.informed
       if (cause.type !== 'deliver' || !spread.informed.includes(cause.message.from))
-        return isNews ? { ...spread, informed, origins: [...spread.origins, node] } : before
+        return informsReceiver ? { ...spread, informed, origins: [...spread.origins, node] } : before
       const { from } = cause.message
-      const exchange = { from, to: node, round: roundOf(from, spread.exchanges), isNews, informed }
-      return { ...spread, informed, exchanges: [...spread.exchanges, exchange] }
+      const message = { from, to: node, round: roundOf(from, spread.messages), informsReceiver, informed }
+      return { ...spread, informed, messages: [...spread.messages, message] }
     },
-    picture: (run, { colourOf }, { origins, exchanges } = INITIAL_SPREAD) => {
+    picture: (run, { colourOf }, { origins, messages } = INITIAL_SPREAD) => {
       const lanes = lanesOf(
         [...conditions.keys()].filter(node => node in run.world.nodes),
         displayName,
       )
       const lines = [
         [
-          { text: ROUND_HEADING, tint: 'old' } as const,
+          { text: ROUND_HEADING, tint: 'dim' } as const,
           ...lanes.map(({ node, name }) => ({ text: `${name} `, tint: colourOf(node) })),
         ],
         [
@@ -135,15 +140,13 @@ export const gossipSource: PanelSourceFactory<PanelDefinitionOf<'gossip'>, Sprea
           ...laneCells(lanes, origins),
           { text: ` ${formatCount(origins.length, 'knows', 'know')}` },
         ],
-        ...exchanges.map((exchange, index) =>
-          arrowLine(lanes, exchange, exchange.round !== exchanges[index - 1]?.round),
-        ),
+        ...messages.map((message, index) => arrowLine(lanes, message, message.round !== messages[index - 1]?.round)),
         [],
         LEGEND,
       ]
       const alt = [
         `Knows at the start: ${origins.map(displayName).join(', ') || 'nobody'}.`,
-        ...exchanges.map(describeExchange),
+        ...messages.map(describeMessage),
       ].join(' ')
       return { title, shapes: [{ kind: 'text', lines, alt }] }
     },

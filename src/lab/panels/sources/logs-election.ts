@@ -4,13 +4,13 @@ import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import type { PanelSourceFactory } from '../source.ts'
 import { nodeLogsOf } from './logs.ts'
 import type { NodeLog } from './logs-grid.ts'
 
-/** The latest start of a node's election timer. */
+/** A node's current election timer: when it was last reset, and when it will fire. */
 interface Countdown {
   readonly fromUs: number
   readonly firesUs: number
@@ -50,14 +50,14 @@ const gaugesOf = (logs: readonly NodeLog[], countdowns: Countdowns, { nowUs }: R
       },
       parts: [{ amount: leftUs, tint: 'cyan' }],
       max,
-      value: countdown ? { text: `${formatUsAsSeconds(leftUs, 1)} s left` } : { text: 'no timer', tint: 'old' },
-      note: { text: noteOf(log, logs, countdown, nowUs), tint: role === 'leader' ? 'ok' : 'old' },
+      value: countdown ? { text: `${formatUsAsSeconds(leftUs, 1)} s left` } : { text: 'no timer', tint: 'dim' },
+      note: { text: noteOf(log, logs, countdown, nowUs), tint: role === 'leader' ? 'ok' : 'dim' },
     }
   })
 }
 
-/** Shows how long each Raft node will wait before it starts an election. */
-export const electionSource: PanelSourceFactory<PanelDefinitionOf<'election'>, Countdowns> = (
+/** Creates the data source of a panel that shows how long each Raft node will wait before it starts an election. */
+export const createElectionDataSource: PanelDataSourceFactory<PanelDefinitionOf<'election'>, Countdowns> = (
   { title = 'election timers' },
   lab,
   path,
@@ -65,8 +65,8 @@ export const electionSource: PanelSourceFactory<PanelDefinitionOf<'election'>, C
   requireProtocolInLab('raft', lab, path)
   return {
     observe,
-    picture: (run, viewpoint, countdowns = new Map()) => {
-      const logs = nodeLogsOf(run, viewpoint)
+    picture: (run, pageContext, countdowns = new Map()) => {
+      const logs = nodeLogsOf(run, pageContext)
       return {
         title,
         aside: `term ${Math.max(0, ...logs.map(({ term }) => term))}`,

@@ -1,6 +1,6 @@
 import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { HUES, type Label, type LabelColour } from '../label.ts'
+import { type Label, type LabelColour, NEUTRAL_COLOURS } from '../label.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
@@ -35,14 +35,13 @@ export interface ClusterLogs {
   readonly commits: readonly Commit[]
   /** The colour of each term, from `recordTermColours`. */
   readonly terms: readonly TermColour[]
-  /** The latest vote that was refused because of the candidate's log. */
-  readonly refusal?: { readonly voter: string; readonly candidate: string } | undefined
+  /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
+  readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
   /** The text to show for an entry, such as `x=1`. */
   entryText(entry: LogEntryDetails): string
 }
 
-/** A remark about one log index. */
-interface Remark extends Label {
+interface LogCaption extends Label {
   readonly index: number
 }
 
@@ -51,13 +50,16 @@ const MAX_COMMITS = 64
 const MAX_TERMS = 64
 /** The most log indexes that the grid holds. The renderer shows as many of them as fit. */
 const MAX_COLUMNS = 16
-const TERM_COLOURS: readonly LabelColour[] = [...HUES, 'plain']
+const TERM_COLOURS: readonly LabelColour[] = [...NEUTRAL_COLOURS, 'plain']
 
 const entryAt = (log: LogDetails, index: number): LogEntryDetails | undefined => log.entries[index - log.firstIndex]
 const lastIndex = (log: LogDetails): number => log.firstIndex + log.entries.length - 1
 const lastCommitted = (commits: readonly Commit[]): number => commits.at(-1)?.index ?? 0
-/** Whether the log has no entry of this term at the index. An index inside its snapshot counts as present. */
-const lacks = (log: LogDetails, index: number, { term }: LogEntryDetails): boolean =>
+/**
+ * Whether the log lacks the given entry at `index`. Entries are compared by term. An index inside the log's snapshot
+ * counts as present, because its term is no longer known.
+ */
+const lacksEntry = (log: LogDetails, index: number, { term }: LogEntryDetails): boolean =>
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
 /**
@@ -85,14 +87,14 @@ export const recordTermColours = (terms: readonly TermColour[], log: LogDetails)
 }
 
 /**
- * A remark on a committed entry that is missing from a log that must have it: that of a leader of a later term (Leader
- * Completeness), or of a node that has committed that index (State Machine Safety).
+ * A caption for a committed entry that is missing from a log that must have it. A leader of a later term must have it
+ * (Leader Completeness), and so must a node that has committed its index (State Machine Safety).
  */
-const remarkOnLostCommit = ({ logs, commits, entryText }: ClusterLogs): Remark | undefined => {
+const lostCommitCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   for (const log of logs) {
     const lost = commits.find(
       ({ index, entry, inTerm }) =>
-        ((log.role === 'leader' && log.term > inTerm) || log.commitIndex >= index) && lacks(log, index, entry),
+        ((log.role === 'leader' && log.term > inTerm) || log.commitIndex >= index) && lacksEntry(log, index, entry),
     )
     if (lost)
       return { index: lost.index, text: `"${entryText(lost.entry)}" was committed, but is overwritten`, tint: 'bad' }
@@ -100,10 +102,14 @@ const remarkOnLostCommit = ({ logs, commits, entryText }: ClusterLogs): Remark |
   return undefined
 }
 
-const remarkOnRefusedVote = ({ logs, refusal, entryText }: ClusterLogs): Remark | undefined => {
-  const [voter, candidate] = [refusal?.voter, refusal?.candidate].map(name => logs.find(({ node }) => node === name))
+const refusedVoteCaption = ({ logs, refusedVote, entryText }: ClusterLogs): LogCaption | undefined => {
+  const [voter, candidate] = [refusedVote?.voter, refusedVote?.candidate].map(name =>
+    logs.find(({ node }) => node === name),
+  )
   if (voter === undefined || candidate === undefined) return undefined
-  const firstMissing = voter.entries.findIndex((entry, offset) => lacks(candidate, voter.firstIndex + offset, entry))
+  const firstMissing = voter.entries.findIndex((entry, offset) =>
+    lacksEntry(candidate, voter.firstIndex + offset, entry),
+  )
   if (firstMissing < 0) return undefined
   return {
     index: voter.firstIndex + firstMissing,
@@ -111,7 +117,7 @@ const remarkOnRefusedVote = ({ logs, refusal, entryText }: ClusterLogs): Remark 
   }
 }
 
-const remarkOnConflict = ({ logs, commits, entryText }: ClusterLogs): Remark | undefined => {
+const conflictCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   for (const { index, entry } of commits)
     for (const log of logs) {
       const localEntry = entryAt(log, index)
@@ -122,12 +128,12 @@ const remarkOnConflict = ({ logs, commits, entryText }: ClusterLogs): Remark | u
 }
 
 /**
- * A remark on how many logs hold the next entry to be committed. If there is no such entry, it is about the last
- * committed one, unless that is a no-op.
+ * A caption that says how many logs hold the next entry to be committed or, if all are committed, the last entry. A
+ * committed no-op gets no caption.
  */
-const remarkOnProgress = ({ logs, commits, entryText }: ClusterLogs): Remark | undefined => {
+const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>
-    logs.filter(log => !lacks(log, index, entry)).length
+    logs.filter(log => !lacksEntry(log, index, entry)).length
   const describeSpread = (index: number, entry: LogEntryDetails): string =>
     `"${entryText(entry)}" is on ${holders(index, entry)} of ${logs.length}`
   const index = lastCommitted(commits) + 1
@@ -149,9 +155,9 @@ const remarkOnProgress = ({ logs, commits, entryText }: ClusterLogs): Remark | u
 }
 
 const cellOf = ({ commits, terms, entryText }: ClusterLogs, log: NodeLog, index: number): GridCell | undefined => {
-  if (index < log.firstIndex) return { text: 'snapshot', tint: 'old' }
+  if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
   const entry = entryAt(log, index)
-  if (entry === undefined) return index <= lastCommitted(commits) ? { text: 'missing', tint: 'old' } : undefined
+  if (entry === undefined) return index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined
   const conflicts = commits.some(commit => commit.index === index && commit.entry.term !== entry.term)
   const tint = conflicts ? 'bad' : terms.find(({ term }) => term === entry.term)?.tint
   return {
@@ -159,39 +165,35 @@ const cellOf = ({ commits, terms, entryText }: ClusterLogs, log: NodeLog, index:
     detail: { text: `term ${entry.term}` },
     filled: true,
     tentative: conflicts || index > lastCommitted(commits),
-    tint: log.role === 'down' ? 'old' : tint,
+    tint: log.role === 'down' ? 'dim' : tint,
   }
 }
 
 const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: NodeLog): GridCell => ({
   text: `${node} ${role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term) ? 'old leader' : role}`,
   tint: role === 'down' ? 'bad' : (tint ?? (role === 'leader' ? 'strong' : 'plain')),
-  detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'old' },
+  detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'dim' },
 })
 
 /**
- * Builds a grid of logs aligned by index, with a colour for each term and a remark on one index. The remark is the
- * first that applies of: a committed entry was lost, a vote was refused, an entry must be erased, and how far
- * replication has got.
+ * Builds a grid of logs aligned by index, with a colour for each term. A caption below the grid explains what is
+ * happening at the most interesting index.
  */
 export const createLogsGrid = (cluster: ClusterLogs): GridShape => {
   const { logs, commits } = cluster
-  const remark =
-    remarkOnLostCommit(cluster) ??
-    remarkOnRefusedVote(cluster) ??
-    remarkOnConflict(cluster) ??
-    remarkOnProgress(cluster)
+  const caption =
+    lostCommitCaption(cluster) ?? refusedVoteCaption(cluster) ?? conflictCaption(cluster) ?? replicationCaption(cluster)
   const end = Math.max(1, ...logs.map(lastIndex))
-  const focus = Math.min(end, remark?.index ?? end)
+  const focus = Math.min(end, caption?.index ?? end)
   const first = Math.max(1, Math.min(focus - 1, end - MAX_COLUMNS + 1))
   const indexes = Array.from({ length: Math.min(MAX_COLUMNS, end - first + 1) }, (_, offset) => first + offset)
   return {
     kind: 'grid',
     corner: 'entry',
     headWidth: 'term 1, cut off'.length,
-    columns: indexes.map(index => ({ text: String(index), tint: index === remark?.index ? 'lit' : undefined })),
+    columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
     rows: logs.map(log => ({ head: headOf(cluster, log), cells: indexes.map(index => cellOf(cluster, log, index)) })),
-    frame: { columns: [], label: remark ?? { text: '' } },
+    frame: { columns: [], label: caption ?? { text: '' } },
     divider: {
       after: Math.min(lastCommitted(commits) - first, indexes.length - 1),
       label: { text: '← committed ', tint: 'ok' },

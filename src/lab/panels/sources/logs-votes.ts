@@ -3,10 +3,10 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
-import type { PanelSourceFactory } from '../source.ts'
 import { formatLogEntry } from './logs.ts'
 
 /** The end of a node's log at the time of a vote. */
@@ -74,9 +74,9 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
   const indexes = Array.from({ length }, (_, offset) => end - length + 1 + offset)
   const cellsOf = (tail: Tail): readonly GridCell[] =>
     indexes.map(index => {
-      if (index > tail.lastIndex) return { text: 'missing', tint: tail === candidate && !isGranted ? 'bad' : 'old' }
+      if (index > tail.lastIndex) return { text: 'missing', tint: tail === candidate && !isGranted ? 'bad' : 'dim' }
       const entry = tail.entries.at(index - tail.lastIndex - 1)
-      if (entry === undefined) return { text: 'snapshot', tint: 'old' }
+      if (entry === undefined) return { text: 'snapshot', tint: 'dim' }
       return { text: textOf(entry), detail: { text: `term ${entry.term}` }, filled: true, tint: 'cyan' }
     })
   const tint = isGranted ? 'ok' : 'bad'
@@ -87,7 +87,7 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
     columns: indexes.map(index => ({ text: String(index) })),
     rows: [
       {
-        head: { text: candidate.node, tint: 'strong', detail: { text: 'candidate', tint: 'old' } },
+        head: { text: candidate.node, tint: 'strong', detail: { text: 'candidate', tint: 'dim' } },
         cells: cellsOf(candidate),
         note: { text: elects ? '← new leader' : isGranted ? '' : '← refused', tint },
         exchange: {
@@ -95,16 +95,16 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
           up: { text: isGranted ? '✓ yes' : '✗ no', tint, detail: { text: reasonOf(vote), tint } },
         },
       },
-      { head: { text: voter.node, tint: 'strong', detail: { text: 'voter', tint: 'old' } }, cells: cellsOf(voter) },
+      { head: { text: voter.node, tint: 'strong', detail: { text: 'voter', tint: 'dim' } }, cells: cellsOf(voter) },
     ],
   }
 }
 
 /**
- * Shows the latest Raft vote that was refused because of the log and the latest that was granted, each between the two
- * logs that were compared.
+ * Creates the data source of a panel that explains Raft's election restriction. It shows the latest granted vote and
+ * the latest vote refused because of the candidate's log. For each, the candidate's log is drawn above the voter's.
  */
-export const votesSource: PanelSourceFactory<PanelDefinitionOf<'votes'>, readonly Vote[]> = (
+export const createVotesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'votes'>, readonly Vote[]> = (
   { title = 'who gets a vote?', entries },
   lab,
   path,
@@ -112,9 +112,9 @@ export const votesSource: PanelSourceFactory<PanelDefinitionOf<'votes'>, readonl
   requireProtocolInLab('raft', lab, path)
   return {
     observe,
-    picture: (run, { fromUs }, votes = []) => {
+    picture: (run, { setupEndUs }, votes = []) => {
       const grids = votes
-        .filter(({ atUs }) => atUs >= fromUs)
+        .filter(({ atUs }) => atUs >= setupEndUs)
         .map(vote => gridOf(vote, entry => formatLogEntry(entry, run, entries)))
       return { title, shapes: grids.length > 0 ? grids : [NO_VOTE] }
     },

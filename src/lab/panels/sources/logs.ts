@@ -1,14 +1,14 @@
-import { formatName } from '../../../check/format.ts'
+import { toDisplayName } from '../../../check/format.ts'
 import type { LogEntryDetails } from '../../../kernel/details.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { type ClusterLogs, createLogsGrid, type NodeLog, recordLogCommits, recordTermColours } from './logs-grid.ts'
 
-type Observed = Pick<ClusterLogs, 'commits' | 'terms' | 'refusal'>
+type Observed = Pick<ClusterLogs, 'commits' | 'terms' | 'refusedVote'>
 
 const NOTHING_YET: Observed = { commits: [], terms: [] }
 
@@ -18,14 +18,14 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
   const observed = before ?? NOTHING_YET
   const [commits, terms] = [recordLogCommits(observed.commits, log), recordTermColours(observed.terms, log)]
   if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === 'refuses a vote'))
-    return { commits, terms, refusal: { voter: cause.node, candidate: cause.message.from } }
-  // A new commit means that the election is over, so the state is returned without its `refusal`.
+    return { commits, terms, refusedVote: { voter: cause.node, candidate: cause.message.from } }
+  // A new commit means that the election is over. Dropping `refusedVote` stops the caption from explaining that vote.
   if (commits !== observed.commits) return { commits, terms }
   return terms === observed.terms ? before : { ...observed, terms }
 }
 
 /** The Raft log of every server that has one. For a node that is down, it is what its disk holds. */
-export const nodeLogsOf = (run: RunView, { colourOf }: PanelViewpoint): readonly NodeLog[] => {
+export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readonly NodeLog[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
@@ -50,15 +50,15 @@ export const formatLogEntry = (
   if (command === null) return lab.words['no-op'] ?? 'no-op'
   const { op, kind, key, input } = command
   const client = style === 'client' ? history.findLast(({ id }) => id === op)?.client : undefined
-  if (client !== undefined) return formatName(client)
+  if (client !== undefined) return toDisplayName(client)
   return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 
 /**
- * Shows the Raft logs of all servers, aligned by index. A node that is down shows what its disk holds, and one that
- * cannot reach a majority is "cut off".
+ * Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. A node that is down
+ * shows what its disk holds, and a node that cannot reach a majority is marked "cut off".
  */
-export const logsSource: PanelSourceFactory<PanelDefinitionOf<'logs'>, Observed> = (
+export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, Observed> = (
   { title = 'logs', entries },
   lab,
   path,
@@ -66,10 +66,10 @@ export const logsSource: PanelSourceFactory<PanelDefinitionOf<'logs'>, Observed>
   requireProtocolInLab('raft', lab, path)
   return {
     observe,
-    picture: (run, viewpoint, observed = NOTHING_YET) => {
+    picture: (run, pageContext, observed = NOTHING_YET) => {
       const cluster: ClusterLogs = {
         ...observed,
-        logs: nodeLogsOf(run, viewpoint),
+        logs: nodeLogsOf(run, pageContext),
         entryText: entry => formatLogEntry(entry, run, entries),
       }
       if (cluster.logs.length > 0) return { title, shapes: [createLogsGrid(cluster)] }

@@ -1,4 +1,4 @@
-import { formatName } from '../../../check/format.ts'
+import { toDisplayName } from '../../../check/format.ts'
 import type { QuorumDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
@@ -6,61 +6,63 @@ import { isOpen, isRead } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { observeQuorumRounds, type QuorumRound, unreachableReason } from './quorum-rounds.ts'
+import { observeQuorumOperations, type QuorumOperation, unreachableReason } from './quorum-operations.ts'
 
 /**
- * What the quorum panel draws: the latest write of one key and the reads after it, with their current outcomes. An
- * undefined round stands for a request that has not been made yet.
+ * What the quorum panel draws: the latest write of one key and the reads after it, each in its own column. Undefined
+ * stands for a request that has not been made yet, whose column is empty and headed "next write" or "next read".
  */
-interface QuorumContext extends PanelViewpoint {
+interface QuorumContext extends PanelPageContext {
   readonly run: RunView
   readonly key: string
   /** Whether values are shown with a version number, as in `v2`. */
   readonly hasVersions: boolean
-  readonly write: QuorumRound | undefined
-  readonly reads: readonly (QuorumRound | undefined)[]
+  readonly write: QuorumOperation | undefined
+  readonly reads: readonly (QuorumOperation | undefined)[]
 }
 
-/** How many of the latest reads after the write get a column. */
+/** How many reads get a column, besides the column for the key's latest write. */
 const MAX_READS = 2
 
 const createContext = (
   run: RunView,
-  viewpoint: PanelViewpoint,
-  allRounds: readonly QuorumRound[],
+  pageContext: PanelPageContext,
+  allOperations: readonly QuorumOperation[],
   hasVersions: boolean,
 ): QuorumContext => {
-  const key = allRounds.at(-1)?.request.key ?? 'x'
-  const forKey = allRounds
+  const key = allOperations.at(-1)?.request.key ?? 'x'
+  const forKey = allOperations
     .filter(({ request }) => request.key === key)
-    .map(round => ({ ...round, request: run.history.findLast(({ id }) => id === round.request.id) ?? round.request }))
-  // Requests from before the learner joined (`viewpoint.fromUs`) are left out. The rounds shown start with the first
-  // request that had not ended by then.
+    .map(operation => ({
+      ...operation,
+      request: run.history.findLast(({ id }) => id === operation.request.id) ?? operation.request,
+    }))
+  // Skip the page's set-up: start with the first operation that had not ended when the learner began to watch.
   const first = forKey.findIndex(
-    ({ request }) => (request.returnedUs ?? request.gaveUpUs ?? Infinity) > viewpoint.fromUs,
+    ({ request }) => (request.returnedUs ?? request.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
   )
-  const rounds = first < 0 ? [] : forKey.slice(first)
-  const writeIndex = rounds.findLastIndex(({ request }) => !isRead(request))
-  const reads = rounds.slice(writeIndex + 1).slice(-MAX_READS)
+  const operations = first < 0 ? [] : forKey.slice(first)
+  const writeIndex = operations.findLastIndex(({ request }) => !isRead(request))
+  const reads = operations.slice(writeIndex + 1).slice(-MAX_READS)
   return {
-    ...viewpoint,
+    ...pageContext,
     run,
     key,
     hasVersions,
-    write: rounds[writeIndex],
+    write: operations[writeIndex],
     reads: reads.length > 0 ? reads : [undefined],
   }
 }
 
 /**
- * The label of a stored value. Unless the lab has a colour for it, the value of the write that is shown is cyan and all
- * others are magenta.
+ * The label of a stored value. Unless the lab gives it a colour, the value of the key's latest write is cyan and all
+ * other values are magenta.
  */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)
@@ -82,55 +84,61 @@ const versionedLabel = (context: QuorumContext, value: Json): Label => {
   return writeIndex < 0 ? label : { ...label, text: `${label.text} v${writeIndex + 1}` }
 }
 
-/** Why a node is not in the round's quorum, as the text of its cell, such as `not asked` or `too late`. */
-const absenceOf = ({ run }: QuorumContext, round: QuorumRound, node: NodeId): string => {
-  const { request, coordinator, counted, asked, faults, needs } = round
+/** The text for the cell of a node that is not in the operation's quorum, such as `not asked` or `too late`. */
+const absenceOf = ({ run }: QuorumContext, operation: QuorumOperation, node: NodeId): string => {
+  const { request, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
   if (!asked.includes(node)) return 'not asked'
-  const fault = faults[node]
+  const fault = unreachableReasons[node]
   if (fault !== undefined) return unreachableReason(run, coordinator, node) === fault ? fault : `was ${fault}`
   const messages = run.messagesInFlight.map(({ message }) => message).filter(({ info }) => info.op === request.id)
   if (messages.some(({ from, to }) => from === node || to === node)) return 'in flight'
-  return round.isAnswered || counted.length >= needs ? 'too late' : 'no reply'
+  return operation.hasRepliedToClient || quorumMembers.length >= requiredReplies ? 'too late' : 'no reply'
 }
 
-const cellOf = (context: QuorumContext, round: QuorumRound | undefined, node: NodeId): GridCell | undefined => {
-  if (round === undefined || round.request.outcome === 'fail') return undefined
-  const { request, counted, replies } = round
-  if (!counted.includes(node)) return { text: absenceOf(context, round, node), tint: 'old' }
-  return { ...versionedLabel(context, isRead(request) ? (replies[node] ?? null) : request.input), filled: true }
+const cellOf = (context: QuorumContext, operation: QuorumOperation | undefined, node: NodeId): GridCell | undefined => {
+  if (operation === undefined || operation.request.outcome === 'fail') return undefined
+  const { request, quorumMembers, storedValues } = operation
+  if (!quorumMembers.includes(node)) return { text: absenceOf(context, operation, node), tint: 'dim' }
+  return { ...versionedLabel(context, isRead(request) ? (storedValues[node] ?? null) : request.input), filled: true }
 }
 
 /**
  * The nodes in both quorums. Undefined unless the write was acknowledged before the read started, because only then
  * does an overlap guarantee anything.
  */
-const overlapOf = (write: QuorumRound | undefined, read: QuorumRound | undefined): readonly NodeId[] | undefined => {
+const overlapOf = (
+  write: QuorumOperation | undefined,
+  read: QuorumOperation | undefined,
+): readonly NodeId[] | undefined => {
   if (write?.request.outcome !== 'ok' || read === undefined || read.request.outcome === 'fail') return undefined
   if ((write.request.returnedUs ?? 0) > read.request.invokedUs) return undefined
-  return write.counted.filter(node => read.counted.includes(node))
+  return write.quorumMembers.filter(node => read.quorumMembers.includes(node))
 }
 
 const rowOf = (context: QuorumContext, node: NodeId, isReplica: boolean): GridRow => {
   const { run, key, write, reads, colourOf } = context
   const framed = overlapOf(write, reads.at(-1))?.includes(node) ?? false
-  const held = run.details(node).quorum?.held(key)
+  const held = run.details(node).quorum?.storedValue(key)
   const remark = !isReplica ? 'stand-in' : write?.repaired.includes(node) ? 'repaired' : ''
   return {
-    head: { text: node, tint: framed ? 'lit' : (colourOf(node) ?? 'strong') },
+    head: { text: node, tint: framed ? 'highlight' : (colourOf(node) ?? 'strong') },
     cells: [
-      ...[write, ...reads].map(round => cellOf(context, round, node)),
+      ...[write, ...reads].map(operation => cellOf(context, operation, node)),
       held === undefined ? { text: 'down', tint: 'bad' } : valueLabel(context, held),
     ],
     framed,
-    note: { text: framed ? 'in both' : remark, tint: 'lit' },
+    note: { text: framed ? 'in both' : remark, tint: 'highlight' },
   }
 }
 
-const headOf = (round: QuorumRound | undefined, kind: string, defaultNeeds: number): GridCell => ({
-  text: round === undefined ? `next ${kind}` : `${formatName(round.request.client)} ${kind}s`,
+const headOf = (operation: QuorumOperation | undefined, kind: string, defaultRequiredReplies: number): GridCell => ({
+  text: operation === undefined ? `next ${kind}` : `${toDisplayName(operation.request.client)} ${kind}s`,
   detail: {
-    text: round?.request.outcome === 'fail' ? 'refused' : `needs ${round?.needs ?? defaultNeeds}`,
-    tint: 'old',
+    text:
+      operation?.request.outcome === 'fail'
+        ? 'refused'
+        : `needs ${operation?.requiredReplies ?? defaultRequiredReplies}`,
+    tint: 'dim',
   },
 })
 
@@ -140,7 +148,7 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
   const standIns = run.servers.filter(
     node =>
       !replicas.includes(node) &&
-      [write, ...reads].some(round => round?.request.outcome !== 'fail' && round?.asked.includes(node)),
+      [write, ...reads].some(operation => operation?.request.outcome !== 'fail' && operation?.asked.includes(node)),
   )
   return {
     kind: 'grid',
@@ -149,52 +157,55 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
     columns: [
       headOf(write, 'write', w),
       ...reads.map(read => headOf(read, 'read', r)),
-      { text: 'holds', detail: { text: 'now', tint: 'old' } },
+      { text: 'holds', detail: { text: 'now', tint: 'dim' } },
     ],
     rows: [...replicas.toSorted(), ...standIns].map(node => rowOf(context, node, replicas.includes(node))),
   }
 }
 
-const verdictOf = ({ run, write }: QuorumContext, read: QuorumRound): Label => {
+const verdictOf = ({ run, write }: QuorumContext, read: QuorumOperation): Label => {
   const { id, output } = read.request
   const overlap = overlapOf(write, read)
   if (run.findingsOf('stale-read').some(({ ops }) => ops[0] === id))
     return { text: overlap?.length === 0 ? ' ✗ stale: no overlap' : ' ✗ stale', tint: 'bad' }
   if (write === undefined || write.request.outcome === 'fail') return { text: '' }
-  if (overlap === undefined) return { text: ', asked before any OK', tint: 'old' }
+  if (overlap === undefined) return { text: ', asked before any OK', tint: 'dim' }
   if (!isSameJson(output, write.request.input)) return { text: '' }
   return { text: overlap.length > 0 ? ' ✓ the quorums overlap' : ' ✓ by luck: no overlap', tint: 'ok' }
 }
 
-const resultOf = (context: QuorumContext, round: QuorumRound | undefined): readonly Label[] => {
-  if (round === undefined) return [{ text: '' }]
-  const { request } = round
-  const client = formatName(request.client)
+const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined): readonly Label[] => {
+  if (operation === undefined) return [{ text: '' }]
+  const { request } = operation
+  const client = toDisplayName(request.client)
   if (request.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
   if (request.returnedUs === null)
     return [{ text: `${client} ${isOpen(request) ? 'is still waiting' : 'gets no answer'}` }]
   const took: Label = { text: ` (${formatQuantity((request.returnedUs - request.invokedUs) / 1000, 'ms')})` }
   if (!isRead(request)) return [{ text: `${client} gets an OK` }, took]
-  return [{ text: `${client} gets ` }, valueLabel(context, request.output), took, verdictOf(context, round)]
+  return [{ text: `${client} gets ` }, valueLabel(context, request.output), took, verdictOf(context, operation)]
 }
 
-/** Shows the quorums of the latest write and of the reads after it, and where they overlap. */
-export const quorumSource: PanelSourceFactory<PanelDefinitionOf<'quorum'>, readonly QuorumRound[]> = (
+/**
+ * Creates the data source of a panel that shows the quorums of the latest write and of the reads after it, and where
+ * they overlap.
+ */
+export const createQuorumDataSource: PanelDataSourceFactory<PanelDefinitionOf<'quorum'>, readonly QuorumOperation[]> = (
   { title = 'who answered', versions = false },
   lab,
   path,
 ) => {
   requireProtocolInLab('quorum', lab, path)
   return {
-    observe: observeQuorumRounds,
-    picture: (run, viewpoint, rounds = []) => {
+    observe: observeQuorumOperations,
+    picture: (run, pageContext, operations = []) => {
       const [store] = run.servers.flatMap(
         node => (run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)).quorum ?? [],
       )
       if (store === undefined)
         return { title, shapes: [{ kind: 'text', lines: [[{ text: 'No node uses quorums with these switches.' }]] }] }
-      const context = createContext(run, viewpoint, rounds, versions)
-      const lines = [context.write, ...context.reads].map(round => resultOf(context, round))
+      const context = createContext(run, pageContext, operations, versions)
+      const lines = [context.write, ...context.reads].map(operation => resultOf(context, operation))
       return {
         title,
         aside: `${formatCount(store.replicasOf(context.key).length, 'replica')}${versions ? ', newest wins' : ''}`,

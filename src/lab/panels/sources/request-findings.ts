@@ -2,8 +2,10 @@ import type { RequestId } from '../../../kernel/ids.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /**
- * The findings that the requests panel can show next to a request, with their default labels. `causal` stands for a
- * violation of causal consistency. If several concern the same request, the first in this list is shown.
+ * The default label of each consistency anomaly that the requests panel can show next to a request. All are names of
+ * findings, except for `causal`, which comes from the checker of causal consistency.
+ *
+ * If a request has several anomalies, the first in this list is shown.
  */
 export const REQUEST_FINDING_LABELS = {
   causal: 'effect seen, cause missing',
@@ -16,25 +18,26 @@ export const REQUEST_FINDING_LABELS = {
 
 type RequestFindingName = keyof typeof REQUEST_FINDING_LABELS
 
-/** A finding of a checker, reduced to the requests that the requests panel marks for it. */
+/** A consistency anomaly, reduced to the one or two requests that the requests panel marks for it. */
 export interface RequestFinding {
   readonly name: RequestFindingName
-  /** The request that gets the finding's label, such as the read that was stale. */
-  readonly culprit: RequestId | undefined
+  /** The request that shows the anomaly and gets its label, such as the read that was stale. */
+  readonly anomalousOp: RequestId | undefined
   /**
-   * The request that shows the culprit to be wrong, such as the write that a stale read missed. Undefined if the
-   * finding names none.
+   * The request that proves `anomalousOp` wrong, such as the write that a stale read missed. Undefined if the finding
+   * names none.
    */
-  readonly witness: RequestId | undefined
+  readonly contradictingOp: RequestId | undefined
 }
 
 /** How many of the latest occurrences of each finding are considered. */
 const MAX_OCCURRENCES = 100
 
 /**
- * The checkers' findings about requests, in the order of `REQUEST_FINDING_LABELS`. `labels` are the texts that the lab
- * file gives the panel for them, and an empty text turns its finding off. Causal consistency is expensive to check, so
- * it is checked only if `labels` has a text for it.
+ * The anomalies to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
+ *
+ * `labels` holds the lab file's own label for each kind of anomaly, and an empty label hides that kind. Causal
+ * consistency is expensive to check, so it is checked only if it has a label there.
  */
 export const requestFindingsOf = (
   run: RunView,
@@ -44,13 +47,15 @@ export const requestFindingsOf = (
     if (labels[name] === '') return []
     if (name === 'causal') {
       const verdict = labels.causal === undefined ? undefined : run.verdict(name)
-      return verdict?.answer === 'violated' ? [{ name, culprit: verdict.evidence.clash[0], witness: undefined }] : []
+      return verdict?.answer === 'violated'
+        ? [{ name, anomalousOp: verdict.evidence.clash[0], contradictingOp: undefined }]
+        : []
     }
     return run
       .findingsOf(name)
       .slice(-MAX_OCCURRENCES)
       .map(({ ops }) => {
-        const [culprit, witness] = name === 'new-then-old' ? ops.toReversed() : ops
-        return { name, culprit, witness }
+        const [anomalousOp, contradictingOp] = name === 'new-then-old' ? ops.toReversed() : ops
+        return { name, anomalousOp, contradictingOp }
       })
   })

@@ -10,8 +10,7 @@ export interface TracedCall {
    * none, as when it is the client.
    */
   readonly parent: MessageId | undefined
-  /** When the request arrived at the callee. */
-  readonly arrivedUs?: number
+  readonly requestArrivedUs?: number
   readonly reply?: MessageRecord
   /** When the reply arrived, or either message was lost. */
   readonly endedUs?: number
@@ -24,18 +23,24 @@ export interface TracedCall {
 export interface RequestTrace {
   readonly op: RequestId
   readonly client: NodeId
-  /** The first calls, up to the panel's `maxCalls`. Later ones are only counted, in `moreCalls`. */
+  /**
+   * The first calls, up to the panel's `maxCalls`. Later calls are omitted and drawn as a single row, such as "40
+   * more".
+   */
   readonly calls: readonly TracedCall[]
-  readonly moreCalls: number
-  /** When the first of the calls that are only counted was sent. */
-  readonly moreFromUs?: number
+  readonly omittedCallCount: number
+  /** When the first call that did not fit into `calls` was sent. */
+  readonly firstOmittedCallUs?: number
   /** The ids of this request's messages that have been sent and have neither arrived nor been lost. */
   readonly inFlight: readonly MessageId[]
-  /** How long the client has waited with at least one message in flight, up to `updatedUs`. */
+  /**
+   * The request's total network time up to `updatedUs`: the time during which the client was waiting and at least one
+   * message was in flight.
+   */
   readonly networkUs: number
   /** The time of the latest event that changed this trace. */
   readonly updatedUs: number
-  /** Whether the client's request has completed. Its calls may still be under way. */
+  /** Whether the client's request has completed. Downstream calls that it caused may still be under way. */
   readonly isDone: boolean
 }
 
@@ -46,8 +51,8 @@ const REPLY_PURPOSES: { readonly [purpose in MessagePurpose]?: MessagePurpose } 
   control: 'control',
 }
 
-const isReplyTo = ({ from, to, info }: MessageRecord, { message, arrivedUs, reply }: TracedCall): boolean =>
-  arrivedUs !== undefined &&
+const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedUs, reply }: TracedCall): boolean =>
+  requestArrivedUs !== undefined &&
   !reply &&
   message.to === from &&
   message.from === to &&
@@ -70,12 +75,18 @@ const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord
 const afterSending = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
   const { calls } = trace
   const { purpose } = message.info
-  const serving = calls.filter(call => call.message.to === message.from && call.arrivedUs !== undefined && !call.reply)
+  const serving = calls.filter(
+    call => call.message.to === message.from && call.requestArrivedUs !== undefined && !call.reply,
+  )
   const answered = calls.find(call => isReplyTo(message, call))
   if (answered) return { ...trace, calls: calls.with(calls.indexOf(answered), { ...answered, reply: message }) }
   if (!(purpose in REPLY_PURPOSES) || (purpose === 'control' && message.from !== trace.client)) return trace
   if (calls.length < maxCalls) return { ...trace, calls: [...calls, { message, parent: serving.at(-1)?.message.id }] }
-  return { ...trace, moreCalls: trace.moreCalls + 1, moreFromUs: trace.moreFromUs ?? message.sentUs }
+  return {
+    ...trace,
+    omittedCallCount: trace.omittedCallCount + 1,
+    firstOmittedCallUs: trace.firstOmittedCallUs ?? message.sentUs,
+  }
 }
 
 const afterFlight = (trace: RequestTrace, { id }: MessageRecord, atUs: number, isLost: boolean): RequestTrace => ({
@@ -83,7 +94,7 @@ const afterFlight = (trace: RequestTrace, { id }: MessageRecord, atUs: number, i
   inFlight: trace.inFlight.filter(messageId => messageId !== id),
   calls: trace.calls.map(call => {
     if (call.message.id !== id && call.reply?.id !== id) return call
-    return isLost || call.reply?.id === id ? { endedUs: atUs, ...call, isLost } : { arrivedUs: atUs, ...call }
+    return isLost || call.reply?.id === id ? { endedUs: atUs, ...call, isLost } : { requestArrivedUs: atUs, ...call }
   }),
 })
 
@@ -111,8 +122,8 @@ export const updateRequestTrace = (
       sent.add(effect.message.id)
       trace = afterSending(trace, effect.message, maxCalls)
     } else {
-      // A message that is lost in the very event that sends it (`sentAt` is an event index) may have no `sent` effect,
-      // so its sending is recorded here.
+      // The simulator reports a message that is lost as it is sent with only a `lost` effect, and no `sent` effect. So
+      // record the sending here, if it happened in this event.
       if (!sent.delete(effect.message.id) && effect.message.sentAt === index)
         trace = afterSending(trace, effect.message, maxCalls)
       trace = afterFlight(trace, effect.message, atUs, true)

@@ -1,4 +1,4 @@
-import { findExplainingOrder } from '../../../check/explaining-order.ts'
+import { findExampleOrder } from '../../../check/example-order.ts'
 import { casInput } from '../../../check/model.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { type History, isOpen, isRead, type Operation } from '../../../kernel/operation.ts'
@@ -12,15 +12,15 @@ import { outcomeKeyOf } from '../../story/default-sentences.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
 import { placeholdersIn } from '../../story/sentence.ts'
 import { formatStoryValue } from '../../story/story.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label, LabelColour } from '../label.ts'
 import type { Shape } from '../picture.ts'
 import { growingAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 import { REQUEST_FINDING_LABELS, requestFindingsOf } from './request-findings.ts'
 
 type Definition = PanelDefinitionOf<'requests'>
 
-interface RequestsContext extends PanelViewpoint {
+interface RequestsContext extends PanelPageContext {
   readonly definition: Definition
   readonly run: RunView
   readonly clients: RunView['clients']
@@ -29,11 +29,11 @@ interface RequestsContext extends PanelViewpoint {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * The two requests of the latest finding are pinned, so that they stay in the picture, until this many requests have
- * followed the one that went wrong.
+ * An anomaly, such as a stale read, stays in the picture while it is among this many latest requests. So does the
+ * request that it contradicts.
  */
 const PINNED_FOR_REQUESTS = 3
-/** The width that the title and the aside, the remark beside it, may take together. */
+/** The screen columns available to the panel's title and the remark beside it (`Picture.aside`) together. */
 const HEADING_COLUMNS = 42
 
 const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
@@ -53,15 +53,15 @@ const fillTemplate = (template: string, op: Operation, { lab }: RunView): string
   )
 
 const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: RequestsContext): Label => {
-  if (isRead(op) && op.outcome !== 'ok') return { text: fillTemplate(labels.reading ?? op.kind, op, run), tint: 'old' }
+  if (isRead(op) && op.outcome !== 'ok') return { text: fillTemplate(labels.reading ?? op.kind, op, run), tint: 'dim' }
   const isEmpty = isRead(op) && op.output === null
   const template =
     (isEmpty ? labels.empty : undefined) ?? labels[op.kind] ?? DEFAULT_LABELS[op.kind] ?? `${op.kind} {value}`
-  return { text: fillTemplate(template, op, run), tint: op.outcome === 'fail' ? 'old' : colourOf(valueIn(op)) }
+  return { text: fillTemplate(template, op, run), tint: op.outcome === 'fail' ? 'dim' : colourOf(valueIn(op)) }
 }
 
 const outcomeOf = (op: Operation): Label | undefined => {
-  if (isOpen(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'old' }
+  if (isOpen(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'dim' }
   if (op.outcome === 'unknown') return { text: 'no answer', tint: 'bad' }
   return outcomeKeyOf(op) === 'refused' ? { text: 'refused', tint: 'bad' } : undefined
 }
@@ -82,7 +82,7 @@ const rowsOf = (
  */
 const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   const holds = run.verdict('linearizable').answer === 'holds'
-  const order = (holds ? findExplainingOrder(run.history, modelOfLab(run.lab), 'linearizable') : null) ?? []
+  const order = (holds ? findExampleOrder(run.history, modelOfLab(run.lab), 'linearizable') : null) ?? []
   return new Map(
     order.map((op, index) => {
       const earliestUs = Math.max(...order.slice(0, index + 1).map(earlier => earlier.invokedUs))
@@ -102,12 +102,12 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
   const findings = requestFindingsOf(run, labels)
   const latest = ops
     .slice(-PINNED_FOR_REQUESTS)
-    .flatMap(op => findings.find(({ culprit }) => culprit === op.id) ?? [])
+    .flatMap(op => findings.find(({ anomalousOp }) => anomalousOp === op.id) ?? [])
     .at(-1)
-  const [culprit, witness] = [latest?.culprit, latest?.witness].map(id => ops.find(op => op.id === id))
+  const [culprit, witness] = [latest?.anomalousOp, latest?.contradictingOp].map(id => ops.find(op => op.id === id))
   const points = explain === 'linearizable' ? pointsOf(run) : undefined
   const barOf = (op: Operation): SpanBar => {
-    const name = findings.find(finding => finding.culprit === op.id)?.name
+    const name = findings.find(finding => finding.anomalousOp === op.id)?.name
     return {
       ...labelOf(op, context),
       fromUs: op.invokedUs,
@@ -121,7 +121,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
     }
   }
   const bars = new Map(ops.map(op => [op, barOf(op)]))
-  const fromUs = ops[0]?.invokedUs ?? context.fromUs
+  const fromUs = ops[0]?.invokedUs ?? context.setupEndUs
   const spans: Shape = {
     kind: 'spans',
     axis:
@@ -132,8 +132,8 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
     gap:
       culprit && witness && (witness.returnedUs ?? Infinity) < culprit.invokedUs
         ? {
-            after: bars.get(witness)!,
-            before: bars.get(culprit)!,
+            earlierBar: bars.get(witness)!,
+            laterBar: bars.get(culprit)!,
             text: `${displayNamesOf(run.lab)(witness.client)} is done`,
           }
         : undefined,
@@ -191,14 +191,14 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
   if (verdict.answer === 'violated') {
     return [cycleOf(verdict.evidence.ops, context) ?? caption('✗ No single order explains every answer.', 'bad')]
   }
-  const order = findExplainingOrder(run.history, modelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
-  if (order === undefined) return [caption('There are too many requests to reorder.', 'old')]
+  const order = findExampleOrder(run.history, modelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
+  if (order === undefined) return [caption('There are too many requests to reorder.', 'dim')]
   if (order.length === 0) return []
   const rows = rowsOf(order, context, op => {
     const position = order.indexOf(op)
     const isMoved =
       isRead(op) && order.slice(position).some(later => !isRead(later) && endUs(later, run) < op.invokedUs)
-    const note: Label | undefined = isMoved ? { text: '← moved earlier', tint: 'lit' } : undefined
+    const note: Label | undefined = isMoved ? { text: '← moved earlier', tint: 'highlight' } : undefined
     return { ...labelOf(op, context), fromUs: position, toUs: position + 1, note }
   })
   return [
@@ -208,11 +208,12 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
 }
 
 /**
- * A remark such as `old value: A`, for a read whose value was written before the first of `ops` and would otherwise
- * seem to come from nowhere. Undefined unless `ops` has writes that all give that key other values, and the remark fits
- * beside `title`.
+ * A remark such as `old value: A`, for a read that returns a value written before the first of `ops`. Next to writes of
+ * other values, the result would otherwise seem to come from nowhere.
+ *
+ * Returns undefined if there is no such read, or if the remark does not fit beside `title`.
  */
-const oldValueOf = (ops: History, title: string, run: RunView): string | undefined => {
+const oldValueRemark = (ops: History, title: string, run: RunView): string | undefined => {
   const writes = ops.filter(op => !isRead(op))
   const old = ops.find(
     op =>
@@ -235,8 +236,11 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
     throw new LabError(path, 'only clients make requests; name nodes whose role has "kind: client".')
 }
 
-/** Shows the clients' requests as bars on a time axis, with one row for each client. */
-export const requestsSource: PanelSourceFactory<Definition> = (definition, lab, path) => {
+/**
+ * Creates the data source of a panel that shows the clients' requests as bars on a time axis, with one row for each
+ * client.
+ */
+export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   const chosen =
     definition.clients === undefined ? allClients : parseNodes(definition.clients, lab.names, [...path, 'clients'])
@@ -247,15 +251,15 @@ export const requestsSource: PanelSourceFactory<Definition> = (definition, lab, 
       throw new LabError([...path, 'labels', name], `a request has no {${unknown}}; use {key} or {value}.`)
   }
   return {
-    picture: (run, viewpoint) => {
-      const context = { ...viewpoint, definition, run, clients: chosen.filter(id => run.clients.includes(id)) }
+    picture: (run, pageContext) => {
+      const context = { ...pageContext, definition, run, clients: chosen.filter(id => run.clients.includes(id)) }
       const ops = run.history.filter(
-        op => chosen.includes(op.client) && (definition.setup || endUs(op, run) >= viewpoint.fromUs),
+        op => chosen.includes(op.client) && (definition.setup || endUs(op, run) >= pageContext.setupEndUs),
       )
       const { title = 'requests' } = definition
       return {
         title,
-        aside: run.history.length === 0 ? 'no requests yet' : oldValueOf(ops, title, run),
+        aside: run.history.length === 0 ? 'no requests yet' : oldValueRemark(ops, title, run),
         shapes: [
           ...realTimeShapes(ops, context),
           ...(definition.explain === 'sequential' ? sequentialOrderShapes(ops, context) : []),

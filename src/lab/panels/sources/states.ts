@@ -4,15 +4,15 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { resolveLiveLabel } from '../live-label.ts'
-import type { PanelSourceFactory } from '../source.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
+import { compileLiveLabel } from '../live-label.ts'
 import { markLatestTransition, type StateChange, trackStateChange } from '../state-change.ts'
 
 /**
- * Shows a state machine that the lab file defines. The current state is the last one whose condition holds, or else the
- * first without a condition.
+ * Creates the data source of a panel that shows a state machine from the lab file. The current state is the last one
+ * whose condition holds, or else the first without a condition.
  */
-export const statesSource: PanelSourceFactory<PanelDefinitionOf<'states'>, StateChange> = (
+export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, StateChange> = (
   { title, rows, transitions },
   lab,
   path,
@@ -31,7 +31,7 @@ export const statesSource: PanelSourceFactory<PanelDefinitionOf<'states'>, State
         row,
         column,
         when: when === undefined ? undefined : parseAt([...statePath, 'when'], () => parseCondition(when, lab.names)),
-        notes: notes.map((note, index) => resolveLiveLabel(note, lab, [...statePath, 'notes', index])),
+        notes: notes.map((note, index) => compileLiveLabel(note, lab, [...statePath, 'notes', index])),
       }
     }),
   )
@@ -47,14 +47,14 @@ export const statesSource: PanelSourceFactory<PanelDefinitionOf<'states'>, State
     (boxes.findLast(({ when }) => when && conditionHolds(when, run)) ?? boxes.find(({ when }) => !when))?.name
   return {
     observe: (change, _, run) => trackStateChange(change, currentOf(run)),
-    picture: (run, viewpoint, before) => {
+    picture: (run, pageContext, before) => {
       const change = trackStateChange(before, currentOf(run))
       const states = boxes.map(({ name, row, column, notes }) => ({
         name,
         row,
         column,
         isCurrent: name === change?.to,
-        notes: notes.map(note => note(run, viewpoint) ?? { text: '' }),
+        notes: notes.map(note => note(run, pageContext) ?? { text: '' }),
       }))
       return { title, shapes: [{ kind: 'states', states, transitions: markLatestTransition(arrows, change) }] }
     },

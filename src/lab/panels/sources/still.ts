@@ -1,11 +1,15 @@
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import type { PanelSourceFactory } from '../source.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 
 /**
- * Shows a still picture: lines of text from the lab file, which do not depend on the run. A word gets the colour that
- * the lab or the page gives to that name.
+ * Creates the data source of a static panel (`kind: still`): lines of text from the lab file, which do not depend on
+ * the run. Words that have a colour in the lab or on the page, such as names of nodes, get that colour here too.
  */
-export const stillSource: PanelSourceFactory<PanelDefinitionOf<'still'>> = ({ title, lines, alt }) => ({
+export const createStaticTextDataSource: PanelDataSourceFactory<PanelDefinitionOf<'still'>> = ({
+  title,
+  lines,
+  alt,
+}) => ({
   picture: (_, { colourOf }) => ({
     title,
     shapes: [

@@ -4,22 +4,22 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseNodes } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
-import { resolveLiveLabel } from '../live-label.ts'
+import { compileLiveLabel } from '../live-label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 
 type Definition = PanelDefinitionOf<'table'>
-type Live<T> = (run: RunView, viewpoint: PanelViewpoint) => T | undefined
+type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefined
 
 const BLANK: Label = { text: '' }
 const DEFAULT_CELL_WIDTH = 8
 
 /**
- * Turns a label into a cell. Text in square brackets, as in `[x=1]`, is drawn as a solid block, and whatever follows a
- * line break becomes the cell's second line.
+ * Turns a label into a cell. A text in square brackets, as in `[x=1]`, loses the brackets and gets a solid background.
+ * Whatever follows a line break becomes the cell's second line.
  */
-const cellOf = (label: Label | undefined, { colourOf }: PanelViewpoint): GridCell => {
+const cellOf = (label: Label | undefined, { colourOf }: PanelPageContext): GridCell => {
   if (label === undefined) return BLANK
   const [, block] = /^\[(.*)\]$/s.exec(label.text) ?? []
   const [text = '', ...rest] = (block ?? label.text).split('\n')
@@ -27,40 +27,45 @@ const cellOf = (label: Label | undefined, { colourOf }: PanelViewpoint): GridCel
     text,
     tint: label.tint ?? colourOf(text),
     filled: block !== undefined,
-    detail: rest.length > 0 ? { text: rest.join(' '), tint: 'old' } : undefined,
+    detail: rest.length > 0 ? { text: rest.join(' '), tint: 'dim' } : undefined,
   }
 }
 
-const resolveRow = (row: Definition['rows'][number], lab: Lab, path: DefinitionPath, node?: NodeId): Live<GridRow> => {
-  const visibility = resolveLiveLabel({ text: '', when: row.when }, lab, path, node)
-  const head = resolveLiveLabel(row.label, lab, [...path, 'label'], node)
-  const cells = row.cells.map((cell, index) => resolveLiveLabel(cell, lab, [...path, 'cells', index], node))
-  const note = resolveLiveLabel(row.note, lab, [...path, 'note'], node)
-  return (run, viewpoint) => {
+const resolveRow = (
+  row: Definition['rows'][number],
+  lab: Lab,
+  path: DefinitionPath,
+  node?: NodeId,
+): Evaluator<GridRow> => {
+  const visibility = compileLiveLabel({ text: '', when: row.when }, lab, path, node)
+  const head = compileLiveLabel(row.label, lab, [...path, 'label'], node)
+  const cells = row.cells.map((cell, index) => compileLiveLabel(cell, lab, [...path, 'cells', index], node))
+  const note = compileLiveLabel(row.note, lab, [...path, 'note'], node)
+  return (run, pageContext) => {
     const isAbsent = node !== undefined && run.world.nodes[node] === undefined
-    if (isAbsent || visibility(run, viewpoint) === undefined) return undefined
+    if (isAbsent || visibility(run, pageContext) === undefined) return undefined
     return {
-      head: cellOf(head(run, viewpoint), viewpoint),
-      cells: cells.map(cell => cellOf(cell(run, viewpoint), viewpoint)),
-      note: note(run, viewpoint),
+      head: cellOf(head(run, pageContext), pageContext),
+      cells: cells.map(cell => cellOf(cell(run, pageContext), pageContext)),
+      note: note(run, pageContext),
     }
   }
 }
 
-const resolveFrames = (
+const compileFrames = (
   { frames = [], columns: { length } }: Definition,
   lab: Lab,
   path: DefinitionPath,
-): Live<GridShape['frame']> => {
+): Evaluator<GridShape['frame']> => {
   const choices = frames.map(({ columns, label }, index) => {
     const unknown = columns.find(column => column > length)
     if (unknown !== undefined)
       throw new LabError([...path, index, 'columns'], `there is no column ${unknown}; use 1 to ${length}.`)
-    return { columns: columns.map(column => column - 1), live: resolveLiveLabel(label, lab, [...path, index, 'label']) }
+    return { columns: columns.map(column => column - 1), live: compileLiveLabel(label, lab, [...path, index, 'label']) }
   })
-  return (run, viewpoint) => {
+  return (run, pageContext) => {
     for (const { columns, live } of choices) {
-      const label = live(run, viewpoint)
+      const label = live(run, pageContext)
       if (label !== undefined) return { columns, label }
     }
     return choices.length > 0 ? { columns: [], label: BLANK } : undefined
@@ -68,15 +73,15 @@ const resolveFrames = (
 }
 
 /**
- * Shows a table that the lab file defines. Its cells are live labels: texts whose placeholders and conditions are
- * evaluated on the run.
+ * Creates the data source of a panel that shows a table from the lab file. Its cells are text templates that are filled
+ * in from the run.
  */
-export const tableSource: PanelSourceFactory<Definition> = (definition, lab, path) => {
+export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
-  const aside = resolveLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const columns = definition.columns.map((head, index) => resolveLiveLabel(head, lab, [...path, 'columns', index]))
-  const notes = (definition.notes ?? []).map((note, index) => resolveLiveLabel(note, lab, [...path, 'notes', index]))
-  const frame = resolveFrames(definition, lab, [...path, 'frames'])
+  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const columns = definition.columns.map((head, index) => compileLiveLabel(head, lab, [...path, 'columns', index]))
+  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const frame = compileFrames(definition, lab, [...path, 'frames'])
   const rows = definition.rows.flatMap((row, index) => {
     const rowPath = [...path, 'rows', index]
     if (row.cells.length !== columns.length)
@@ -88,19 +93,19 @@ export const tableSource: PanelSourceFactory<Definition> = (definition, lab, pat
     return nodes.map(node => resolveRow(row, lab, rowPath, node))
   })
   return {
-    picture: (run, viewpoint) => {
+    picture: (run, pageContext) => {
       const grid: GridShape = {
         kind: 'grid',
         corner,
         cellWidth,
-        columns: columns.map(head => head(run, viewpoint) ?? BLANK),
-        rows: rows.flatMap(row => row(run, viewpoint) ?? []),
-        frame: frame(run, viewpoint),
+        columns: columns.map(head => head(run, pageContext) ?? BLANK),
+        rows: rows.flatMap(row => row(run, pageContext) ?? []),
+        frame: frame(run, pageContext),
       }
-      const lines = notes.map(note => [note(run, viewpoint) ?? BLANK])
+      const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title,
-        aside: aside(run, viewpoint)?.text,
+        aside: aside(run, pageContext)?.text,
         shapes: lines.length > 0 ? [grid, { kind: 'text', lines }] : [grid],
       }
     },

@@ -9,32 +9,35 @@ import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
-import { type LiveLabel, resolveLiveLabel } from '../live-label.ts'
+import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import { growingAxis, type SpanMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
 
-/** What has been recorded for one bar, mark or rule (a vertical line). An entry without a label ends a bar. */
-interface Recording {
+/**
+ * The history of one element of the timeline: a row's bars, a series of point markers or a vertical line. An entry with
+ * a label starts a bar or sets a marker. An entry without a label only ends the previous bar.
+ */
+interface ElementHistory {
   readonly entries: readonly { readonly atUs: number; readonly label: Label | undefined }[]
-  /** How many labelled entries were discarded to stay within `MAX_ENTRIES`. */
-  readonly dropped: number
+  /** How many bars or markers have been discarded to stay within `MAX_HISTORY_ENTRIES`. */
+  readonly droppedCount: number
   /**
-   * For a mark that is set when its condition becomes true: whether the condition held after the previous event, so
-   * that it is not marked again while it stays true.
+   * Whether a marker's condition was true after the previous event. This prevents a second marker while the condition
+   * stays true.
    */
-  readonly held: boolean
+  readonly wasConditionTrue: boolean
 }
 
 /**
- * Folds an event into the recording of one bar, mark or rule. The function is also that recording's key in
- * `Recordings`.
+ * Folds an event into the history of one element of the timeline. The function also serves as that element's key in
+ * `ElementHistories`.
  */
-type Recorder = (recording: Recording, event: TraceEvent, run: RunView) => Recording
-type Recordings = ReadonlyMap<Recorder, Recording>
+type Recorder = (history: ElementHistory, event: TraceEvent, run: RunView) => ElementHistory
+type ElementHistories = ReadonlyMap<Recorder, ElementHistory>
 
 interface Row {
   readonly node: NodeId | undefined
@@ -44,38 +47,42 @@ interface Row {
   readonly marks: readonly { readonly sign: SpanMark['sign']; readonly recorder: Recorder }[]
 }
 
-const EMPTY_RECORDING: Recording = { entries: [], dropped: 0, held: false }
-/** How many entries a recording keeps, because a panel's state must be bounded. */
-const MAX_ENTRIES = 300
+const EMPTY_HISTORY: ElementHistory = { entries: [], droppedCount: 0, wasConditionTrue: false }
+/** How many entries each `ElementHistory` keeps, because a panel's state must be bounded. */
+const MAX_HISTORY_ENTRIES = 300
 /**
  * Bars no longer than this are not drawn. A key pressed just as a page opens would otherwise leave a bar of about a
  * microsecond.
  */
 const MIN_BAR_US = 10
 /**
- * After the last change in any row, the axis grows only until it is this many times as long as it was at that change.
+ * Limits how far the axis grows while no row changes. If the last change came at 2 s, the axis stops growing at 3 s.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }
 
-const append = ({ entries, dropped, held }: Recording, atUs: number, label: Label | undefined): Recording => ({
-  entries: [...entries.slice(1 - MAX_ENTRIES), { atUs, label }],
-  dropped: dropped + (entries.length === MAX_ENTRIES && entries[0]?.label ? 1 : 0),
-  held,
+const append = (
+  { entries, droppedCount, wasConditionTrue }: ElementHistory,
+  atUs: number,
+  label: Label | undefined,
+): ElementHistory => ({
+  entries: [...entries.slice(1 - MAX_HISTORY_ENTRIES), { atUs, label }],
+  droppedCount: droppedCount + (entries.length === MAX_HISTORY_ENTRIES && entries[0]?.label ? 1 : 0),
+  wasConditionTrue,
 })
 
 /**
- * Evaluates a live label while an event is recorded. The lesson page, which can highlight names, is not known then, so
- * only the lab's own colours apply.
+ * Fills in a label's template while an event is being recorded. Only the lab file's colours apply, because the lesson
+ * page and the words that it highlights are not known at that point.
  */
-const currentLabel = (live: LiveLabel, run: RunView): Label | undefined =>
-  live(run, { fromUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
+const currentLabel = (labelOf: LiveLabel, run: RunView): Label | undefined =>
+  labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
 const barRecorder =
-  (live: LiveLabel): Recorder =>
-  (recording, { atUs }, run) => {
-    const [label, last] = [currentLabel(live, run), recording.entries.at(-1)?.label]
-    return label?.text === last?.text && label?.tint === last?.tint ? recording : append(recording, atUs, label)
+  (labelOf: LiveLabel): Recorder =>
+  (history, { atUs }, run) => {
+    const [label, last] = [currentLabel(labelOf, run), history.entries.at(-1)?.label]
+    return label?.text === last?.text && label?.tint === last?.tint ? history : append(history, atUs, label)
   }
 
 const isAboutMessages = (condition: Condition): boolean =>
@@ -88,7 +95,7 @@ const markRecorder = (
   path: DefinitionPath,
   node?: NodeId,
 ): Recorder => {
-  const live = resolveLiveLabel(text, lab, [...path, 'text'], node)
+  const labelOf = compileLiveLabel(text, lab, [...path, 'text'], node)
   const condition =
     when === undefined
       ? null
@@ -99,15 +106,15 @@ const markRecorder = (
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
-  return (recording, { atUs, effects }, run) => {
+  return (history, { atUs, effects }, run) => {
     const holds = condition === null ? effects.some(matchesEffect) : conditionHolds(condition, run)
-    const label = holds && !recording.held ? currentLabel(live, run) : undefined
-    const next = label === undefined ? recording : append(recording, atUs, label)
-    return isEdgeTriggered && holds !== recording.held ? { ...next, held: holds } : next
+    const label = holds && !history.wasConditionTrue ? currentLabel(labelOf, run) : undefined
+    const next = label === undefined ? history : append(history, atUs, label)
+    return isEdgeTriggered && holds !== history.wasConditionTrue ? { ...next, wasConditionTrue: holds } : next
   }
 }
 
-const resolveRows = (
+const compileRows = (
   { label, bar, thin, marks = [], for: nodes }: RowDefinition,
   lab: Lab,
   path: DefinitionPath,
@@ -115,8 +122,8 @@ const resolveRows = (
   (nodes === undefined ? [undefined] : parseNodes(nodes, lab.names, [...path, 'for'])).map(node => ({
     node,
     isThin: thin,
-    label: resolveLiveLabel(label, lab, [...path, 'label'], node),
-    bar: barRecorder(resolveLiveLabel(bar, lab, [...path, 'bar'], node)),
+    label: compileLiveLabel(label, lab, [...path, 'label'], node),
+    bar: barRecorder(compileLiveLabel(bar, lab, [...path, 'bar'], node)),
     marks: marks.map((mark, index) => ({
       sign: mark.sign ?? 'event',
       recorder: markRecorder(mark, lab, [...path, 'marks', index], node),
@@ -125,14 +132,14 @@ const resolveRows = (
 
 const spanRow = (
   row: Row,
-  recordings: Recordings,
+  histories: ElementHistories,
   run: RunView,
-  viewpoint: PanelViewpoint,
+  pageContext: PanelPageContext,
   startUs: number,
   maxUs: number,
 ): SpanRow => ({
-  label: row.label(run, viewpoint) ?? BLANK,
-  bars: (recordings.get(row.bar) ?? EMPTY_RECORDING).entries.flatMap(({ atUs, label }, index, entries) => {
+  label: row.label(run, pageContext) ?? BLANK,
+  bars: (histories.get(row.bar) ?? EMPTY_HISTORY).entries.flatMap(({ atUs, label }, index, entries) => {
     const endUs = entries[index + 1]?.atUs
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US
     if (label === undefined || isHidden) return []
@@ -141,7 +148,7 @@ const spanRow = (
   }),
   marks: row.marks
     .flatMap(({ sign, recorder }) =>
-      (recordings.get(recorder) ?? EMPTY_RECORDING).entries.map(({ atUs, label = BLANK }) => ({
+      (histories.get(recorder) ?? EMPTY_HISTORY).entries.map(({ atUs, label = BLANK }) => ({
         atUs,
         sign,
         text: label.text,
@@ -152,72 +159,80 @@ const spanRow = (
     .sort((a, b) => a.atUs - b.atUs),
 })
 
-const lastChangeUs = ({ rules = [] }: Definition, recordings: Recordings): number =>
+const lastChangeUs = ({ rules = [] }: Definition, histories: ElementHistories): number =>
   Math.max(
     0,
     ...rules.map(({ atMs = 0 }) => atMs * 1000),
-    ...[...recordings.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
+    ...[...histories.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
   )
 
-/** The axis stops growing some time after the last change, so that a long quiet end does not squeeze the picture. */
-const axisOf = (definition: Definition, recordings: Recordings, startUs: number, nowUs: number): TimeAxis => {
+/**
+ * The time axis. It stops growing some time after the last change in any row, so that a long idle period does not
+ * squeeze the bars to the left.
+ */
+const axisOf = (definition: Definition, histories: ElementHistories, startUs: number, nowUs: number): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity } = definition
-  const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, recordings) - startUs))
+  const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, histories) - startUs))
   if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
   const axis = growingAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
   return { ...axis, toUs: Math.min(axis.toUs, startUs + windowMs * 1000) }
 }
 
 /**
- * The source of a timeline panel: rows on a time axis, which the lab file describes. A row's bar lasts for as long as
- * its live label (a text computed from the run) stays the same, and a mark shows when something happened.
+ * Creates the data source of a timeline panel, whose rows the lab file describes. Each row has a text that is computed
+ * from the run, and starts a new bar whenever that text changes. Point markers show single events.
  */
-export const timelineSource: PanelSourceFactory<Definition, Recordings> = (definition, lab, path) => {
-  const rows = definition.rows.flatMap((row, index) => resolveRows(row, lab, [...path, 'rows', index]))
+export const createTimelineDataSource: PanelDataSourceFactory<Definition, ElementHistories> = (
+  definition,
+  lab,
+  path,
+) => {
+  const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index]))
   const rules = (definition.rules ?? []).map((rule, index) => {
     const mark = markRecorder(rule, lab, [...path, 'rules', index])
-    const recorder: Recorder = (recording, event, run) =>
-      recording.entries.length > 0 ? recording : mark(recording, event, run)
+    const recorder: Recorder = (history, event, run) =>
+      history.entries.length > 0 ? history : mark(history, event, run)
     return { ...rule, recorder }
   })
-  const aside = resolveLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const notes = (definition.notes ?? []).map((note, index) => resolveLiveLabel(note, lab, [...path, 'notes', index]))
+  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   const presentRows = (run: RunView): readonly Row[] =>
     rows.filter(({ node }) => node === undefined || node in run.world.nodes)
   return {
     observe: (before, event, run) => {
-      let recordings = before
+      let histories = before
       const record = (recorder: Recorder): void => {
-        const recording = before?.get(recorder) ?? EMPTY_RECORDING
-        const next = recorder(recording, event, run)
-        if (next !== recording) recordings = new Map(recordings).set(recorder, next)
+        const history = before?.get(recorder) ?? EMPTY_HISTORY
+        const next = recorder(history, event, run)
+        if (next !== history) histories = new Map(histories).set(recorder, next)
       }
       for (const { bar, marks } of presentRows(run)) {
         record(bar)
         for (const { recorder } of marks) record(recorder)
       }
       for (const { recorder } of rules) record(recorder)
-      return recordings
+      return histories
     },
-    picture: (run, viewpoint, recordings = new Map()) => {
-      const startUs = definition.fromMs === undefined ? Math.min(viewpoint.fromUs, run.nowUs) : definition.fromMs * 1000
-      const axis = axisOf(definition, recordings, startUs, run.nowUs)
-      const lines = notes.map(note => [note(run, viewpoint) ?? BLANK])
+    picture: (run, pageContext, histories = new Map()) => {
+      const startUs =
+        definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
+      const axis = axisOf(definition, histories, startUs, run.nowUs)
+      const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title: definition.title,
-        aside: aside(run, viewpoint)?.text,
+        aside: aside(run, pageContext)?.text,
         shapes: [
           {
             kind: 'spans',
             axis,
-            rows: presentRows(run).map(row => spanRow(row, recordings, run, viewpoint, startUs, axis.toUs)),
+            rows: presentRows(run).map(row => spanRow(row, histories, run, pageContext, startUs, axis.toUs)),
             rules: rules.map(({ text, atMs, recorder }) => ({
               text,
-              tint: 'lit',
-              atUs: recordings.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
+              tint: 'highlight',
+              atUs: histories.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
             })),
             isDense: definition.dense,
-            earlier: [...recordings.values()].reduce((sum, { dropped }) => sum + dropped, 0),
+            earlier: [...histories.values()].reduce((sum, { droppedCount }) => sum + droppedCount, 0),
           },
           ...(lines.length > 0 ? [{ kind: 'text' as const, lines }] : []),
         ],

@@ -2,17 +2,17 @@ import { LabError, parseAt } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Label } from '../label.ts'
-import { resolveLiveLabel } from '../live-label.ts'
+import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
-import type { PanelSourceFactory } from '../source.ts'
 
 /**
- * The source of a tree panel, whose nodes are listed in the lab file. A node is reached if its `when` condition holds
- * or it has none, and it is a root or has a reached parent. Reached nodes with a condition are highlighted, and those
- * not reached are faint.
+ * Creates the data source of a panel that shows a tree from the lab file. A tree node is reached if it is a root or has
+ * a reached parent, and its `when` condition, if any, holds. Reached nodes with a condition are highlighted, and
+ * unreached nodes are dimmed.
  */
-export const treeSource: PanelSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
+export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
   const nodes = definition.nodes.map(({ id, from = [], label, edge, notes = [], when }, index) => {
     const nodePath = [...path, 'nodes', index]
     const earlier = definition.nodes.slice(0, index).map(node => node.id)
@@ -26,28 +26,28 @@ export const treeSource: PanelSourceFactory<PanelDefinitionOf<'tree'>> = (defini
     return {
       id,
       parents: earlier.filter(parent => from.includes(parent)),
-      label: resolveLiveLabel(label, lab, [...nodePath, 'label']),
-      edge: edge === undefined ? undefined : resolveLiveLabel(edge, lab, [...nodePath, 'edge']),
-      notes: notes.map((note, row) => resolveLiveLabel(note, lab, [...nodePath, 'notes', row])),
+      label: compileLiveLabel(label, lab, [...nodePath, 'label']),
+      edge: edge === undefined ? undefined : compileLiveLabel(edge, lab, [...nodePath, 'edge']),
+      notes: notes.map((note, row) => compileLiveLabel(note, lab, [...nodePath, 'notes', row])),
       when: when === undefined ? undefined : parseAt([...nodePath, 'when'], () => parseCondition(when, lab.names)),
     }
   })
   return {
-    picture: (run, viewpoint) => {
+    picture: (run, pageContext) => {
       const reached = new Set<string>()
       const treeNodes = nodes.map(({ id, parents, label, edge, notes, when }): TreeNode => {
         const isParentReached = parents.length === 0 || parents.some(parent => reached.has(parent))
         if (isParentReached && (when === undefined || conditionHolds(when, run))) reached.add(id)
-        const withColour = ({ text, tint }: Label = { text: '' }, isLit = when !== undefined): Label => ({
+        const withColour = ({ text, tint }: Label = { text: '' }, isHighlighted = when !== undefined): Label => ({
           text,
-          tint: reached.has(id) ? (tint ?? (isLit ? 'lit' : undefined)) : 'old',
+          tint: reached.has(id) ? (tint ?? (isHighlighted ? 'highlight' : undefined)) : 'dim',
         })
         return {
           id,
           parents,
-          label: withColour(label(run, viewpoint) ?? { text: '?', tint: 'old' }),
-          edge: edge && withColour(edge(run, viewpoint)),
-          notes: notes.map(note => withColour(note(run, viewpoint), false)),
+          label: withColour(label(run, pageContext) ?? { text: '?', tint: 'dim' }),
+          edge: edge && withColour(edge(run, pageContext)),
+          notes: notes.map(note => withColour(note(run, pageContext), false)),
         }
       })
       return { title: definition.title, shapes: [{ kind: 'tree', nodes: treeNodes }] }

@@ -6,12 +6,12 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseNodes } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileCaption } from '../caption.ts'
+import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
-import { resolveLiveCaption } from '../live-caption.ts'
-import { type LiveLabel, resolveLiveLabel } from '../live-label.ts'
+import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import type { PanelSourceFactory } from '../source.ts'
 import { type TrackedTtlEntry, type TtlEntriesByNode, trackTtlEntries } from './ttl-entries.ts'
 
 type Definition = PanelDefinitionOf<'ttl'>
@@ -25,13 +25,11 @@ interface Row {
 
 const displayName = ({ lab }: RunView, name: string): string => lookup(lab.called, name) ?? name
 
-/**
- * Whether the entry's TTL is 3 s or more. Its times are then shown in whole seconds, so that the digits do not flicker.
- */
-const isLong = ({ ttlUs }: TrackedTtlEntry): boolean => ttlUs >= 3e6
+/** A TTL of 3 s or more counts down in whole seconds, so that the digits do not flicker. */
+const isShownInWholeSeconds = ({ ttlUs }: TrackedTtlEntry): boolean => ttlUs >= 3e6
 
 const formatDuration = (us: number, entry: TrackedTtlEntry, round: (seconds: number) => number): string =>
-  isLong(entry) ? `${round(us / 1e6)} s` : formatQuantity(us / 1000, 'ms')
+  isShownInWholeSeconds(entry) ? `${round(us / 1e6)} s` : formatQuantity(us / 1000, 'ms')
 
 const describeLastRefresh = (entry: TrackedTtlEntry | undefined, run: RunView): string => {
   if (entry?.refresh === undefined) return ''
@@ -48,29 +46,28 @@ const gaugeReading = (
   run: RunView,
 ): Pick<Gauge, 'parts' | 'value' | 'note'> => {
   const empty = (value: Label, text = ''): ReturnType<typeof gaugeReading> => ({ parts: [], value, note: { text } })
-  if (entry === undefined) return empty({ text: 'no entry', tint: 'old' })
+  if (entry === undefined) return empty({ text: 'no entry', tint: 'dim' })
   if (run.status(node) === 'down')
     return empty({ text: 'unavailable', tint: 'bad' }, `${displayName(run, node)} is down`)
-  if (entry.fate === 'lost') return empty({ text: 'lost', tint: 'bad' }, 'gone with the crash')
+  if (entry.status === 'lost') return empty({ text: 'lost', tint: 'bad' }, 'gone with the crash')
   const nowUs = monotonicClockUs(run.world.nodes[node]!.clock, run.nowUs)
   const leftUs = entry.untilUs === null ? entry.ttlUs : entry.untilUs - nowUs
-  // With `isSwept`, an expired entry stays in use until a periodic sweep removes it.
-  if (leftUs <= 0 && entry.fate === 'held' && entry.isSwept)
+  // An entry that is evicted lazily stays in use after it expires, until a periodic sweep removes it.
+  if (leftUs <= 0 && entry.status === 'present' && entry.isEvictedLazily)
     return empty({ text: '0 s left', tint: 'bad' }, 'listed until the next clean-up')
   if (leftUs <= 0) return empty({ text: 'expired', tint: 'bad' }, 'not refreshed in time, so forgotten')
-  if (entry.fate === 'removed') return empty({ text: 'removed', tint: 'old' })
+  if (entry.status === 'removed') return empty({ text: 'removed', tint: 'dim' })
   const isLow = leftUs < entry.ttlUs / 3
-  // For a long TTL, the bar is rounded up to whole seconds like the text beside it, so that the bar is full whenever
-  // the text shows the full TTL.
-  const amount = isLong(entry) ? Math.min(entry.ttlUs, Math.ceil(leftUs / 1e6) * 1e6) : leftUs
+  // Round the bar up like the text beside it, so that the bar is full whenever the text shows the full TTL.
+  const amount = isShownInWholeSeconds(entry) ? Math.min(entry.ttlUs, Math.ceil(leftUs / 1e6) * 1e6) : leftUs
   return {
-    parts: [{ amount, tint: isLow ? 'lit' : 'blue' }],
-    value: { text: `${formatDuration(leftUs, entry, Math.ceil)} left`, tint: isLow ? 'lit' : 'plain' },
-    note: { text: describeLastRefresh(entry, run), tint: 'old' },
+    parts: [{ amount, tint: isLow ? 'highlight' : 'blue' }],
+    value: { text: `${formatDuration(leftUs, entry, Math.ceil)} left`, tint: isLow ? 'highlight' : 'plain' },
+    note: { text: describeLastRefresh(entry, run), tint: 'dim' },
   }
 }
 
-const resolveRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): readonly Row[] => {
+const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): readonly Row[] => {
   const roleAssignments = [lab.roles, ...lab.knobs.flatMap(({ values }) => values.map(({ protocols }) => protocols))]
   const holders = lab.nodes
     .filter(({ role }) => roleAssignments.some(roles => roles[role]?.protocol.details))
@@ -86,23 +83,23 @@ const resolveRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
       return {
         node,
         entry,
-        label: resolveLiveLabel(label, lab, pathOf('label'), node),
-        note: resolveLiveLabel(note, lab, pathOf('note'), node),
+        label: compileLiveLabel(label, lab, pathOf('label'), node),
+        note: compileLiveLabel(note, lab, pathOf('note'), node),
       }
     })
   })
 }
 
 /**
- * The source of a TTL panel: a gauge for each entry, which runs down by the clock of the node that holds it. All gauges
- * share one scale.
+ * Creates the data source of a TTL panel. Each cache or registry entry has a gauge, which runs down by the clock of the
+ * node that holds the entry. All gauges share one scale.
  */
-export const ttlSource: PanelSourceFactory<Definition, TtlEntriesByNode> = (definition, lab, path) => {
-  const rows = resolveRows(definition, lab, path)
+export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesByNode> = (definition, lab, path) => {
+  const rows = compileRows(definition, lab, path)
   const holders = new Set(rows.map(({ node }) => node))
   const isOneEntry = rows.every(({ entry }) => entry !== undefined && entry === rows[0]?.entry)
-  const aside = resolveLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const caption = resolveLiveCaption(definition.caption, lab, path)
+  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const caption = compileCaption(definition.caption, lab, path)
   return {
     observe: (seen, event, run) => {
       const { cause } = event
@@ -110,7 +107,7 @@ export const ttlSource: PanelSourceFactory<Definition, TtlEntriesByNode> = (defi
       const entries = trackTtlEntries(seen?.get(cause.node) ?? [], cause.node, event, run)
       return entries.length === 0 ? seen : new Map(seen).set(cause.node, entries)
     },
-    picture: (run, viewpoint, seen) => {
+    picture: (run, pageContext, seen) => {
       const visibleEntries = rows.flatMap(row => {
         if (run.world.nodes[row.node] === undefined) return []
         const entries = seen?.get(row.node) ?? []
@@ -121,20 +118,26 @@ export const ttlSource: PanelSourceFactory<Definition, TtlEntriesByNode> = (defi
       const max = Math.max(0, ...ttls)
       const gauges = visibleEntries.map(({ row, name, entry }): Gauge => {
         const names = holders.size === 1 ? [name] : isOneEntry ? [row.node] : [name, row.node]
-        const isGone = entry !== undefined && entry.fate !== 'held'
+        const isGone = entry !== undefined && entry.status !== 'present'
         const label: Label = {
           text: names.map(id => displayName(run, id)).join(' at '),
-          tint: isGone ? 'old' : viewpoint.colourOf(names[0]!),
+          tint: isGone ? 'dim' : pageContext.colourOf(names[0]!),
         }
         const { note, ...level } = gaugeReading(row.node, entry, run)
-        return { ...level, max, label: row.label?.(run, viewpoint) ?? label, note: row.note?.(run, viewpoint) ?? note }
+        return {
+          ...level,
+          max,
+          label: row.label?.(run, pageContext) ?? label,
+          note: row.note?.(run, pageContext) ?? note,
+        }
       })
       return {
         title: definition.title ?? 'time to live',
-        aside: aside(run, viewpoint)?.text ?? (ttls.size === 1 ? `TTL ${formatQuantity(max / 1000, 'ms')}` : undefined),
+        aside:
+          aside(run, pageContext)?.text ?? (ttls.size === 1 ? `TTL ${formatQuantity(max / 1000, 'ms')}` : undefined),
         shapes: [
           gauges.length > 0 ? { kind: 'gauges', gauges } : { kind: 'text', lines: [[{ text: 'No entries yet.' }]] },
-          ...caption(run, viewpoint),
+          ...caption(run, pageContext),
         ],
       }
     },

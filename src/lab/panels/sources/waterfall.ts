@@ -7,11 +7,11 @@ import { matchesOperation, scanOperationSelector } from '../../language/operatio
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
-import { resolveLiveLabel } from '../live-label.ts'
+import { compileLiveLabel } from '../live-label.ts'
 import { growingAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
-import type { PanelSourceFactory, PanelViewpoint } from '../source.ts'
 import { networkTimeUs, type RequestTrace, type TracedCall, updateRequestTrace } from './request-trace.ts'
 import { requireClients } from './requests.ts'
 
@@ -30,17 +30,17 @@ interface TracedRequest extends RequestTrace {
 
 const NETWORK_STYLE = { text: '', tint: 'cyan', alt: 'travelling' } as const
 const MACHINE_STYLE = { text: '', tint: 'magenta', alt: 'processing', isShaded: true } as const
-const WAITING_STYLE = { text: '', tint: 'old', isThin: true } as const
+const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 /**
  * A phase of a call (see `barsOf`) gets no bar of its own if it takes at most this fraction of the call, because it
  * would look far longer than it is.
  */
 const MIN_PHASE_SHARE = 0.03
-/** The axis is longer than the calls by this factor, so that the start of whatever follows them is visible. */
+/** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
 /**
- * The axis gets a break if a request lasts more than this many times as long as the part that is drawn to scale (see
- * `scaledDurationUs`).
+ * The axis skips ahead (has a break) if a request lasts more than this many times as long as the calls that are drawn
+ * in detail.
  */
 const AXIS_BREAK_RATIO = 1.5
 
@@ -55,7 +55,7 @@ const formatDuration = (us: number): string => formatQuantity(us / 1000, 'ms')
  */
 const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): readonly SpanBar[] => {
   const { sentUs, id } = call.message
-  const toUs = call.endedUs ?? Math.max(endUs, call.reply?.sentUs ?? call.arrivedUs ?? sentUs)
+  const toUs = call.endedUs ?? Math.max(endUs, call.reply?.sentUs ?? call.requestArrivedUs ?? sentUs)
   const repliedUs = call.reply?.sentUs ?? toUs
   const children = calls.filter(({ parent }) => parent === id)
   const waitStartUs = children[0]?.message.sentUs ?? repliedUs
@@ -63,7 +63,7 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
     repliedUs,
     Math.max(waitStartUs, ...children.map(child => (child.isLost ? toUs : (child.endedUs ?? toUs)))),
   )
-  const edges = [sentUs, call.arrivedUs ?? toUs, waitStartUs, waitEndUs, repliedUs, toUs]
+  const edges = [sentUs, call.requestArrivedUs ?? toUs, waitStartUs, waitEndUs, repliedUs, toUs]
   const bars: SpanBar[] = []
   for (const [index, style] of [
     NETWORK_STYLE,
@@ -85,8 +85,8 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
 }
 
 /**
- * The duration shared by the first two completed calls that the client itself made; undefined if there are fewer than
- * two or they differ. It becomes the axis's `unitUs`, so that equal calls look equal.
+ * The duration of the client's first two completed calls if they are equally long, and otherwise undefined. The axis
+ * gives this duration a whole number of screen columns, so that rounding does not make equal calls look unequal.
  */
 const commonDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
@@ -113,7 +113,7 @@ const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
 const callRows = (
   request: TracedRequest,
   run: RunView,
-  viewpoint: PanelViewpoint,
+  pageContext: PanelPageContext,
   parent?: TracedCall,
   indent = ' ',
 ): readonly SpanRow[] => {
@@ -128,8 +128,8 @@ const callRows = (
         ? (request.callNames[calls.indexOf(call)] ?? `call ${calls.indexOf(call) + 1}`)
         : `→ ${displayNamesOf(run.lab)(to).replace(/^the /, '')}`
     return [
-      { label: { text: indent + text, tint: viewpoint.colourOf(to) }, bars: barsOf(call, request) },
-      ...callRows(request, run, viewpoint, call, `${indent} `),
+      { label: { text: indent + text, tint: pageContext.colourOf(to) }, bars: barsOf(call, request) },
+      ...callRows(request, run, pageContext, call, `${indent} `),
     ]
   })
 }
@@ -137,8 +137,8 @@ const callRows = (
 const isMostlyTravel = (request: TracedRequest, nowUs: number): boolean =>
   networkTimeUs(request, nowUs) >= (1 - MIN_PHASE_SHARE) * (request.endUs - request.operation.invokedUs)
 
-const rowsOf = (request: TracedRequest, run: RunView, viewpoint: PanelViewpoint): readonly SpanRow[] => {
-  const { operation, endUs, client, moreCalls, moreFromUs } = request
+const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageContext): readonly SpanRow[] => {
+  const { operation, endUs, client, omittedCallCount, firstOmittedCallUs } = request
   const { invokedUs, outcome } = operation
   const hasFailed = outcome !== 'ok' && !isOpen(operation)
   const verb = hasFailed
@@ -153,18 +153,18 @@ const rowsOf = (request: TracedRequest, run: RunView, viewpoint: PanelViewpoint)
   const text = `${verb} ${formatDuration(endUs - invokedUs)}${isStale ? ', stale answer' : ''}`
   const rows: SpanRow[] = [
     {
-      label: { text: request.name ?? displayNamesOf(run.lab)(client), tint: viewpoint.colourOf(client) ?? 'strong' },
+      label: { text: request.name ?? displayNamesOf(run.lab)(client), tint: pageContext.colourOf(client) ?? 'strong' },
       bars: [{ ...requestBar, text, tint: hasFailed || isStale ? 'bad' : 'strong' }],
     },
-    ...collapseDurations(callRows(request, run, viewpoint)),
+    ...collapseDurations(callRows(request, run, pageContext)),
   ]
-  if (moreFromUs !== undefined)
+  if (firstOmittedCallUs !== undefined)
     rows.push({
-      label: { text: ` ${formatQuantity(moreCalls, 'count')} more` },
+      label: { text: ` ${formatQuantity(omittedCallCount, 'count')} more` },
       bars: [
         {
           ...requestBar,
-          fromUs: moreFromUs,
+          fromUs: firstOmittedCallUs,
           isThin: false,
           tint: isMostlyTravel(request, run.nowUs) ? NETWORK_STYLE.tint : 'plain',
         },
@@ -177,38 +177,42 @@ const rowsOf = (request: TracedRequest, run: RunView, viewpoint: PanelViewpoint)
 }
 
 /**
- * How much of a request to draw to scale. Usually that is all of it, and any calls that outlast it. But if it makes its
- * calls one after another and only the first `maxCalls` have a row, it is the time of those, which the whole request
- * would squash.
+ * How much of a request's time the axis must show to scale. Usually that is the whole request, and any calls that
+ * outlast it.
+ *
+ * A request may make so many calls in sequence that most are omitted. Then only the calls that are drawn count, because
+ * their bars would be tiny on the scale of the whole request.
  */
-const scaledDurationUs = ({ operation: { invokedUs }, calls, moreCalls, endUs }: TracedRequest): number => {
+const detailedDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
-  const isSeries = moreCalls > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
-  return isSeries ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
+  const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
+  return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
 }
 
 /**
- * The time axis, from the start of each request. It reaches at least to `limitUs`, the line that marks the panel's
- * `limit`. It has a break if a series of calls continues far beyond those that have a row and beyond `minUs`; otherwise
- * it is at least `minUs` long.
+ * The time axis, on which every request starts at 0. It is at least `minUs` long. It is drawn to scale at least up to
+ * `limitUs`, where the lab file may put a vertical line such as a deadline.
+ *
+ * If a request lasts far longer than the calls that are drawn, the axis has a break: it skips ahead to that request's
+ * end.
  */
 const axisOf = (requests: readonly TracedRequest[], limitUs: number, minUs: number): TimeAxis => {
-  const scaledUs = Math.max(limitUs, ...requests.map(scaledDurationUs))
+  const detailedUs = Math.max(limitUs, ...requests.map(detailedDurationUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(commonDurationUs).find(Boolean)
-  if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * scaledUs))
-    return { kind: 'time', fromUs: 0, toUs: scaledUs, unitUs, tailUs: totalUs }
-  return { ...growingAxis(0, Math.max(minUs, AXIS_MARGIN * Math.max(scaledUs, totalUs))), unitUs }
+  if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * detailedUs))
+    return { kind: 'time', fromUs: 0, toUs: detailedUs, unitUs, endAfterBreakUs: totalUs }
+  return { ...growingAxis(0, Math.max(minUs, AXIS_MARGIN * Math.max(detailedUs, totalUs))), unitUs }
 }
 
 /**
- * The legend for the colours in the picture. For a single request, it also gives the time spent in transit and in
- * processing. `processing` is the lab file's word for the latter, which is left out if there is none to speak of.
+ * The legend for the bars' colours. For a single request, it also gives the time spent in transit and in processing.
+ * The entry for processing is left out if that time is negligible.
  */
 const legendOf = (
   requests: readonly TracedRequest[],
   rows: readonly SpanRow[],
-  processing: string,
+  processingLabel: string,
   nowUs: number,
 ): readonly Label[] => {
   if (requests.length === 0) return [{ text: ' ' }]
@@ -224,23 +228,34 @@ const legendOf = (
     (!soleRequest || isMostlyTravel(soleRequest, nowUs) || machineUs! < 1000)
   )
     return [travelling]
-  return [travelling, { text: ' · ', tint: 'old' }, { ...MACHINE_STYLE, text: entry(`░ ${processing}`, machineUs) }]
+  return [
+    travelling,
+    { text: ' · ', tint: 'dim' },
+    { ...MACHINE_STYLE, text: entry(`░ ${processingLabel}`, machineUs) },
+  ]
 }
 
 const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   label: { text: displayNamesOf(run.lab)(client), tint: 'strong' },
   bars: [],
-  marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'old' }],
+  marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
 
-/** The source of a waterfall panel: the calls of the latest requests, each nested below the call that caused it. */
-export const waterfallSource: PanelSourceFactory<Definition, readonly RequestTrace[]> = (definition, lab, path) => {
+/**
+ * Creates the data source of a waterfall panel, which shows the calls of the latest requests, each nested below the
+ * call that caused it.
+ */
+export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly RequestTrace[]> = (
+  definition,
+  lab,
+  path,
+) => {
   const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
   const clients = parseNodes(of.replace(/(?<!\.)\.[a-z]+(#.*)?$|#.*/, ''), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = parseAt([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
-  const notes = (definition.notes ?? []).map((note, index) => resolveLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   return {
     observe: (before, event, run) => {
       const { cause, atUs } = event
@@ -254,7 +269,7 @@ export const waterfallSource: PanelSourceFactory<Definition, readonly RequestTra
           op: cause.request.id,
           client: cause.node,
           calls: [],
-          moreCalls: 0,
+          omittedCallCount: 0,
           inFlight: [],
           networkUs: 0,
           updatedUs: atUs,
@@ -263,7 +278,7 @@ export const waterfallSource: PanelSourceFactory<Definition, readonly RequestTra
       const after = traces.slice(-requests).map(trace => updateRequestTrace(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
     },
-    picture: (run, viewpoint, traces = []) => {
+    picture: (run, pageContext, traces = []) => {
       const tracedRequests = traces.flatMap((trace, index): readonly TracedRequest[] => {
         const operation = run.history.findLast(({ id }) => id === trace.op)
         const endUs = operation?.returnedUs ?? operation?.gaveUpUs ?? run.nowUs
@@ -273,11 +288,11 @@ export const waterfallSource: PanelSourceFactory<Definition, readonly RequestTra
         .filter(id => run.clients.includes(id) && !traces.some(({ client }) => client === id))
         .slice(0, requests - traces.length)
       const rows = [
-        ...tracedRequests.flatMap(request => rowsOf(request, run, viewpoint)),
+        ...tracedRequests.flatMap(request => rowsOf(request, run, pageContext)),
         ...idle.map(id => idleRowOf(id, run)),
       ]
-      const rules = limit ? [{ atUs: limit.ms * 1000, text: limit.text, tint: 'lit' as const }] : []
-      const count = traces.reduce((sum, { calls, moreCalls }) => sum + calls.length + moreCalls, 0)
+      const rules = limit ? [{ atUs: limit.ms * 1000, text: limit.text, tint: 'highlight' as const }] : []
+      const count = traces.reduce((sum, { calls, omittedCallCount }) => sum + calls.length + omittedCallCount, 0)
       return {
         title,
         aside: count === 0 ? undefined : `${formatQuantity(count, 'count')} round ${count === 1 ? 'trip' : 'trips'}`,
@@ -288,14 +303,14 @@ export const waterfallSource: PanelSourceFactory<Definition, readonly RequestTra
             rows,
             rules,
             isDense: true,
-            // Each request has a row of its own, one per call, and one for the calls that are only counted.
+            // Each request takes one row for itself, up to `maxCalls` for its calls, and one for the "40 more" summary.
             reservedRows: requests * (maxCalls + 2),
           },
           {
             kind: 'text',
             lines: [
               legendOf(tracedRequests, rows, processing, run.nowUs),
-              ...notes.map(note => [note(run, viewpoint) ?? { text: '' }]),
+              ...notes.map(note => [note(run, pageContext) ?? { text: '' }]),
             ],
           },
         ],

@@ -9,79 +9,90 @@ import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
 import { labelChip, labelSpan } from './label.ts'
 
-/** Each branch takes a row for notes, one for its nodes, one for marks and one for its caption. */
+/**
+ * Each branch takes four rows: the labels above its nodes (`note`), the tree nodes themselves, the labels below them
+ * (`mark`), and its caption.
+ */
 const BRANCH_ROWS = 4
 /**
- * A stretch of at least this many consecutive columns that are not pinned (see `Column.isPinned`) can be folded into a
- * count such as `9 more`. The higher threshold is tried first, so that long stretches go before short ones.
+ * The fewest consecutive tree nodes, such as blocks of a chain, that may be folded into a count such as `9 more`. The
+ * higher threshold is tried first, so that long sequences are folded before short ones.
  */
 const FOLD_THRESHOLDS = [8, 4]
-/** The fewest columns at the left edge that are replaced with a count such as `7 earlier`. */
+/** The fewest tree nodes at the start of the trunk that are worth folding into a count such as `7 earlier`. */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**
- * A column of the diagram: the nodes at one depth, in full or as small squares, or a count that replaces several
- * depths.
+ * A column of the diagram. It shows the tree nodes at one depth, in full or as small squares. A `count` column stands
+ * for several depths, and says how many: `9 more`.
  */
-interface Column {
-  /** The number of ancestors of its nodes. It is -1 for the "N earlier" count at the left edge. */
+interface TreeColumn {
+  /**
+   * The distance from the tree's root. It is -1 for the leftmost column if that stands for hidden ancestors: `7
+   * earlier`.
+   */
   readonly depth: number
-  /** Whether the column has a note, a mark, a fork or the tip of a branch, and so must not be folded. */
-  readonly isPinned: boolean
+  /** Set if the column has an annotated node, a fork or the tip of a branch. It is then never folded into a count. */
+  readonly mustStayVisible: boolean
   readonly form: 'root' | 'full' | 'small' | 'count'
   readonly text: string
   readonly width: number
 }
 
-const tipDepthOf = ({ start, nodes }: TreeBranch): number => start + nodes.length - 1
+const tipDepthOf = ({ startDepth, nodes }: TreeBranch): number => startDepth + nodes.length - 1
 
-const fullColumns = (branches: readonly TreeBranch[]): Column[] => {
-  const first = Math.min(...branches.map(({ start }) => start))
+const fullColumns = (branches: readonly TreeBranch[]): TreeColumn[] => {
+  const first = Math.min(...branches.map(({ startDepth }) => startDepth))
   return Array.from({ length: Math.max(...branches.map(tipDepthOf)) - first + 1 }, (_, index) => {
     const depth = first + index
-    const nodes = branches.flatMap(({ start, nodes }) => nodes[depth - start] ?? [])
-    const isPinned =
-      nodes.some(({ note, mark }) => note ?? mark) ||
+    const nodes = branches.flatMap(({ startDepth, nodes }) => nodes[depth - startDepth] ?? [])
+    const mustStayVisible =
+      nodes.some(({ labelAbove, labelBelow }) => labelAbove ?? labelBelow) ||
       branches.some(
-        branch => tipDepthOf(branch) === depth || (branch.parent !== undefined && branch.start === depth + 1),
+        branch => tipDepthOf(branch) === depth || (branch.parent !== undefined && branch.startDepth === depth + 1),
       )
     const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(labelSpan(label).text)))
     return depth === 0
-      ? { depth, isPinned, form: 'root', text: '', width: width + 1 }
-      : { depth, isPinned, form: 'full', text: '', width: width + 3 }
+      ? { depth, mustStayVisible, form: 'root', text: '', width: width + 1 }
+      : { depth, mustStayVisible, form: 'full', text: '', width: width + 3 }
   })
 }
 
-const countColumn = (depth: number, text: string): Column => ({
+const countColumn = (depth: number, text: string): TreeColumn => ({
   depth,
-  isPinned: false,
+  mustStayVisible: false,
   form: 'count',
   text,
   width: text.length + 1,
 })
 
 /**
- * Fits the columns into `width`, taking these steps only as far as necessary: folds the common ancestors into a count,
- * shrinks the nodes, folds stretches of unpinned columns, and finally drops the oldest columns.
+ * Fits the tree's columns into `width`, taking these steps only as far as necessary:
+ *
+ * 1. Fold the common ancestors into a count.
+ * 2. Shrink the tree nodes to small squares.
+ * 3. Fold sequences of unremarkable nodes into counts.
+ * 4. Drop the oldest columns.
  */
-const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Column[] => {
+const fitColumns = (branches: readonly TreeBranch[], width: number): readonly TreeColumn[] => {
   const columns = fullColumns(branches)
-  const all = (): readonly Column[] =>
+  const all = (): readonly TreeColumn[] =>
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
   const isTooWide = (): boolean => all().reduce((sum, column) => sum + column.width, -1) > width
-  const firstPinned = columns.findIndex(({ isPinned }) => isPinned)
-  // Replacing only a few nodes with a count would save no space.
-  if (firstPinned > MIN_FOLDED_ANCESTORS && isTooWide()) {
+  const firstUnfoldable = columns.findIndex(({ mustStayVisible }) => mustStayVisible)
+  // Replacing only a few ancestors with a count would save no space.
+  if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
-    while (isTooWide() && !columns[0]!.isPinned) columns.shift()
+    while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
   }
-  // All shrink at once, or the newest part of a branch would look longer than it is.
+  // Shrink every column, not only the older ones. With mixed sizes, the newest part of a branch would look longer than
+  // it is.
   if (isTooWide())
     for (const [index, column] of columns.entries())
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }
   for (const minCount of FOLD_THRESHOLDS)
     for (let index = 0; index < columns.length && isTooWide(); index++) {
-      const count = columns.slice(index).findIndex(({ isPinned }) => isPinned)
+      const count = columns.slice(index).findIndex(({ mustStayVisible }) => mustStayVisible)
       if (count >= minCount && columns[index]!.form !== 'root')
         columns.splice(index, count, countColumn(columns[index]!.depth, `${count} more`))
     }
@@ -89,12 +100,12 @@ const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Co
   return all()
 }
 
-const nodeSpan = ({ label, isDropped }: BranchNode, { form, text, width }: Column, theme: Theme): Span => {
+const nodeSpan = ({ label, isDropped }: BranchNode, { form, text, width }: TreeColumn, theme: Theme): Span => {
   if (form === 'root') return labelSpan(label)
-  if (form === 'count') return { text, style: 'old' }
+  if (form === 'count') return { text, style: 'dim' }
   if (!isDropped) return form === 'full' ? labelChip(label, theme, width - 1) : labelSpan({ ...label, text: '■' })
   const hollow = form === 'full' ? `(${labelSpan(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
-  return { text: hollow, style: [label.tint ?? 'plain', 'old'] }
+  return { text: hollow, style: [label.tint ?? 'plain', 'dim'] }
 }
 
 const drawBranches = (branches: readonly TreeBranch[], canvas: Canvas, theme: Theme): void => {
@@ -114,9 +125,9 @@ const drawBranches = (branches: readonly TreeBranch[], canvas: Canvas, theme: Th
   drawConnectors(
     canvas,
     branches.map((branch, index): Connector => {
-      const [x, y] = [xOf(branch.start) - 1, index * BRANCH_ROWS + 1]
+      const [x, y] = [xOf(branch.startDepth) - 1, index * BRANCH_ROWS + 1]
       return {
-        style: 'old',
+        style: 'dim',
         cells: [
           [x, (branch.parent ?? index) * BRANCH_ROWS + 1],
           [x, y],
@@ -125,28 +136,30 @@ const drawBranches = (branches: readonly TreeBranch[], canvas: Canvas, theme: Th
       }
     }),
   )
-  if (columns[0]!.depth < 0) put(0, 1, { text: columns[0]!.text, style: 'old' })
-  const lastFork = Math.max(...branches.map(({ start, parent }) => (parent === undefined ? 0 : xOf(start) + 1)))
-  for (const [index, { start, nodes, caption }] of branches.entries()) {
+  if (columns[0]!.depth < 0) put(0, 1, { text: columns[0]!.text, style: 'dim' })
+  const lastFork = Math.max(
+    ...branches.map(({ startDepth, parent }) => (parent === undefined ? 0 : xOf(startDepth) + 1)),
+  )
+  for (const [index, { startDepth, nodes, caption }] of branches.entries()) {
     const y = index * BRANCH_ROWS + 1
     for (const column of columns) {
-      const node = nodes[column.depth - start]
+      const node = nodes[column.depth - startDepth]
       if (node === undefined) continue
       const x = xOf(column.depth)
       const middle = x + Number(column.form === 'full')
       put(x, y, nodeSpan(node, column, theme))
-      if (node.note) drawPointer(middle, y - 1, '▼', node.note)
-      if (node.mark) drawPointer(middle, y + 1, '▲', node.mark)
+      if (node.labelAbove) drawPointer(middle, y - 1, '▼', node.labelAbove)
+      if (node.labelBelow) drawPointer(middle, y + 1, '▲', node.labelBelow)
     }
-    put(lastFork, y + (nodes.some(({ mark }) => mark) ? 2 : 1), labelSpan(caption))
+    put(lastFork, y + (nodes.some(({ labelBelow }) => labelBelow) ? 2 : 1), labelSpan(caption))
   }
 }
 
 const describeBranch = ({ nodes, caption, parent }: TreeBranch): readonly Line[] =>
   [
     `${parent === undefined ? 'One branch runs' : 'Another forks off and runs'} from ${nodes[0]!.label.text} to ${nodes.at(-1)!.label.text}: ${caption.text}.`,
-    ...nodes.flatMap(({ label, note, mark }) =>
-      [note, mark].flatMap(annotation => (annotation ? `At ${label.text}: ${annotation.text}.` : [])),
+    ...nodes.flatMap(({ label, labelAbove, labelBelow }) =>
+      [labelAbove, labelBelow].flatMap(annotation => (annotation ? `At ${label.text}: ${annotation.text}.` : [])),
     ),
   ].map(text => [labelSpan({ text })])
 
@@ -161,7 +174,7 @@ export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
     const hidden = branches.length - shown.length
     if (shown.length > 0) drawBranches(shown, canvas, theme)
     const more = formatCount(hidden, 'more branch', 'more branches')
-    if (hidden > 0) canvas.text(0, Math.min(height - 1, shown.length * BRANCH_ROWS), more.padEnd(width), 'old')
+    if (hidden > 0) canvas.text(0, Math.min(height - 1, shown.length * BRANCH_ROWS), more.padEnd(width), 'dim')
     return canvas.lines()
   },
   describe: () => branches.flatMap(describeBranch),

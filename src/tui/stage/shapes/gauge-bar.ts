@@ -2,7 +2,7 @@ import { sum } from '../../../kernel/sum.ts'
 import type { Gauge } from '../../../lab/panels/shapes/gauges.ts'
 import type { Line, Span } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
-import { barText } from '../bars.ts'
+import { barText } from '../charts.ts'
 
 /**
  * The fill character of a gauge's part, by the position of its name in the legend. The patterns tell neighbouring parts
@@ -17,8 +17,8 @@ const scaleOf = ({ parts, max, limit }: Gauge): number => {
 }
 
 /**
- * The column of the marker for a gauge's limit, in a bar `width` columns wide, or 0 if there is no limit. The marker
- * has a column to itself, so that it hides no part.
+ * The column of the marker for a gauge's limit, in a bar `width` columns wide, or 0 if there is no limit. The marker is
+ * inserted as a column of its own, so that it covers none of the bar.
  */
 export const gaugeLimitColumn = (gauge: Gauge, width: number): number =>
   Math.max(0, Math.round(((gauge.limit?.amount ?? 0) / scaleOf(gauge)) * (width - 1)))
@@ -31,11 +31,11 @@ const cellCounts = (exact: readonly number[]): readonly number[] => {
   return counts.map((count, index) => (index === largest && count > 0 ? Math.max(1, count - excess) : count))
 }
 
-/** The number of cells left for the parts once the limit marker has its column. */
-const lengthOf = ({ limit }: Gauge, width: number): number => Math.max(0, limit ? width - 1 : width)
+/** The columns that the bar's segments can fill: all but the column of the limit's marker. */
+const fillableWidth = ({ limit }: Gauge, width: number): number => Math.max(0, limit ? width - 1 : width)
 
 const exactCells = (gauge: Gauge, width: number): readonly number[] =>
-  gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * lengthOf(gauge, width))
+  gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * fillableWidth(gauge, width))
 
 /** The column at which each part of a gauge begins, in a bar `width` columns wide. Undefined for an empty part. */
 export const gaugePartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
@@ -51,7 +51,7 @@ export const gaugePartColumns = (gauge: Gauge, width: number): readonly (number 
  */
 export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
-  const length = lengthOf(gauge, width)
+  const length = fillableWidth(gauge, width)
   const exact = exactCells(gauge, width)
   const counts = cellCounts(exact)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): Span[] => {
@@ -62,9 +62,9 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
     const cells = isSliver ? barText(exact[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
-  // The track is the unfilled rest of the bar. Beside patterned parts, a shaded track would look like one more part.
-  const track = names.length > 0 ? glyph.dot : glyph.shade
+  // Named segments are filled with patterns, so shading in the unfilled rest would look like one more segment.
+  const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
   const end = gauge.limit ? gaugeLimitColumn(gauge, width) : length
-  const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? track : ' ', style: 'old' })
+  const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' })
   return gauge.limit ? bar.toSpliced(end, 0, { text: glyph.heavyVertical, style: 'strong' }) : bar
 }

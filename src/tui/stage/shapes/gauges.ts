@@ -45,7 +45,10 @@ const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
     : { width, isStacked: false, barLeft, barWidth }
 }
 
-/** One entry for each part name. An entry keeps its value only if a single part has that name. */
+/**
+ * The legend's entries: one for each name of a bar segment. An entry also shows the segment's amount (`value`), unless
+ * several segments share the name.
+ */
 const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   const byName = new Map<string, NamedPart>()
   for (const { name, ...part } of gauges.flatMap(({ parts }) => parts))
@@ -53,7 +56,10 @@ const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   return [...byName.values()]
 }
 
-/** Entries with a value get a line each, so that growing numbers do not change the height. */
+/**
+ * Lays out the legend. An entry that shows an amount starts a new line, so that a growing number does not rewrap the
+ * legend and change its height.
+ */
 const legendLines = (legend: readonly NamedPart[], width: number, unicode: boolean): readonly Line[] => {
   const lines: Span[][] = []
   for (const [index, part] of legend.entries()) {
@@ -61,7 +67,7 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
       ...line(gaugeFillOf(index, unicode), part.tint),
       labelSpan({
         text: ` ${partText(part)}`,
-        tint: part.value !== undefined && part.amount === 0 ? 'old' : part.tint,
+        tint: part.value !== undefined && part.amount === 0 ? 'dim' : part.tint,
       }),
     ]
     const last = lines.at(-1)
@@ -72,10 +78,10 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
 }
 
 /**
- * Labels each part with a pointer on its own line, rightmost part first so that no pointer crosses a name. Empty parts
- * are listed last, without a pointer. Undefined if a name does not fit.
+ * Labels the segments of a gauge's bar with leader lines, one label per row. The rightmost segment comes first, so that
+ * no leader line crosses a label. Empty segments are listed last, without a line. Undefined if a label does not fit.
  */
-const pointerLines = (
+const segmentCallouts = (
   gauge: Gauge,
   { width, barLeft, barWidth }: Layout,
   { glyph }: Theme,
@@ -92,7 +98,7 @@ const pointerLines = (
   })
   const empty = parts
     .filter(({ column }) => column === undefined)
-    .map((part): Line => [blanks(barLeft), labelSpan({ text: partText(part), tint: 'old' })])
+    .map((part): Line => [blanks(barLeft), labelSpan({ text: partText(part), tint: 'dim' })])
   const lines = [...pointers.toReversed(), ...empty]
   return lines.every(row => lineWidth(row) <= width) ? lines : undefined
 }
@@ -124,7 +130,7 @@ const gapCount = (gauges: readonly Gauge[], legendRows: number): number =>
 const hasNamedParts = ({ parts }: Gauge): boolean => parts.some(({ name }) => name !== undefined)
 
 const isUrgent = ({ label, value, note }: Gauge): boolean =>
-  [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'lit')
+  [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'highlight')
 
 /**
  * The gauges that fit, in their original order, preferring those with text that is tinted as bad or highlighted. If
@@ -157,7 +163,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
   const lastNamed = shown.findLast(hasNamedParts)
   const usesPointers =
     lastNamed?.hasPointers && lastNamed.parts.length === legendRows.length && gauges.filter(hasNamedParts).length === 1
-  const pointers = usesPointers ? pointerLines(lastNamed, layout, theme) : undefined
+  const pointers = usesPointers ? segmentCallouts(lastNamed, layout, theme) : undefined
   const lines: Line[] = []
   for (const [index, gauge] of shown.entries()) {
     const { note } = gauge
@@ -168,7 +174,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
     if (note) lines.push([blanks(Math.min(layout.barLeft, layout.width - widthOf(note))), labelSpan(note)])
     if (gauge === lastNamed) lines.push(...(hasGaps ? [blankLine] : []), ...(pointers ? [] : legendRows))
   }
-  return hidden > 0 ? [...lines, line(`and ${hidden} more`, 'old')] : lines
+  return hidden > 0 ? [...lines, line(`and ${hidden} more`, 'dim')] : lines
 }
 
 const describeGauge = ({ label, value, parts, limit, note }: Gauge): string => {

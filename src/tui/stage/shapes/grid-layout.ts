@@ -6,8 +6,8 @@ import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 import { wrapText } from '../../wrap-text.ts'
 
-/** A piece of wrapped text with its horizontal position in the grid. `x` and `width` are in terminal columns. */
-export interface GridBlock {
+/** The wrapped text of one cell, annotation or arrow in a grid's row. `x` and `width` are in terminal columns. */
+export interface PlacedText {
   readonly x: number
   readonly width: number
   readonly lines: readonly Label[]
@@ -17,17 +17,17 @@ export interface GridBlock {
   readonly filled?: boolean | undefined
   readonly tentative?: boolean | undefined
   readonly centred?: boolean
-  /** Lines between the top of the row and this block. */
-  readonly offset?: number
+  /** How many lines below the top of its row the text starts. */
+  readonly topOffset?: number
 }
 
 /** A grid row whose text has been wrapped and positioned. `height` is in lines. */
 export interface PlacedRow {
-  readonly blocks: readonly GridBlock[]
+  readonly texts: readonly PlacedText[]
   readonly height: number
   /**
-   * Whether a box is drawn around the row's cells. With false, room is left for a box that is not drawn. With
-   * undefined, no room is left.
+   * Whether a box is drawn around the row's cells. False reserves the box's space, so that nothing moves when it
+   * appears later. Undefined reserves nothing.
    */
   readonly framed?: boolean | undefined
   /** Whether the row ends in arrows, which have to touch the next row. */
@@ -36,30 +36,31 @@ export interface PlacedRow {
 
 /** The position of a visible grid column. `x` and `width` are in terminal columns. */
 export interface PlacedColumn {
-  /** Its index in the shape's `columns`, which also counts those that have scrolled out of view. */
+  /** The column's index in `GridShape.columns`, which includes columns that have scrolled out of view. */
   readonly index: number
   readonly x: number
   readonly width: number
 }
 
 /**
- * A grid laid out for one width. `columns` has only the visible ones, and `gap` is the number of spaces between them.
+ * A grid laid out for one width. `columns` has the grid columns that are in view, and `gap` is the number of spaces
+ * between them.
  */
 export interface GridLayout {
   readonly columns: readonly PlacedColumn[]
   readonly gap: number
   readonly header: PlacedRow
   readonly rows: readonly PlacedRow[]
-  /** How many columns lie beyond the right edge. */
-  readonly laterColumns: number
+  /** How many grid columns are out of view beyond the right edge. */
+  readonly hiddenColumnsAtRight: number
 }
 
-/** The extra width of a filled cell, which has a space or a bracket at each end. */
+/** The extra width of a cell that is drawn as a solid block (`filled`), which has a space or a bracket at each end. */
 const PADDING = 2
-/** The spaces between columns if the grid has room to spare. Otherwise there is one. */
+/** The number of spaces between columns if the grid has room to spare. A tight grid has a single space. */
 const WIDE_GAP = 3
 const MIN_WIDTH_FOR_WIDE_GAP = 70
-/** A note goes beside its row if it gets this much width there, or all that it needs. */
+/** An annotation goes beside its row if at least this many columns are free there, or if it fits without wrapping. */
 const MIN_NOTE_WIDTH = 10
 
 type Cells = readonly (GridCell | undefined)[]
@@ -84,7 +85,7 @@ const widthOf = (cells: Cells, split = (text: string): string[] => [text]): numb
 export const wrapLabel = ({ text, tint }: Label, width: number): readonly Label[] =>
   text === '' ? [{ text, tint }] : wrapText(sanitizeLine(text), width).map(row => ({ text: plainText(row), tint }))
 
-const blockOf = (cell: GridCell | undefined, x: number, width: number): GridBlock => ({
+const placeText = (cell: GridCell | undefined, x: number, width: number): PlacedText => ({
   x,
   width,
   filled: cell?.filled,
@@ -94,9 +95,9 @@ const blockOf = (cell: GridCell | undefined, x: number, width: number): GridBloc
   ),
 })
 
-const rowOf = (blocks: readonly GridBlock[]): PlacedRow => ({
-  blocks,
-  height: Math.max(0, ...blocks.map(({ lines, offset = 0 }) => offset + lines.length)),
+const rowOf = (texts: readonly PlacedText[]): PlacedRow => ({
+  texts,
+  height: Math.max(0, ...texts.map(({ lines, topOffset = 0 }) => topOffset + lines.length)),
 })
 
 /** Narrows the columns with the most slack until all fit into `room` or have reached their minimum. */
@@ -112,7 +113,7 @@ const shrink = (widths: readonly number[], min: readonly number[], room: number)
 
 /**
  * The width of the row headers, followed by the width of each column. If they exceed `room`, they shrink at most to
- * their longest word. The columns of a `sequence` never shrink, because they scroll instead.
+ * their longest word. Columns that form a `sequence`, like the entries of a log, scroll instead of shrinking.
  */
 const columnWidths = (shape: GridShape, room: number): readonly number[] => {
   const { rows, columns, corner = '', headWidth = 0, cellWidth = 0 } = shape
@@ -129,8 +130,8 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
 }
 
 /**
- * The first and last index of the columns that fit around the focused one (see `GridShape.sequence`). The column just
- * before the focus is added first, then later ones, then earlier ones.
+ * The first and last index of the grid columns that fit into `room`. The range grows from the column that has to stay
+ * in view (`sequence.focus`): by one column to the left, then to the right as far as possible, then further left.
  */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
@@ -150,9 +151,9 @@ const withNote = (row: PlacedRow, note: Label | undefined, left: number, right: 
   if (note === undefined || note.text === '') return row
   const beside = width - right >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))
   const block = beside
-    ? blockOf(note, right, width - right)
-    : { ...blockOf(note, left, width - left), offset: row.height }
-  return rowOf([...row.blocks, block])
+    ? placeText(note, right, width - right)
+    : { ...placeText(note, left, width - left), topOffset: row.height }
+  return rowOf([...row.texts, block])
 }
 
 const ARROW_WIDTH = 2
@@ -162,26 +163,29 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
   if (exchange === undefined) return row
   const { down, up } = exchange
   const middle = Math.min(widthOf([down]) + ARROW_WIDTH + WIDE_GAP, width >> 1)
-  const request = blockOf(down, ARROW_WIDTH, middle - ARROW_WIDTH - 1)
-  const reply = blockOf(up, middle + ARROW_WIDTH, width - middle - ARROW_WIDTH)
+  const request = placeText(down, ARROW_WIDTH, middle - ARROW_WIDTH - 1)
+  const reply = placeText(up, middle + ARROW_WIDTH, width - middle - ARROW_WIDTH)
   const shaft = Array.from({ length: Math.max(2, rowOf([request, reply]).height) - 1 }, () => '│')
-  const arrow = (x: number, glyphs: readonly string[], { tint }: Label): GridBlock => ({
+  const arrow = (x: number, glyphs: readonly string[], { tint }: Label): PlacedText => ({
     x,
     width: 1,
     lines: glyphs.map(text => ({ text, tint })),
   })
   const blocks = [arrow(0, [...shaft, '▼'], down), request, arrow(middle, ['▲', ...shaft], up), reply]
-  return { ...rowOf([...row.blocks, ...blocks.map(block => ({ ...block, offset: row.height }))]), isJoined: true }
+  return { ...rowOf([...row.texts, ...blocks.map(block => ({ ...block, topOffset: row.height }))]), isJoined: true }
 }
 
-/** Whether the grid needs space for boxes around rows. `framed: false` counts too, because it reserves that space. */
-export const hasRowFrames = ({ rows }: GridShape | GridLayout): boolean =>
+/**
+ * Whether the grid reserves space for boxes around rows. A row with `framed: false` has no box yet, but needs the
+ * space.
+ */
+export const reservesRowFrames = ({ rows }: GridShape | GridLayout): boolean =>
   rows.some(({ framed }) => framed !== undefined)
 
 /** Decides which columns are shown and how wide they are, and wraps their text. */
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const count = shape.columns.length
-  const room = width - (shape.frame || shape.divider || hasRowFrames(shape) ? 1 : 0)
+  const room = width - (shape.frame || shape.divider || reservesRowFrames(shape) ? 1 : 0)
   const [naturalHead = 0, ...natural] = columnWidths(shape, room - count - (shape.noteWidth ? shape.noteWidth + 1 : 0))
   const omitted = shape.sequence?.earlier ?? 0
   const scrolls = omitted > 0 || naturalHead + sum(natural) + count > room
@@ -198,15 +202,15 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   })
   const place = (rowHead: GridCell, cells: Cells): PlacedRow =>
     rowOf([
-      blockOf(rowHead, 0, head),
-      ...columns.map(column => ({ ...blockOf(cells[column.index], column.x, column.width), centred: true })),
+      placeText(rowHead, 0, head),
+      ...columns.map(column => ({ ...placeText(cells[column.index], column.x, column.width), centred: true })),
     ])
   const corner = omitted + first > 0 ? `${omitted + first} earlier` : (shape.corner ?? '')
   const hasHeader = corner !== '' || shape.frame !== undefined || shape.columns.some(({ text }) => text !== '')
   return {
     columns,
     gap,
-    header: hasHeader ? place({ text: corner, tint: 'old' }, shape.columns) : rowOf([]),
+    header: hasHeader ? place({ text: corner, tint: 'dim' }, shape.columns) : rowOf([]),
     rows: shape.rows.map(row => ({
       ...withExchange(
         withNote(place(row.head, row.cells), row.note, head + gap, right + gap + 1, width),
@@ -215,6 +219,6 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
       ),
       framed: row.framed,
     })),
-    laterColumns: count - first - columns.length + (shape.sequence?.later ?? 0),
+    hiddenColumnsAtRight: count - first - columns.length + (shape.sequence?.later ?? 0),
   }
 }

@@ -6,12 +6,12 @@ import type { Line, Span } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { type GridLayout, hasRowFrames, layOutGrid, type PlacedRow, wrapLabel } from './grid-layout.ts'
+import { type GridLayout, layOutGrid, type PlacedRow, reservesRowFrames, wrapLabel } from './grid-layout.ts'
 import { labelChip, labelSpan } from './label.ts'
 
 /**
- * The cap on a grid's minimum height, in lines. A taller grid is squeezed instead of pushing other panels off the
- * stage.
+ * A grid never insists on more lines than this, so that it does not push other panels off the stage. A taller grid may
+ * have to leave out rows.
  */
 const MAX_REQUIRED_ROWS = 12
 
@@ -30,56 +30,62 @@ const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
 /**
- * The number of blank lines that the grid gets if there is room. They keep filled or wrapped rows apart, and hold the
- * top and bottom edges of framed rows. There are none if arrows join any rows, because an arrow has to touch the next
- * row.
+ * The number of separator lines that the grid gets if there is room. They keep rows with solid blocks or wrapped text
+ * apart, and the top and bottom edges of a row's box are drawn on them. There are none if arrows join any rows, because
+ * an arrow has to touch the next row.
  */
-const spacingOf = (layout: GridLayout): number => {
+const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
   if (rows.some(({ isJoined }) => isJoined)) return 0
-  if (hasRowFrames(layout)) return rows.length + 1
-  return rows.some(({ height, blocks }) => height > 1 || blocks.some(({ filled }) => filled)) ? rows.length - 1 : 0
+  if (reservesRowFrames(layout)) return rows.length + 1
+  return rows.some(({ height, texts }) => height > 1 || texts.some(({ filled }) => filled)) ? rows.length - 1 : 0
 }
 
-/** Draws the boxes around framed rows. Without blank lines for the top and bottom edges, only the sides are drawn. */
+/**
+ * Draws the boxes around framed rows. The top and bottom edges need a line between rows, so without `hasSeparatorLines`
+ * only the sides are drawn.
+ */
 const drawRowFrames = (
   canvas: Canvas,
   { columns, rows }: GridLayout,
   tops: readonly number[],
-  isSpaced: boolean,
+  hasSeparatorLines: boolean,
   { glyph }: Theme,
 ): void => {
   const [first, last] = [columns[0], columns.at(-1)]
   if (first === undefined || last === undefined) return
   const across = (y: number, left: string, fill: string, right: string): void =>
-    canvas.text(first.x - 1, y, left + fill.repeat(Math.max(0, last.x + last.width - first.x)) + right, 'lit')
+    canvas.text(first.x - 1, y, left + fill.repeat(Math.max(0, last.x + last.width - first.x)) + right, 'highlight')
   for (const [index, { framed, height }] of rows.entries()) {
     if (!framed) continue
     const top = tops[index]!
-    for (let y = top - Number(isSpaced); y < top + height; y++) across(y, glyph.vertical, ' ', glyph.vertical)
-    if (!isSpaced) continue
+    for (let y = top - Number(hasSeparatorLines); y < top + height; y++) across(y, glyph.vertical, ' ', glyph.vertical)
+    if (!hasSeparatorLines) continue
     if (!rows[index - 1]?.framed) across(top - 1, glyph.topLeft, glyph.horizontal, glyph.topRight)
     across(top + height, glyph.bottomLeft, glyph.horizontal, glyph.bottomRight)
   }
 }
 
-/** Like `labelChip`, but between two dashed lines instead of on a filled background. */
+/** A label padded to `width`, with a dashed vertical bar at each end: `╎text╎`. */
 const dashedChip = (label: Label, { glyph }: Theme, width: number): Span => {
   const padding = ' '.repeat(Math.max(0, width - 2 - stringWidth(label.text)))
   return labelSpan({ ...label, text: glyph.dashedVertical + label.text + padding + glyph.dashedVertical })
 }
 
-const drawRow = (canvas: Canvas, { blocks }: PlacedRow, top: number, theme: Theme): void => {
-  for (const { x, width, lines, filled, tentative, centred, offset = 0 } of blocks)
+const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme): void => {
+  for (const { x, width, lines, filled, tentative, centred, topOffset = 0 } of texts)
     for (const [index, label] of lines.entries()) {
       const indent = ' '.repeat(Math.max(0, (width - 2 - stringWidth(label.text)) >> 1))
       const block = tentative ? dashedChip : labelChip
       const { text, style } = filled ? block({ ...label, text: indent + label.text }, theme, width) : labelSpan(label)
-      canvas.text(centred ? x + ((width - stringWidth(text)) >> 1) : x, top + offset + index, text, style)
+      canvas.text(centred ? x + ((width - stringWidth(text)) >> 1) : x, top + topOffset + index, text, style)
     }
 }
 
-/** Draws a box around the framed columns. Adjacent columns share a box, and its top edge runs through their headers. */
+/**
+ * Draws a box around the columns that `frame` singles out for attention. Adjacent columns share a box, and its top edge
+ * runs through their headers.
+ */
 const drawFrame = (
   canvas: Canvas,
   { frame }: GridShape,
@@ -88,7 +94,7 @@ const drawFrame = (
   { glyph }: Theme,
 ): void => {
   if (frame === undefined) return
-  const colour = frame.label.tint ?? 'lit'
+  const colour = frame.label.tint ?? 'highlight'
   const framed = layout.columns.filter(({ index }) => frame.columns.includes(index))
   const lefts = framed.filter(({ index }, at) => framed[at - 1]?.index !== index - 1).map(({ x }) => x - 1)
   const rights = framed.filter(({ index }, at) => framed[at + 1]?.index !== index + 1).map(({ x, width }) => x + width)
@@ -123,11 +129,11 @@ const drawDivider = (
 
 /**
  * The rows that fit into `height`, in their original order. They are dropped from the bottom up, and those with a
- * highlighted (`lit`) or `bad` label go last.
+ * highlighted or `bad` label go last.
  */
 const keepRows = ({ rows }: GridLayout, height: number): readonly PlacedRow[] => {
-  const matters = ({ blocks }: PlacedRow): number =>
-    Number(blocks.some(({ lines }) => lines.some(({ tint }) => tint === 'lit' || tint === 'bad')))
+  const matters = ({ texts }: PlacedRow): number =>
+    Number(texts.some(({ lines }) => lines.some(({ tint }) => tint === 'highlight' || tint === 'bad')))
   let used = 0
   const kept = rows
     .toSorted((a, b) => matters(b) - matters(a))
@@ -142,27 +148,27 @@ const formatMore = (count: number, noun: string): readonly string[] =>
   count > 0 ? [formatCount(count, `more ${noun}`)] : []
 
 const heightOf = (shape: GridShape, layout: GridLayout, width: number): number =>
-  bodyHeight(layout) + footerHeight(shape, width) + Math.sign(layout.laterColumns)
+  bodyHeight(layout) + footerHeight(shape, width) + Math.sign(layout.hiddenColumnsAtRight)
 
 const drawGrid = (shape: GridShape, layout: GridLayout, width: number, height: number, theme: Theme): Line[] => {
   const footer = footerHeight(shape, width)
   const spare = height - heightOf(shape, layout, width)
   const rows = spare >= 0 ? layout.rows : keepRows(layout, height - layout.header.height - footer - 1)
-  const spacing = spare >= spacingOf(layout) ? spacingOf(layout) : 0
+  const spacing = spare >= separatorLineCount(layout) ? separatorLineCount(layout) : 0
   const bottom = bodyHeight({ ...layout, rows }) + spacing
   const hidden = [
     ...formatMore(layout.rows.length - rows.length, 'row'),
-    ...formatMore(layout.laterColumns, 'column'),
+    ...formatMore(layout.hiddenColumnsAtRight, 'column'),
   ].join(', ')
   const canvas = new Canvas(width, Math.min(height, bottom + footer + Math.sign(hidden.length)), theme)
   drawFrame(canvas, shape, layout, bottom, theme)
   drawDivider(canvas, shape, layout, bottom, theme)
   drawRow(canvas, layout.header, 0, theme)
-  const tops = [layout.header.height + (hasRowFrames(layout) ? Math.sign(spacing) : 0)]
+  const tops = [layout.header.height + (reservesRowFrames(layout) ? Math.sign(spacing) : 0)]
   for (const row of rows) tops.push(tops.at(-1)! + row.height + Math.sign(spacing))
   drawRowFrames(canvas, { ...layout, rows }, tops, spacing > 0, theme)
   for (const [index, row] of rows.entries()) drawRow(canvas, row, tops[index]!, theme)
-  canvas.text(0, bottom + footer, hidden, 'old')
+  canvas.text(0, bottom + footer, hidden, 'dim')
   return canvas.lines()
 }
 
@@ -192,7 +198,10 @@ const describeGrid = ({ corner, columns, rows, frame, divider, sequence }: GridS
   ]
 }
 
-/** Draws a table of cells. If it is too tall, each cell's detail moves beside its text, and then rows are left out. */
+/**
+ * Draws a table of cells. If it is too tall, each cell's second line (`detail`) moves beside the first, and then rows
+ * are left out.
+ */
 export const gridPanel = (shape: GridShape): Panel => {
   // Layouts are cached by width, because the stage asks for the height range several times before it draws.
   const layouts = new Map<number, GridLayout>()
@@ -208,7 +217,7 @@ export const gridPanel = (shape: GridShape): Panel => {
       const full = layoutFor(width, Number.POSITIVE_INFINITY)
       return {
         min: Math.min(MAX_REQUIRED_ROWS, heightOf(shape, layoutFor(width, MAX_REQUIRED_ROWS), width)),
-        max: heightOf(shape, full, width) + spacingOf(full),
+        max: heightOf(shape, full, width) + separatorLineCount(full),
       }
     },
     draw: (width, height, theme) => drawGrid(shape, layoutFor(width, height), width, height, theme),

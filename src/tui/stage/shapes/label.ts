@@ -8,13 +8,13 @@ import { stringWidth } from '../../width.ts'
 export const labelSpan = ({ text, tint = 'plain' }: Label): Span => ({ text: sanitizeLine(text), style: tint })
 
 /**
- * A label on a filled background, at least `width` wide including a space at each end. If the label is dim (the tint
- * `old`) or the terminal has no colour, it gets brackets instead: `[text]`.
+ * A label on a filled background, at least `width` wide including a space at each end. If the label is dimmed or the
+ * terminal has no colour, it gets brackets instead: `[text]`.
  */
 export const labelChip = ({ text, tint = 'plain' }: Label, theme: Theme, width = 0): Span => {
   const clean = sanitizeLine(text)
   const padded = clean + ' '.repeat(Math.max(0, width - 2 - stringWidth(clean)))
-  return theme.colour && tint !== 'old'
+  return theme.colour && tint !== 'dim'
     ? { text: ` ${padded} `, style: [tint, 'filled'] }
     : { text: `[${padded}]`, style: tint }
 }

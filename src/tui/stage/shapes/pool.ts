@@ -7,8 +7,8 @@ import { labelSpan } from './label.ts'
 
 /** The panel is drawn no wider than this, however wide the stage is. */
 const MAX_WIDTH = 84
-/** The panel's minimum height fits this many workers, and one more line for a further worker or for "and 3 more". */
-const MIN_WORKERS = 4
+/** The fewest workers that are shown when some have to be left out. One more line then counts the rest. */
+const MIN_SHOWN_WORKERS = 4
 /** The lines that are always drawn: the heading, the queue and the legend. */
 const FIXED_ROWS = 3
 const LABEL_WIDTH = 'worker 10'.length
@@ -21,35 +21,41 @@ const callerGlyph = ({ callers }: PoolShape, caller: number, { unicode }: Theme)
 })
 
 const workerLine = (shape: PoolShape, worker: PoolWorker, index: number, barWidth: number, theme: Theme): Line => {
-  const { caller, waited, status } = worker
-  const marker = caller === undefined ? { text: ' ' } : callerGlyph(shape, caller, theme)
-  const filled = caller === undefined ? 0 : Math.min(barWidth, Math.ceil(waited * barWidth))
+  const { callerIndex, elapsedTimeoutFraction, status } = worker
+  const marker = callerIndex === undefined ? { text: ' ' } : callerGlyph(shape, callerIndex, theme)
+  const filled = callerIndex === undefined ? 0 : Math.min(barWidth, Math.ceil(elapsedTimeoutFraction * barWidth))
   return [
     ...fitToWidth(line(`worker ${index + 1}`), LABEL_WIDTH, theme),
     // Less than a full block, so that the bars of neighbouring rows stay apart.
     { ...marker, text: `${marker.text} ${(theme.unicode ? '▆' : '#').repeat(filled)}` },
-    { text: theme.glyph.dot.repeat(barWidth - filled), style: 'old' },
+    { text: theme.glyph.dot.repeat(barWidth - filled), style: 'dim' },
     { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
     labelSpan(status),
   ]
 }
 
 const queueLine = (shape: PoolShape, width: number, theme: Theme): Line => {
-  const { queue } = shape
-  if (queue.length === 0) return [...fitToWidth(line('queue'), LABEL_WIDTH, theme), { text: 'empty', style: 'old' }]
+  const { queuedCallerIndexes } = shape
+  if (queuedCallerIndexes.length === 0)
+    return [...fitToWidth(line('queue'), LABEL_WIDTH, theme), { text: 'empty', style: 'dim' }]
   const room = width - LABEL_WIDTH
-  const shown = queue.length <= room ? queue : queue.slice(0, Math.max(0, room - OVERFLOW_WIDTH))
+  const shown =
+    queuedCallerIndexes.length <= room
+      ? queuedCallerIndexes
+      : queuedCallerIndexes.slice(0, Math.max(0, room - OVERFLOW_WIDTH))
   return [
     ...fitToWidth(line('queue  ◀', 'bad'), LABEL_WIDTH, theme),
     ...shown.map(caller => callerGlyph(shape, caller, theme)),
-    ...(shown.length < queue.length ? line(` +${queue.length - shown.length}`, 'bad') : []),
+    ...(shown.length < queuedCallerIndexes.length ? line(` +${queuedCallerIndexes.length - shown.length}`, 'bad') : []),
   ]
 }
 
 /** Each caller's name, with the number of its queued requests. */
-const callerTexts = ({ callers, queue }: PoolShape): readonly string[] =>
+const callerTexts = ({ callers, queuedCallerIndexes }: PoolShape): readonly string[] =>
   callers.map(({ text }, index) =>
-    queue.length === 0 ? text : `${text}: ${queue.filter(caller => caller === index).length}`,
+    queuedCallerIndexes.length === 0
+      ? text
+      : `${text}: ${queuedCallerIndexes.filter(caller => caller === index).length}`,
   )
 
 const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
@@ -61,25 +67,25 @@ const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
 }
 
 const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme): readonly Line[] => {
-  const { workers, wall, timeout } = shape
+  const { workers, bulkhead, timeoutLabel } = shape
   const statusWidth = Math.max(
-    ...[{ text: timeout }, ...workers.map(({ status }) => status)].map(label => lineWidth([labelSpan(label)])),
+    ...[{ text: timeoutLabel }, ...workers.map(({ status }) => status)].map(label => lineWidth([labelSpan(label)])),
   )
   const barWidth = Math.max(1, width - LABEL_WIDTH - statusWidth - 4)
-  const room = height - FIXED_ROWS - (wall ? 1 : 0)
+  const room = height - FIXED_ROWS - (bulkhead ? 1 : 0)
   const shown = workers.length <= room ? workers : workers.slice(0, Math.max(1, room - 1))
   return [
     [
       { text: ' '.repeat(LABEL_WIDTH + 2) },
-      ...fitToWidth(line('time waited', 'old'), barWidth, theme),
+      ...fitToWidth(line('time waited', 'dim'), barWidth, theme),
       { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
-      labelSpan({ text: timeout, tint: 'strong' }),
+      labelSpan({ text: timeoutLabel, tint: 'strong' }),
     ],
     ...shown.flatMap((worker, index) => [
       workerLine(shape, worker, index, barWidth, theme),
-      ...(wall?.after === index + 1 ? [[labelSpan(wall.label)]] : []),
+      ...(bulkhead?.limit === index + 1 ? [[labelSpan(bulkhead.label)]] : []),
     ]),
-    ...(shown.length < workers.length ? [line(`and ${workers.length - shown.length} more`, 'old')] : []),
+    ...(shown.length < workers.length ? [line(`and ${workers.length - shown.length} more`, 'dim')] : []),
     ...(workers.length < room ? [[]] : []),
     queueLine(shape, width, theme),
     legendLine(shape, width, theme),
@@ -89,8 +95,11 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
 /** Draws a worker pool: a bar for each worker that grows towards the timeout, and the queue below. */
 export const poolPanel = (shape: PoolShape): Panel => ({
   heightRange: () => {
-    const others = FIXED_ROWS + (shape.wall ? 1 : 0)
-    return { min: others + Math.min(shape.workers.length, MIN_WORKERS + 1), max: others + shape.workers.length + 1 }
+    const others = FIXED_ROWS + (shape.bulkhead ? 1 : 0)
+    return {
+      min: others + Math.min(shape.workers.length, MIN_SHOWN_WORKERS + 1),
+      max: others + shape.workers.length + 1,
+    }
   },
   draw: (width, height, theme) =>
     drawPool(shape, Math.min(width, MAX_WIDTH), height, theme)
@@ -98,10 +107,10 @@ export const poolPanel = (shape: PoolShape): Panel => ({
       .map(row => truncateLine(row, width, theme)),
   describe: () =>
     [
-      ...shape.workers.flatMap(({ status, waited }, index) => [
-        `worker ${index + 1}: ${status.text.trim()}${waited > 0 ? `, ${formatPercent(waited)} of the ${shape.timeout}` : ''}.`,
-        ...(shape.wall?.after === index + 1 ? [shape.wall.label.text] : []),
+      ...shape.workers.flatMap(({ status, elapsedTimeoutFraction }, index) => [
+        `worker ${index + 1}: ${status.text.trim()}${elapsedTimeoutFraction > 0 ? `, ${formatPercent(elapsedTimeoutFraction)} of the ${shape.timeoutLabel}` : ''}.`,
+        ...(shape.bulkhead?.limit === index + 1 ? [shape.bulkhead.label.text] : []),
       ]),
-      `queue: ${shape.queue.length === 0 ? 'empty' : callerTexts(shape).join('; ')}.`,
+      `queue: ${shape.queuedCallerIndexes.length === 0 ? 'empty' : callerTexts(shape).join('; ')}.`,
     ].map(text => [labelSpan({ text })]),
 })

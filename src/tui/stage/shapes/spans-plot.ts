@@ -43,10 +43,10 @@ export class SpansPlot extends Canvas {
 }
 
 /**
- * Bars of one `SpanRow` that are drawn side by side. Overlapping bars go into further lanes below, as long as there is
- * room. Only a row's first lane has its label and marks.
+ * One line of bars within a `SpanRow`. Bars that overlap in time go into further subrows below, as long as there is
+ * room. Only the first subrow has the row's label and its marks (symbols for single moments).
  */
-export interface SpanLane {
+export interface SpanSubrow {
   readonly label: Label
   readonly boxes: readonly BarBox[]
   readonly marks: readonly SpanMark[]
@@ -55,15 +55,14 @@ export interface SpanLane {
 const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * The text of a bar that has not ended, with its note right-aligned inside the bar, at the growing end. Undefined
- * unless both fit on one line with three spaces between them, the bar is a block rather than a thin line, and the note
- * is dim (`old`).
+ * The text of a bar that has not ended, with its note right-aligned inside the bar, at the growing end. Undefined if
+ * the two do not fit there. Only a dimmed note goes inside, where it takes on the bar's colour.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const fits = bar.isOpen && !bar.isThin && text !== '' && note !== '' && second === undefined && blanks >= 3
-  return fits && bar.note?.tint === 'old' ? text + ' '.repeat(blanks) + note : undefined
+  return fits && bar.note?.tint === 'dim' ? text + ' '.repeat(blanks) + note : undefined
 }
 
 const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void => {
@@ -77,8 +76,8 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
     if (bar.isThin) {
       plot.put(left, y, (index === 0 ? glyph.horizontal : ' ').repeat(width), tint)
       if (text !== '') plot.put(left + Math.floor((width - stringWidth(text)) / 2) - 1, y, ` ${text} `, tint)
-    } else if ((bar.text === '' || !fitsText(box)) && (bar.isShaded || !theme.colour || tint === 'old')) {
-      plot.put(left, y, (bar.isShaded || tint === 'old' ? glyph.shade : glyph.block).repeat(width), tint)
+    } else if ((bar.text === '' || !fitsText(box)) && (bar.isShaded || !theme.colour || tint === 'dim')) {
+      plot.put(left, y, (bar.isShaded || tint === 'dim' ? glyph.shade : glyph.block).repeat(width), tint)
     } else if (width < 2) {
       plot.put(left, y, ' ', [tint, 'filled'])
     } else {
@@ -91,18 +90,20 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
 }
 
 /**
- * Draws a lane into `height` lines, starting at line `top`. Notes, and texts that are too long for their bar, go into
- * the space that bars and marks leave free, or are left out. Notes choose first, and later bars before earlier ones.
+ * Draws a subrow's bars and marks (symbols for single moments) into `height` lines, starting at line `top`.
+ *
+ * Labels outside the bars then go wherever there is free space, or are left out. The bars' notes are placed first, and
+ * then the texts that are too long for their bar. Later bars take priority over earlier ones.
  */
-export const drawSpanLane = (
+export const drawSpanSubrow = (
   plot: SpansPlot,
-  lane: SpanLane,
+  subrow: SpanSubrow,
   scale: SpansScale,
   top: number,
   height: number,
   theme: Theme,
 ): void => {
-  const below = top + Math.min(height - 1, lane.boxes[0]?.lines.length ?? 1)
+  const below = top + Math.min(height - 1, subrow.boxes[0]?.lines.length ?? 1)
   const annotate = (label: Label | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
@@ -118,12 +119,12 @@ export const drawSpanLane = (
     ]
     return spots.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
   }
-  for (const box of lane.boxes) {
+  for (const box of subrow.boxes) {
     drawBox(plot, box, top, theme)
     const point = box.bar.pointUs === undefined ? undefined : scale.columnOf(box.bar.pointUs)
     if (point !== undefined && below > top) plot.put(point, below, theme.glyph.above, 'strong')
   }
-  const marks = lane.marks.flatMap(mark => {
+  const marks = subrow.marks.flatMap(mark => {
     const x = scale.columnOf(mark.atUs)
     return x === undefined ? [] : [{ mark, x }]
   })
@@ -131,10 +132,10 @@ export const drawSpanLane = (
   for (const { mark, x } of marks) plot.put(x, markRow, theme.glyph[mark.sign], mark.tint)
   const annotateBox = (label: Label | undefined, { bar, left, right }: BarBox): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
-  for (const box of lane.boxes.toReversed())
+  for (const box of subrow.boxes.toReversed())
     if (textWithNote(box) === undefined && !annotateBox(box.bar.note, box) && below === top)
-      annotate(box.bar.note, lane.boxes[0]?.left ?? 0, box.right, top)
-  for (const box of lane.boxes.toReversed()) if (!fitsText(box)) annotateBox(box.bar, box)
+      annotate(box.bar.note, subrow.boxes[0]?.left ?? 0, box.right, top)
+  for (const box of subrow.boxes.toReversed()) if (!fitsText(box)) annotateBox(box.bar, box)
   // Marks with the same text are labelled only once.
   const explained = new Set<string>()
   for (const { mark, x } of marks.toReversed())

@@ -25,9 +25,7 @@ export interface SpansScale {
   columnOf(atUs: number): number | undefined
 }
 
-/**
- * If the axis skips time after `toUs` (see `TimeAxis.tailUs`), the part before that break gets this share of the width.
- */
+/** The share of the width that is drawn to scale, on an axis with a break. The break comes after `TimeAxis.toUs`. */
 const SHARE_BEFORE_BREAK = 0.65
 /**
  * Rounding the scale down so that `unitUs` spans whole columns makes the plot narrower. If it would keep less than this
@@ -35,22 +33,22 @@ const SHARE_BEFORE_BREAK = 0.65
  */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
-const columnsPerUs = ({ fromUs, toUs, unitUs, tailUs }: TimeAxis, columns: number): number => {
-  const exact = (columns * (tailUs === undefined ? 1 : SHARE_BEFORE_BREAK)) / Math.max(1, toUs - fromUs)
+const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, columns: number): number => {
+  const exact = (columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)) / Math.max(1, toUs - fromUs)
   const even = unitUs === undefined ? exact : Math.floor(exact * unitUs) / unitUs
   return even >= MIN_SHARE_AFTER_ROUNDING * exact ? even : exact
 }
 
 /**
- * A scale that is linear in time, `width` columns wide. If the axis has a break, all times in the skipped stretch (from
- * `toUs` until `tailUs`) share one column, and `tailUs` is at the right edge.
+ * A scale that is linear in time, `width` columns wide. If the axis has a break, all times in the skipped stretch share
+ * one column, and the end of the axis is at the right edge.
  */
 export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
-  const { fromUs, tailUs } = axis
-  const toUs = tailUs ?? axis.toUs
+  const { fromUs, endAfterBreakUs } = axis
+  const toUs = endAfterBreakUs ?? axis.toUs
   const factor = columnsPerUs(axis, width - 2)
   const column = (atUs: number): number =>
-    tailUs !== undefined && atUs >= tailUs
+    endAfterBreakUs !== undefined && atUs >= endAfterBreakUs
       ? width - 2
       : Math.round((Math.min(axis.toUs, Math.max(fromUs, atUs)) - fromUs) * factor)
   const bars = rows.flatMap(row => row.bars)
@@ -87,11 +85,12 @@ export const tieBrokenEndUs = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
 
 /**
- * Builds a scale that puts every moment as far left as the earlier moments and the bars' texts allow. `hidden` counts
- * the bars that were left out of `bars`, and `isTall` splits each text over two lines.
+ * Builds a scale that puts each point in time (a bar's start or end, a mark, a rule) as far left as possible. The
+ * points keep their order, and each bar stays wide enough for its text. `hidden` counts the bars that were left out of
+ * `bars`.
  */
-const packLeft = (shape: SpansShape, bars: readonly SpanBar[], hidden: number, isTall: boolean): SpansScale => {
-  const texts = bars.map(({ text }) => (isTall ? splitInTwoLines(sanitizeLine(text)) : [sanitizeLine(text)]))
+const packLeft = (shape: SpansShape, bars: readonly SpanBar[], hidden: number, usesTwoLines: boolean): SpansScale => {
+  const texts = bars.map(({ text }) => (usesTwoLines ? splitInTwoLines(sanitizeLine(text)) : [sanitizeLine(text)]))
   const firstUs = hidden > 0 ? Math.min(...bars.map(bar => bar.fromUs)) : -Infinity
   const instants = [...(shape.rules ?? []), ...shape.rows.flatMap(row => row.marks ?? [])].map(({ atUs }) => atUs)
   const moments = new Set([
@@ -114,20 +113,21 @@ const packLeft = (shape: SpansShape, bars: readonly SpanBar[], hidden: number, i
   return { boxes: new Map(boxes), hidden, columnOf: atUs => columns.get(atUs) }
 }
 
-/** A rough lower bound on the width that a bar needs. It only caps how many bars `orderScale` tries to fit. */
+/** A rough lower bound on the width that a bar needs. It only caps how many bars `ordinalScale` tries to fit. */
 const MIN_BAR_COLUMNS = 5
 
 /**
- * A scale that preserves only the order of events. It shows as many bars as fit, and prefers those with `isPinned`,
- * then those that end last. With `mayBeTall`, their texts are split over two lines if more bars fit that way.
+ * A scale that preserves the order of events, but not the time between them. It shows as many bars as fit, and prefers
+ * those with `isPinned`, then those that end last. With `allowsTwoLines`, the bars' texts are split if more bars fit
+ * that way.
  */
-export const orderScale = (shape: SpansShape, width: number, mayBeTall: boolean): SpansScale => {
+export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)
     .sort((a, b) => Number(b.isPinned ?? false) - Number(a.isPinned ?? false) || b.toUs - a.toUs)
   for (let count = Math.min(bars.length, Math.ceil(width / MIN_BAR_COLUMNS)); count > 0; count--)
-    for (const isTall of mayBeTall ? [false, true] : [false]) {
-      const scale = packLeft(shape, bars.slice(0, count), bars.length - count, isTall)
+    for (const usesTwoLines of allowsTwoLines ? [false, true] : [false]) {
+      const scale = packLeft(shape, bars.slice(0, count), bars.length - count, usesTwoLines)
       if ([...scale.boxes.values()].every(({ bar, right }) => right + (bar.isOpen ? 1 : 0) <= width)) return scale
     }
   return packLeft(shape, bars.slice(0, 1), Math.max(0, bars.length - 1), false)

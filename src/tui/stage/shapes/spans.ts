@@ -14,38 +14,38 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { labelSpan } from './label.ts'
-import { drawSpanLane, type SpanLane, SpansPlot } from './spans-plot.ts'
-import { type BarBox, maxTextWidth, orderScale, type SpansScale, tieBrokenEndUs, timeScale } from './spans-scale.ts'
+import { drawSpanSubrow, type SpanSubrow, SpansPlot } from './spans-plot.ts'
+import { type BarBox, maxTextWidth, ordinalScale, type SpansScale, tieBrokenEndUs, timeScale } from './spans-scale.ts'
 
 const MAX_PLOT_COLUMNS = 100
-const MAX_LANES_PER_ROW = 3
+const MAX_SUBROWS_PER_ROW = 3
 /** The approximate minimum distance between two ticks of the time axis. */
 const TICK_COLUMNS = 8
 /** A screen reader gets only this many of the latest events. */
 const MAX_DESCRIBED_EVENTS = 12
-/** Marks the place where the axis skips time (see `TimeAxis.tailUs`). */
+/** Marks the place where the axis skips time (see `TimeAxis.endAfterBreakUs`). */
 const BREAK = ' // '
 
 const headerRows = ({ rules = [] }: SpansShape): number => (rules.some(({ text }) => text !== '') ? 1 : 0)
 const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (shape.axis.kind === 'time' ? 2 : 1)
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
-const maxLaneHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
+const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
 
-const lanesOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly SpanLane[] => {
-  const lanes: BarBox[][] = [[]]
+const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly SpanSubrow[] => {
+  const subrows: BarBox[][] = [[]]
   for (const box of bars.flatMap(bar => scale.boxes.get(bar) ?? [])) {
-    const free = lanes.find(lane => lane.length === 0 || tieBrokenEndUs(lane.at(-1)!.bar) < box.bar.fromUs)
-    if (free === undefined && lanes.length < max) lanes.push([box])
-    else (free ?? lanes.at(-1)!).push(box)
+    const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < box.bar.fromUs)
+    if (free === undefined && subrows.length < max) subrows.push([box])
+    else (free ?? subrows.at(-1)!).push(box)
   }
-  return lanes.map((boxes, index) =>
+  return subrows.map((boxes, index) =>
     index === 0 ? { label, boxes, marks } : { label: { text: '' }, boxes, marks: [] },
   )
 }
 
 /**
- * Keeps `count` rows in their original order, preferring those with a pinned bar, then those whose last bar or mark is
- * latest.
+ * Keeps `count` rows in their original order. It prefers rows with a bar that the panel wants to keep visible
+ * (`isPinned`), and then the rows with the latest bar or mark.
  */
 const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
   if (rows.length <= count) return rows
@@ -57,37 +57,37 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 
 interface Arrangement {
   readonly scale: SpansScale
-  readonly lanes: readonly SpanLane[]
-  readonly laneHeight: number
+  readonly subrows: readonly SpanSubrow[]
+  readonly subrowHeight: number
 }
 
-const arrangeLanes = (shape: SpansShape, width: number, height: number, mayBeTall = true): Arrangement => {
+const arrangeSubrows = (shape: SpansShape, width: number, height: number, allowsTwoLines = true): Arrangement => {
   const { axis, rows } = shape
-  const scale = axis.kind === 'time' ? timeScale(shape, axis, width) : orderScale(shape, width, mayBeTall)
-  const spread = rows.flatMap(row => lanesOf(row, scale, MAX_LANES_PER_ROW))
-  const lanes = spread.length <= height ? spread : rows.flatMap(row => lanesOf(row, scale, 1))
-  const laneHeight = Math.min(maxLaneHeight(shape), Math.floor(height / Math.max(1, lanes.length)))
+  const scale = axis.kind === 'time' ? timeScale(shape, axis, width) : ordinalScale(shape, width, allowsTwoLines)
+  const spread = rows.flatMap(row => subrowsOf(row, scale, MAX_SUBROWS_PER_ROW))
+  const subrows = spread.length <= height ? spread : rows.flatMap(row => subrowsOf(row, scale, 1))
+  const subrowHeight = Math.min(maxSubrowHeight(shape), Math.floor(height / Math.max(1, subrows.length)))
   const isTooTall = ({ bar, lines }: BarBox): boolean =>
-    lines.length > 1 && laneHeight < (bar.note === undefined && bar.pointUs === undefined ? 2 : 3)
+    lines.length > 1 && subrowHeight < (bar.note === undefined && bar.pointUs === undefined ? 2 : 3)
   return [...scale.boxes.values()].some(isTooTall)
-    ? arrangeLanes(shape, width, height, false)
-    : { scale, lanes, laneHeight }
+    ? arrangeSubrows(shape, width, height, false)
+    : { scale, subrows, subrowHeight }
 }
 
 const drawTicks = (
   plot: SpansPlot,
-  { fromUs, toUs, tailUs }: TimeAxis,
+  { fromUs, toUs, endAfterBreakUs }: TimeAxis,
   scale: SpansScale,
   y: number,
   theme: Theme,
 ): void => {
-  const columns = tailUs === undefined ? plot.width : Math.max(1, 1.5 * (scale.columnOf(toUs) ?? 0))
+  const columns = endAfterBreakUs === undefined ? plot.width : Math.max(1, 1.5 * (scale.columnOf(toUs) ?? 0))
   const stepUs = niceAxisStep(((toUs - fromUs) * TICK_COLUMNS) / columns)
   for (let atUs = Math.ceil(fromUs / stepUs) * stepUs; atUs <= toUs; atUs += stepUs) {
     const x = scale.columnOf(atUs) ?? 0
     const text = atUs === 0 ? '0' : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
-    plot.put(x, y, theme.glyph.teeDown, 'old')
-    plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'old' })
+    plot.put(x, y, theme.glyph.teeDown, 'dim')
+    plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'dim' })
   }
 }
 
@@ -100,54 +100,55 @@ const drawBreak = (
   bottom: number,
   theme: Theme,
 ): void => {
-  const { scale, lanes, laneHeight } = arranged
-  const { toUs, tailUs } = axis
-  if (tailUs === undefined) return
-  const [start = 0, end = 0] = [toUs, tailUs].map(scale.columnOf)
+  const { scale, subrows, subrowHeight } = arranged
+  const { toUs, endAfterBreakUs } = axis
+  if (endAfterBreakUs === undefined) return
+  const [start = 0, end = 0] = [toUs, endAfterBreakUs].map(scale.columnOf)
   const x = Math.floor((start + end) / 2) - 2
-  for (const [index, { boxes }] of lanes.entries())
+  for (const [index, { boxes }] of subrows.entries())
     for (const { bar, left, right } of boxes)
-      if (!bar.isThin && left < x && right > x + BREAK.length) plot.put(x, top + index * laneHeight, BREAK, bar.tint)
-  plot.put(x, bottom, BREAK, 'old')
-  plot.put(end, bottom, theme.glyph.teeDown, 'old')
-  const text = formatQuantity(tailUs / 1000, 'ms')
+      if (!bar.isThin && left < x && right > x + BREAK.length) plot.put(x, top + index * subrowHeight, BREAK, bar.tint)
+  plot.put(x, bottom, BREAK, 'dim')
+  plot.put(end, bottom, theme.glyph.teeDown, 'dim')
+  const text = formatQuantity(endAfterBreakUs / 1000, 'ms')
   plot.put(plot.clampColumn(end - 1, text), bottom + 1, text, 'strong')
 }
 
 /**
- * Draws `shape.gap`, which shows that one bar ended before another began: a dashed line where the first ends, from the
- * upper of the two down to the axis. Only an order axis gets its label, on whichever side has room.
+ * Draws `shape.gap`, a dashed vertical line which shows that one bar ended before another began. It runs from the upper
+ * of the two bars down to the axis. The gap's text is written on the axis, unless that is a time axis, which has its
+ * ticks there.
  */
 const drawGap = (plot: SpansPlot, shape: SpansShape, arranged: Arrangement, bottom: number, theme: Theme): void => {
-  const { scale, lanes, laneHeight } = arranged
+  const { scale, subrows, subrowHeight } = arranged
   const { gap, axis } = shape
-  const [after, before] = gap ? [scale.boxes.get(gap.after), scale.boxes.get(gap.before)] : []
+  const [after, before] = gap ? [scale.boxes.get(gap.earlierBar), scale.boxes.get(gap.laterBar)] : []
   if (gap === undefined || after === undefined) return
   const x = after.right
-  const first = lanes.findIndex(({ boxes }) => boxes.some(box => box === after || box === before))
-  for (let y = headerRows(shape) + Math.max(0, first) * laneHeight; y < bottom; y++)
-    if (plot.isFree(x, y)) plot.put(x, y, theme.glyph.dashedVertical, 'old')
-  plot.put(x, bottom, theme.glyph.teeUp, 'old')
+  const first = subrows.findIndex(({ boxes }) => boxes.some(box => box === after || box === before))
+  for (let y = headerRows(shape) + Math.max(0, first) * subrowHeight; y < bottom; y++)
+    if (plot.isFree(x, y)) plot.put(x, y, theme.glyph.dashedVertical, 'dim')
+  plot.put(x, bottom, theme.glyph.teeUp, 'dim')
   if (axis.kind === 'time') return
   const text = ` ${sanitizeLine(gap.text)} `
   const left = [x - stringWidth(text), x + 1].find(
     column => column >= 0 && plot.isFree(column, bottom, stringWidth(text)),
   )
-  if (left !== undefined && left + stringWidth(text) <= plot.width) plot.put(left, bottom, text, 'old')
+  if (left !== undefined && left + stringWidth(text) <= plot.width) plot.put(left, bottom, text, 'dim')
 }
 
 const drawOrderAxis = (plot: SpansPlot, { text }: OrderAxis, scale: SpansScale, y: number, theme: Theme): void => {
   if (text !== undefined) {
     const name = ` ${sanitizeLine(text)} ${theme.glyph.right}`
-    plot.put(plot.clampColumn(plot.width, name), y, name, 'old')
+    plot.put(plot.clampColumn(plot.width, name), y, name, 'dim')
     return
   }
   for (const [index, { left }] of [...scale.boxes.values()].sort((a, b) => a.left - b.left).entries())
-    plot.put(left, y, ` step ${scale.hidden + index + 1} `, 'old')
+    plot.put(left, y, ` step ${scale.hidden + index + 1} `, 'dim')
 }
 
 const drawRules = (plot: SpansPlot, shape: SpansShape, scale: SpansScale, bottom: number, theme: Theme): void => {
-  for (const { atUs, text: raw, tint = 'old' } of shape.rules ?? []) {
+  for (const { atUs, text: raw, tint = 'dim' } of shape.rules ?? []) {
     const x = scale.columnOf(atUs)
     if (x === undefined) continue
     const text = sanitizeLine(raw)
@@ -166,18 +167,18 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   const rows = keptRows(shape.rows, room)
   const labelWidth = Math.min(Math.floor(width / 2), maxTextWidth(rows.map(({ label }) => sanitizeLine(label.text))))
   const plotWidth = Math.max(2, Math.min(MAX_PLOT_COLUMNS, width - labelWidth - 1))
-  const arranged = arrangeLanes({ ...shape, rows }, plotWidth, room)
-  const { scale, lanes, laneHeight } = arranged
-  const bodyHeight = Math.max(lanes.length * laneHeight, Math.min(room, shape.reservedRows ?? 0))
+  const arranged = arrangeSubrows({ ...shape, rows }, plotWidth, room)
+  const { scale, subrows, subrowHeight } = arranged
+  const bodyHeight = Math.max(subrows.length * subrowHeight, Math.min(room, shape.reservedRows ?? 0))
   const plot = new SpansPlot(plotWidth, bodyHeight + headerAndAxisRows(shape), theme)
   const labels: Line[] = []
-  for (const [index, lane] of lanes.entries()) {
-    const top = headerRows(shape) + index * laneHeight
-    labels[top] = [labelSpan(lane.label)]
-    drawSpanLane(plot, lane, scale, top, laneHeight, theme)
+  for (const [index, subrow] of subrows.entries()) {
+    const top = headerRows(shape) + index * subrowHeight
+    labels[top] = [labelSpan(subrow.label)]
+    drawSpanSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight
-  plot.text(0, y, theme.glyph.horizontal.repeat(plotWidth), 'old')
+  plot.text(0, y, theme.glyph.horizontal.repeat(plotWidth), 'dim')
   if (axis.kind === 'time') {
     drawTicks(plot, axis, scale, y, theme)
     drawBreak(plot, axis, arranged, headerRows(shape), y, theme)
@@ -186,7 +187,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   const [earlier, more] = [scale.hidden + (shape.earlier ?? 0), shape.rows.length - rows.length]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
-  if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'old')
+  if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
   drawGap(plot, shape, arranged, y, theme)
   return joinColumns(
     [
@@ -242,7 +243,7 @@ const MAX_REQUIRED_ROWS = 6
 export const spansPanel = (shape: SpansShape): Panel => ({
   heightRange: () => ({
     min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_ROWS, rowCount(shape) * (shape.isDense ? 1 : 2)),
-    max: headerAndAxisRows(shape) + rowCount(shape) * maxLaneHeight(shape),
+    max: headerAndAxisRows(shape) + rowCount(shape) * maxSubrowHeight(shape),
   }),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),
   describe: () => describeSpans(shape),

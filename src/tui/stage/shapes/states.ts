@@ -6,7 +6,7 @@ import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { type CellPosition, drawConnectors } from './connectors.ts'
 import { labelSpan } from './label.ts'
-import { drawOutline } from './outline.ts'
+import { drawTextFallback } from './text-fallback.ts'
 
 const ROW_GAP = 2
 const MAX_COLUMN_GAP = 20
@@ -58,8 +58,9 @@ const placeBoxes = ({ states, transitions }: StatesShape, width: number): readon
 }
 
 /**
- * The candidate arrows from one box to another, best first. Boxes in the same row or column get a straight arrow, and
- * others one that turns at either corner. Opposite arrows run side by side.
+ * The candidate arrows from one box to another, best first. Boxes in the same row or column get a straight arrow. Other
+ * boxes get two L-shaped candidates: across and then up or down, or the other way round. Opposite arrows run side by
+ * side.
  */
 const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly Arrow[] => {
   const width = widthOf(transition.label)
@@ -118,26 +119,34 @@ const layOut = (shape: StatesShape, width: number): Diagram | null => {
 }
 
 const drawBox = (canvas: Canvas, { left, right, top, bottom, name, notes, isCurrent }: Box): void => {
-  const style = isCurrent ? 'lit' : 'old'
+  const style = isCurrent ? 'highlight' : 'dim'
   const [upper, middle, lower] = isCurrent ? ['┏━┓', '┃ ┃', '┗━┛'] : ['╭─╮', '│ │', '╰─╯']
   for (let y = top; y <= bottom; y++) {
     const glyphs = y === top ? upper : y === bottom ? lower : middle
     canvas.text(left, y, glyphs.charAt(0) + glyphs.charAt(1).repeat(right - left - 1) + glyphs.charAt(2), style)
   }
-  canvas.text(left + 1, top, ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `, isCurrent ? 'lit' : 'plain')
+  canvas.text(
+    left + 1,
+    top,
+    ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `,
+    isCurrent ? 'highlight' : 'plain',
+  )
   for (const [row, note] of notes.map(labelSpan).entries())
-    canvas.text(left + 2, top + 1 + row, note.text, isCurrent ? note.style : 'old')
+    canvas.text(left + 2, top + 1 + row, note.text, isCurrent ? note.style : 'dim')
 }
 
 const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow): void => {
-  const style = transition.isLatest ? 'lit' : 'old'
+  const style = transition.isLatest ? 'highlight' : 'dim'
   drawConnectors(canvas, [{ cells, style }])
   canvas.text(...cells.at(-1)!, head, style)
   canvas.text(...labelAt, sanitizeLine(transition.label), style)
 }
 
-/** A state's name and notes as text. Notes without a letter or digit are drawings, and are left out. */
-const describe = ({ name, notes }: StateBox): string =>
+/**
+ * A state's name and the lines of text in its box. Lines without a letter or digit consist of symbols only, and are
+ * left out.
+ */
+const describeState = ({ name, notes }: StateBox): string =>
   [name, ...notes.flatMap(({ text }) => (/[\p{L}\p{N}]/u.test(text) ? text.trim() : []))].join(', ')
 
 const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
@@ -146,12 +155,16 @@ const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
     .flatMap(state => [
       [
         labelSpan(
-          state.isCurrent ? { text: CURRENT_PREFIX + describe(state), tint: 'lit' } : { text: describe(state) },
+          state.isCurrent
+            ? { text: CURRENT_PREFIX + describeState(state), tint: 'highlight' }
+            : { text: describeState(state) },
         ),
       ],
       ...transitions
         .filter(({ from }) => from === state.name)
-        .map(({ label, to, isLatest }) => [labelSpan({ text: `  ${label} → ${to}`, tint: isLatest ? 'lit' : 'old' })]),
+        .map(({ label, to, isLatest }) => [
+          labelSpan({ text: `  ${label} → ${to}`, tint: isLatest ? 'highlight' : 'dim' }),
+        ]),
     ])
 
 /** Draws a state machine as boxes and arrows, or as a text outline if they do not fit. */
@@ -162,7 +175,7 @@ export const statesPanel = (shape: StatesShape): Panel => ({
   },
   draw: (width, height, theme) => {
     const diagram = layOut(shape, width)
-    if (diagram === null || diagram.height > height) return drawOutline(outline(shape), 0, width, height, theme)
+    if (diagram === null || diagram.height > height) return drawTextFallback(outline(shape), 0, width, height, theme)
     const canvas = new Canvas(width, diagram.height, theme)
     for (const box of diagram.boxes) drawBox(canvas, box)
     for (const arrow of diagram.arrows) drawArrow(canvas, arrow)
@@ -170,7 +183,7 @@ export const statesPanel = (shape: StatesShape): Panel => ({
   },
   describe: () =>
     [
-      ...shape.states.filter(({ isCurrent }) => isCurrent).map(state => `The state is now ${describe(state)}.`),
+      ...shape.states.filter(({ isCurrent }) => isCurrent).map(state => `The state is now ${describeState(state)}.`),
       ...shape.transitions.map(
         ({ from, to, label, isLatest }) =>
           `It ${isLatest ? 'last went' : 'can go'} from ${from} to ${to}${label && `: ${label}`}.`,

@@ -8,7 +8,7 @@ import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
 import { labelChip, labelSpan } from './label.ts'
-import { drawOutline } from './outline.ts'
+import { drawTextFallback } from './text-fallback.ts'
 
 const MIN_NODE_WIDTH = 7
 const MAX_TREE_WIDTH = 76
@@ -63,8 +63,8 @@ const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedN
 }
 
 /**
- * Whether two nodes compete for the same cells. A node also claims its columns on the levels that the lines from its
- * parents pass through.
+ * Whether `a` competes with `b` for the same cells: either `a` is on the same level and overlaps `b`, or the line to
+ * `a` from one of its parents would pass through `b`.
  */
 const collides = (a: PlacedNode, b: PlacedNode): boolean =>
   a !== b &&
@@ -73,10 +73,10 @@ const collides = (a: PlacedNode, b: PlacedNode): boolean =>
   )
 
 /**
- * The rows of one level of the tree. In `fan`, the lines from the parents spread sideways. The nodes' labels begin in
- * `top`, and `end` is the first row below the level.
+ * The row numbers of one level of the tree. The lines from the parents spread sideways in `branchRow`. `endRow` is
+ * exclusive.
  */
-type Level = { readonly fan: number; readonly top: number; readonly end: number }
+type Level = { readonly branchRow: number; readonly labelRow: number; readonly endRow: number }
 
 /** The rows of each level of the tree. Empty if the nodes do not fit side by side. */
 const levelsOf = (placed: readonly PlacedNode[]): readonly Level[] => {
@@ -86,30 +86,34 @@ const levelsOf = (placed: readonly PlacedNode[]): readonly Level[] => {
     const peers = placed.filter(({ level }) => level === levels.length)
     if (peers.length === 0) return levels
     const merges = peers.filter(({ parents }) => parents.length > 1)
-    const fan = (levels.at(-1)?.end ?? -1) + (merges.length > 1 ? 1 : 0)
-    const top = fan + 1 + Math.max(...peers.map(({ edge }) => edge.length))
-    levels.push({ fan, top, end: top + Math.max(...peers.map(({ label, notes }) => label.length + notes.length)) })
+    const branchRow = (levels.at(-1)?.endRow ?? -1) + (merges.length > 1 ? 1 : 0)
+    const labelRow = branchRow + 1 + Math.max(...peers.map(({ edge }) => edge.length))
+    levels.push({
+      branchRow,
+      labelRow,
+      endRow: labelRow + Math.max(...peers.map(({ label, notes }) => label.length + notes.length)),
+    })
   }
 }
 
 const centre = ({ left, right }: Pick<PlacedNode, 'left' | 'right'>): number => (left + right - 1) >> 1
-const toneOf = ({ label: { tint } }: TreeNode): Tone => (tint === 'old' || tint === 'lit' ? tint : 'plain')
+const toneOf = ({ label: { tint } }: TreeNode): Tone => (tint === 'dim' || tint === 'highlight' ? tint : 'plain')
 
 const connectorsTo = (child: PlacedNode, levels: readonly Level[]): readonly Connector[] =>
   child.parents.map(parent => {
-    const { fan, top } = levels[child.level]!
-    const join = levels[child.level - 1]!.end
+    const { branchRow, labelRow } = levels[child.level]!
+    const join = levels[child.level - 1]!.endRow
     const stem = centre({
       left: Math.min(...child.parents.map(({ left }) => left)),
       right: Math.max(...child.parents.map(({ right }) => right)),
     })
     return {
-      style: toneOf(parent.node) === 'old' ? 'old' : toneOf(child.node),
+      style: toneOf(parent.node) === 'dim' ? 'dim' : toneOf(child.node),
       cells: [
-        [centre(parent), levels[parent.level]!.top],
+        [centre(parent), levels[parent.level]!.labelRow],
         [centre(parent), join],
-        [stem, fan],
-        [centre(child), top],
+        [stem, branchRow],
+        [centre(child), labelRow],
       ],
     }
   })
@@ -126,7 +130,7 @@ const drawTree = (placed: readonly PlacedNode[], levels: readonly Level[], canva
       ...placedNode.label.map(row => labelChip(row, theme, chipWidth)),
       ...placedNode.notes.map(labelSpan),
     ]
-    const top = levels[placedNode.level]!.top - placedNode.edge.length
+    const top = levels[placedNode.level]!.labelRow - placedNode.edge.length
     for (const [y, { text, style }] of rows.entries())
       canvas.text(centre(placedNode) - (stringWidth(text) >> 1), top + y, text, style)
   }
@@ -147,7 +151,7 @@ const sentenceOf = ({ node, parents }: PlacedNode): Line => [
         : `After ${parents.map(parent => parent.node.label.text).join(' and ')} comes `,
   }),
   ...describe(node),
-  { text: node.label.tint === 'lit' ? '. This applies now.' : '.' },
+  { text: node.label.tint === 'highlight' ? '. This applies now.' : '.' },
 ]
 
 const depthFirst = (placed: readonly PlacedNode[], parent?: PlacedNode): readonly PlacedNode[] =>
@@ -159,19 +163,19 @@ const depthFirst = (placed: readonly PlacedNode[], parent?: PlacedNode): readonl
  */
 export const treePanel = ({ nodes }: TreeShape): Panel => ({
   heightRange: width => {
-    const rows = levelsOf(placeNodes(nodes, width)).at(-1)?.end ?? nodes.length
+    const rows = levelsOf(placeNodes(nodes, width)).at(-1)?.endRow ?? nodes.length
     return { min: rows, max: rows }
   },
   draw: (width, height, theme) => {
     const placed = placeNodes(nodes, width)
     const levels = levelsOf(placed)
-    const rows = levels.at(-1)?.end ?? Infinity
+    const rows = levels.at(-1)?.endRow ?? Infinity
     if (rows <= height) return drawTree(placed, levels, new Canvas(width, rows, theme), theme)
     const ordered = depthFirst(placed)
     const outline = ordered.map(({ node, level }) => [{ text: '  '.repeat(level) }, ...describe(node)])
-    return drawOutline(
+    return drawTextFallback(
       outline,
-      ordered.findLastIndex(({ node }) => node.label.tint !== 'old'),
+      ordered.findLastIndex(({ node }) => node.label.tint !== 'dim'),
       width,
       height,
       theme,

@@ -24,13 +24,13 @@ const node = (id: string, parents: string[] = [], edge?: string): TreeNode => ({
   notes: [],
 })
 const tree = (...nodes: TreeNode[]) => treePanel({ kind: 'tree', nodes })
-const branch = (start: number, length: number, paysAt: number, parent?: number): TreeBranch => ({
-  start,
+const branch = (startDepth: number, length: number, paysAt: number, parent?: number): TreeBranch => ({
+  startDepth,
   parent,
   caption: { text: 'a branch' },
   nodes: Array.from({ length }, (_, i) => ({
-    label: { text: String(start + i) },
-    note: start + i === paysAt ? { text: 'pays' } : undefined,
+    label: { text: String(startDepth + i) },
+    note: startDepth + i === paysAt ? { text: 'pays' } : undefined,
   })),
 })
 
@@ -119,12 +119,12 @@ it('draws waiting workers, and the queue in order of arrival', () => {
     kind: 'pool',
     callers: [{ text: 'readers' }, { text: 'buyers' }],
     workers: [
-      { caller: 0, waited: 0.5, status: { text: 'waits' } },
-      { waited: 0, status: { text: 'free' } },
+      { callerIndex: 0, elapsedTimeoutFraction: 0.5, status: { text: 'waits' } },
+      { elapsedTimeoutFraction: 0, status: { text: 'free' } },
     ],
-    timeout: 'timeout 2 s',
-    wall: { after: 1, label: { text: 'bulkhead' } },
-    queue: Array.from({ length: 48 }, (_, index) => Number(index % 4 === 3)),
+    timeoutLabel: 'timeout 2 s',
+    bulkhead: { limit: 1, label: { text: 'bulkhead' } },
+    queuedCallerIndexes: Array.from({ length: 48 }, (_, index) => Number(index % 4 === 3)),
   })
   expect(drawn(panel)).toMatchInlineSnapshot(`
     "
@@ -162,9 +162,9 @@ it('every diagram stays in its room and lets no control character through', () =
           kind: 'pool',
           callers: all.map(({ text }) => ({ text })),
           workers: all.map(({ text, a }, caller) => ({ caller, waited: a / 40, status: { text } })),
-          timeout: name(0),
-          wall: { after: 1, label: { text: name(0) } },
-          queue: all.flatMap(({ b }, caller) => new Array<number>(b).fill(caller)),
+          timeoutLabel: name(0),
+          bulkhead: { limit: 1, label: { text: name(0) } },
+          queuedCallerIndexes: all.flatMap(({ b }, caller) => new Array<number>(b).fill(caller)),
         }),
         statesPanel({
           kind: 'states',

@@ -78,7 +78,7 @@ describe('the grid', () => {
 
   it('keeps a lit row when rows are short', () => {
     const shape = numbered(20, 1)
-    const rows = shape.rows.with(19, { head: { text: 'last', tint: 'lit' }, cells: [] })
+    const rows = shape.rows.with(19, { head: { text: 'last', tint: 'highlight' }, cells: [] })
     expect(draw({ ...shape, rows }, 46, 4).slice(1)).toEqual(['n1   [x]', 'last', '18 more rows'])
   })
 

@@ -25,7 +25,7 @@ const shapes: fc.Arbitrary<SpansShape> = fc.record({
     { kind: 'order', text: 'time' },
     { kind: 'order' },
     { kind: 'time', fromUs: 500, toUs: 3000 },
-    { kind: 'time', fromUs: 0, toUs: 900, unitUs: 90, tailUs: 3000 },
+    { kind: 'time', fromUs: 0, toUs: 900, unitUs: 90, endAfterBreakUs: 3000 },
   ),
   rows: fc.array(fc.record({ label, bars: fc.array(bar, { maxLength: 4 }), marks })),
   rules: marks,

@@ -1,0 +1,57 @@
+import type { History, Operation } from '../kernel/operation.ts'
+import type { ObjectModel, ObjectState } from './model.ts'
+
+/**
+ * Heuristic limits that keep `findExampleOrder` quick enough for a panel. It may give up although a valid order exists.
+ */
+const MAX_OPERATIONS = 100
+const MAX_STEPS = 500
+
+/**
+ * For each consistency model, whether `first` must come before `second`. `isInvokedFirst` says that `first` is earlier
+ * in the history, and breaks the tie between operations with equal times.
+ */
+const PRECEDES = {
+  linearizable: (first: Operation, second: Operation): boolean => (first.returnedUs ?? Infinity) < second.invokedUs,
+  sequential: (first: Operation, second: Operation, isInvokedFirst: boolean): boolean =>
+    isInvokedFirst && first.client === second.client && (first.returnedUs ?? Infinity) <= second.invokedUs,
+}
+
+/**
+ * Finds an order of a short history's operations in which every response is legal, for a panel to show. The checkers
+ * decide whether such an order exists, but do not keep it, to save memory.
+ *
+ * Null proves nothing. The history may be too long, have transactions or operations that the model lacks, or need more
+ * than `MAX_STEPS`.
+ */
+export const findExampleOrder = (
+  history: History,
+  model: ObjectModel,
+  consistency: keyof typeof PRECEDES,
+): History | null => {
+  if (history.length > MAX_OPERATIONS || history.some(op => op.kind === 'txn' || !model.kinds.includes(op.kind)))
+    return null
+  const entries = history.flatMap((op, index) => {
+    const transition = model.transitionOf(op)
+    return transition === undefined ? [] : [{ op, index, transition }]
+  })
+  const visited = new Set<string>()
+  const search = (remaining: typeof entries, states: ReadonlyMap<string, ObjectState>): History | null => {
+    if (remaining.every(({ op }) => op.outcome === 'unknown')) return []
+    const key = JSON.stringify([remaining.map(({ index }) => index), [...states].sort()])
+    if (visited.has(key) || visited.size >= MAX_STEPS) return null
+    visited.add(key)
+    for (const [at, { op, index, transition }] of remaining.entries()) {
+      if (remaining.some(other => PRECEDES[consistency](other.op, op, other.index < index))) continue
+      const state = transition.apply(states.get(op.key) ?? model.init())
+      const rest = state === undefined ? null : search(remaining.toSpliced(at, 1), new Map(states).set(op.key, state))
+      if (rest !== null) return [op, ...rest]
+    }
+    return null
+  }
+  // An operation without a response need not take effect, so it is tried last.
+  return search(
+    entries.sort((a, b) => Number(a.op.outcome === 'unknown') - Number(b.op.outcome === 'unknown')),
+    new Map(),
+  )
+}

@@ -1,0 +1,85 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import type { NodeView } from '../../kernel/view.ts'
+import type { RunContext } from '../run-context.ts'
+import { memoizeFold } from './memoize-fold.ts'
+
+type Authority = NonNullable<NodeView['authority']>
+
+/**
+ * A period in which two servers both believe that they are the leader or lock holder for the same data. Their terms
+ * (leader epochs) may differ.
+ */
+export interface TwoLeaderPeriod {
+  readonly a: NodeId
+  readonly b: NodeId
+  /** The data key that both servers claim to control; `*` for all keys. */
+  readonly scope: string
+  readonly sinceUs: number
+  /** The terms (leader epochs) of `a` and `b` when the period began. */
+  readonly terms: readonly [number, number]
+}
+
+/** The servers that currently believe they are a leader or lock holder, and the pairs of them whose claims overlap. */
+export interface Leadership {
+  readonly leaders: ReadonlyMap<NodeId, Authority>
+  readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
+}
+
+export const NO_LEADERS: Leadership = { leaders: new Map(), twoLeaderPeriods: [] }
+
+const overlapOf = (a: Authority, b: Authority): string | undefined =>
+  a.over === '*' ? b.over : b.over === '*' || a.over === b.over ? a.over : undefined
+
+const findTwoLeaderPeriods = (
+  leaders: Leadership['leaders'],
+  known: readonly TwoLeaderPeriod[],
+  nowUs: number,
+): readonly TwoLeaderPeriod[] => {
+  const all = [...leaders]
+  const periods: TwoLeaderPeriod[] = []
+  for (const [at, [a, authorityA]] of all.entries()) {
+    for (const [b, authorityB] of all.slice(at + 1)) {
+      const scope = overlapOf(authorityA, authorityB)
+      if (scope === undefined) continue
+      const existing = known.find(period => (period.a === a && period.b === b) || (period.a === b && period.b === a))
+      periods.push(existing ?? { a, b, scope, sinceUs: nowUs, terms: [authorityA.term, authorityB.term] })
+    }
+  }
+  return periods
+}
+
+const nodesTouchedBy = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
+  const touched = cause.type === 'act' ? [...cause.nodes] : [cause.node]
+  for (const effect of effects) if (effect.type === 'status') touched.push(effect.node)
+  return touched
+}
+
+/**
+ * A node's claim to be the leader or lock holder, if it makes one. The context's `authority` method is preferred,
+ * because it avoids building the node's whole view.
+ */
+const authorityOf = (
+  node: NodeId,
+  context: RunContext & { authority?(node: NodeId): Authority | undefined },
+): Authority | undefined => (context.authority ? context.authority(node) : context.view(node).authority)
+
+/**
+ * Updates, after one event, which servers believe they are a leader or lock holder. A crashed node loses that belief,
+ * but a paused node keeps it.
+ */
+export const trackLeadership = memoizeFold<Leadership>((state, event, context) => {
+  let { leaders } = state
+  for (const node of nodesTouchedBy(event)) {
+    if (!context.servers.includes(node)) continue
+    const current = context.status(node) === 'down' ? undefined : authorityOf(node, context)
+    const before = leaders.get(node)
+    if (before?.over === current?.over && before?.term === current?.term) continue
+    const changed = new Map(leaders)
+    if (current === undefined) changed.delete(node)
+    else changed.set(node, current)
+    leaders = changed
+  }
+  if (leaders === state.leaders) return state
+  return { leaders, twoLeaderPeriods: findTwoLeaderPeriods(leaders, state.twoLeaderPeriods, event.atUs) }
+})

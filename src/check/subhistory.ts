@@ -1,0 +1,68 @@
+import type { Json } from '../kernel/json.ts'
+import type { History, Operation } from '../kernel/operation.ts'
+import { type ObjectModel, objectModels } from './model.ts'
+import { keysTouchedBy, multiRegisterModel } from './transaction.ts'
+
+/**
+ * The part of a history that concerns one object. The object is one key, or several keys that transactions tie
+ * together.
+ */
+export interface Subhistory {
+  /** The object's key. If transactions tie several keys together, they are separated by commas. */
+  readonly key: string
+  readonly model: ObjectModel
+  /** The object's state before its first operation, as an `ObjectState`. */
+  readonly initial: string
+  readonly operations: History
+}
+
+/**
+ * Splits a history by object. Linearizability is compositional (Herlihy and Wing 1990, theorem 1): a history is
+ * linearizable exactly when its restriction to every object is. Keys that one transaction touches count as one object.
+ */
+export const splitByObject = (history: History, model: ObjectModel, initial?: Json): readonly Subhistory[] => {
+  const parents = new Map<string, string>()
+  const findRoot = (key: string): string => {
+    let at = key
+    for (let parent = parents.get(at); parent !== undefined && parent !== at; parent = parents.get(at)) {
+      // Path splitting keeps a long chain of transactions from taking quadratic time.
+      parents.set(at, parents.get(parent) ?? parent)
+      at = parent
+    }
+    return at
+  }
+  for (const op of history) {
+    const keys = keysTouchedBy(op)
+    for (const key of keys) {
+      if (!parents.has(key)) parents.set(key, key)
+      parents.set(findRoot(key), findRoot(keys[0] as string))
+    }
+  }
+  const groups = new Map<string, Operation[]>()
+  for (const op of history) {
+    const first = keysTouchedBy(op)[0]
+    if (first === undefined) continue
+    const root = findRoot(first)
+    const group = groups.get(root)
+    if (group) group.push(op)
+    else groups.set(root, [op])
+  }
+  return [...groups.values()].map(operations => {
+    const keys = [...new Set(operations.flatMap(keysTouchedBy))].sort()
+    const groupModel = operations.some(op => op.kind === 'txn') ? multiRegisterModel(initial) : model
+    return { key: keys.join(','), model: groupModel, initial: groupModel.init(initial), operations }
+  })
+}
+
+/**
+ * A model that supports every kind of operation in the history, or undefined if none does. Of several, it takes `set`
+ * if the values look like those of a set, and otherwise the first in `objectModels`.
+ */
+export const inferModel = (history: History): ObjectModel | undefined => {
+  const kinds = new Set(history.map(op => op.kind))
+  const candidates = Object.values(objectModels).filter(model => [...kinds].every(kind => model.kinds.includes(kind)))
+  // A counter and a set have the same operations. It is a set if a read returns a list, or an add is not of a number.
+  const readsLists = history.some(op => op.kind === 'read' && Array.isArray(op.output))
+  const addsNonNumbers = history.some(op => op.kind === 'add' && typeof op.input !== 'number')
+  return candidates.find(model => model.name === 'set' && (readsLists || addsNonNumbers)) ?? candidates[0]
+}

@@ -1,0 +1,18 @@
+/**
+ * One entry in the printed notes for a workshop's instructor. The label, such as "Say" or "Tips", goes in the margin.
+ */
+export type InstructorNote = readonly [label: string, text: string]
+
+/**
+ * Turns texts into consecutive entries of the instructor's notes under one heading, such as "Tips". Only the first
+ * entry shows that label.
+ */
+export const labelledNotes = (label: string, texts: readonly string[]): readonly InstructorNote[] =>
+  texts.map((text, index) => [index === 0 ? label : '', text])
+
+/** The tips as numbered entries of the instructor's notes. */
+export const tipNotes = (tips: readonly string[]): readonly InstructorNote[] =>
+  labelledNotes(
+    'Tips',
+    tips.map((tip, index) => `${index + 1}. ${tip}`),
+  )

@@ -1,0 +1,155 @@
+import { labOf } from '../../../course/loading/lab-runner.ts'
+import { type PagesActivity, totalMinutes } from '../../../course/workshop/activities.ts'
+import type { WorkshopSlot } from '../../../course/workshop/plan.ts'
+import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
+import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
+import { instructorNotesForPage } from './page-notes.ts'
+import { instructorNotesForExercise, instructorNotesForIncident } from './problem-notes.ts'
+import {
+  activityTitle,
+  exampleGoToInput,
+  formatFileNames,
+  goToInputFor,
+  pasteableCommand,
+  type WorkshopContext,
+} from './workshop-context.ts'
+
+/** What the instructor does in each kind of activity. */
+const GUIDANCE_BY_ACTIVITY = {
+  read: 'Say it in your own words. Then everybody presses enter. Call out the lesson and page numbers, which are at the top of every screen.',
+  goal: 'Leave the text on the projector and let people try. Go to those who show HELP. When most show DONE, press tab and solve it in front of them: the line above the keys says what to press next. Pressing t after the last tip plays the solution.',
+  vote: 'Read the question out. Everybody presses a number, then V, and holds up the screen. Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The page turns when the run ends. Step back through it with the arrow keys, and ask which step decided it.',
+  puzzle:
+    'Pairs agree on a plan before they press a key. Give the first tip at half time. Then let one pair explain their solution, and another an attempt that failed.',
+  exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${ACTIVITY_MINUTES.debrief} minutes to compare solutions.`,
+  incident:
+    'Pairs read the evidence and choose a remedy. t gives tips, and the third is the answer. Afterwards, ask which clue gave the cause away.',
+  questions:
+    'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
+} as const
+
+const contingencyAdvice = ({ place, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
+  'All agree':
+    'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
+  'Catch up': `Every page in these notes has a number such as ${place}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
+  Rejoin:
+    'Somebody who has quit pastes the line from the handout again and uses @. Their votes are still there. The projector saves nothing, so start it again and use @ there, too.',
+  'Q&A':
+    'For questions from the room, ? has more about the page, and / searches the glossary. For real products such as MongoDB or PostgreSQL, run this in a second terminal:',
+})
+
+const ACTIVITY_BY_TASK = {
+  read: 'read',
+  answer: 'read',
+  goal: 'goal',
+  puzzle: 'puzzle',
+  predict: 'vote',
+  questions: 'questions',
+  incidents: 'incident',
+} as const
+
+const formatNote = ([label, text]: readonly [string, string]): string => wrapParagraph(text, `  ${label.padEnd(10)}`)
+
+const notesOnPages = (
+  { lesson, number, pages, at }: PagesActivity & WorkshopSlot,
+  { misconceptions }: WorkshopContext,
+): readonly string[] =>
+  pages.map(({ page, position, minutes }, index) =>
+    [
+      wrapParagraph(
+        `Page ${number}.${position}: ${page.title} (${ACTIVITY_BY_TASK[page.task.kind]}, ${minutes} min) [${page.id}]`,
+        `${formatWorkshopTime(at + totalMinutes(pages.slice(0, index)))}  `,
+      ),
+      ...(page.code && page.code !== pages[index - 1]?.page.code
+        ? [
+            formatNote([
+              'Locked',
+              `The code is ${page.code}. Call it out when everybody has arrived, and again for anybody who joins later.`,
+            ]),
+          ]
+        : []),
+      ...instructorNotesForPage(lesson, labOf(lesson.lab), page, misconceptions).map(formatNote),
+    ].join('\n'),
+  )
+
+const slotNotes = (slot: WorkshopSlot, workshop: WorkshopContext): readonly string[] => {
+  switch (slot.kind) {
+    case 'lesson':
+      return [
+        wrapParagraph(`Lesson ${slot.number} [${slot.lesson.id}]. The point: ${slot.lesson.recap}`),
+        ...notesOnPages(slot, workshop),
+      ]
+    case 'puzzle':
+      return notesOnPages(slot, workshop)
+    case 'exercise':
+      return [
+        `Everybody presses @, types ${goToInputFor(slot)} and presses enter. [${slot.exercise.id}]`,
+        instructorNotesForExercise(slot.exercise).map(formatNote).join('\n'),
+        slot.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
+      ]
+    case 'incident':
+      return [
+        pasteableCommand({ ...workshop, lessons: null }, `incident ${slot.number}`),
+        instructorNotesForIncident(`${slot.number}`).map(formatNote).join('\n'),
+      ]
+    case 'break':
+      return []
+  }
+}
+
+const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
+  if (handedOutFiles.length === 0) return ''
+  const renamed = handedOutFiles.filter(({ isRenamed }) => isRenamed)
+  const rename = renamed.length > 0 ? ` Rename what you hand out: the commands expect ${formatFileNames(renamed)}.` : ''
+  const solutions = handedOutFiles.some(({ name }) => name.startsWith('exercises/'))
+    ? ' Keep the folder "exercises" beside the workshop file. An exercise needs all its files, so the group gets its solution too.'
+    : ''
+  return ` They also need a copy of ${formatFileNames(handedOutFiles)}.${rename} Run all commands, including yours, in the folder that contains ${handedOutFiles.length > 1 ? 'them' : 'it'}.${solutions}`
+}
+
+/** The workshop instructor's notes as paragraphs of plain text: what to say and do on each page, with the answers. */
+export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
+  const { learnArgument, plan } = workshop
+  const kinds = plan.slots.flatMap((slot): string[] =>
+    'pages' in slot ? slot.pages.map(({ page }) => ACTIVITY_BY_TASK[page.task.kind]) : [slot.kind],
+  )
+  return [
+    underlinedHeading('Notes for the leader', '='),
+    wrapParagraph(
+      `Keep these notes to yourself, because they contain the answers. Everybody else needs Node.js, netsplit${kinds.includes('exercise') ? ', an editor' : ''} and the handout.${aboutCopies(workshop)} On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
+    ),
+    pasteableCommand(workshop, `learn ${learnArgument} --projector`),
+    wrapParagraph(
+      'It shows either the text or the picture, and tab switches between them. Enter turns the page, and backspace turns it back. The screens are not connected, so everybody turns their own pages. What you do depends on the activity:',
+    ),
+    ...Object.entries(GUIDANCE_BY_ACTIVITY)
+      .filter(([kind]) => kinds.includes(kind))
+      .map(formatNote),
+    underlinedHeading('When something comes up'),
+    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
+    pasteableCommand({ ...workshop, lessons: null }, 'atlas'),
+    underlinedHeading('0:00  Welcome'),
+    formatNote([
+      'Say',
+      'On your screen is a small simulated cluster, and you are going to break it. You will often be asked to predict the result. Nobody is graded, and wrong guesses are useful.',
+    ]),
+    formatNote([
+      'Do',
+      'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: a letter does something to the cluster, but time only passes after space. Have everybody press # to show DONE, and enter to get back.',
+    ]),
+    ...plan.slots.flatMap(slot => [
+      underlinedHeading(`${formatWorkshopTime(slot.at)}  ${activityTitle(slot)} (${slot.minutes} min)`),
+      ...slotNotes(slot, workshop),
+    ]),
+    underlinedHeading(`${formatWorkshopTime(plan.minutes - ACTIVITY_MINUTES.closing)}  Closing`),
+    formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
+    ...plan.slots.flatMap(slot =>
+      slot.kind === 'lesson' && !slot.isPart ? formatNote(['Say', slot.lesson.recap]) : [],
+    ),
+    formatNote([
+      'Do',
+      'Everybody quits with q and exports their progress, as the handout says. Collect the files in one folder. This shows what to repeat next time:',
+    ]),
+    pasteableCommand(workshop, `class report *.jsonl --about ${learnArgument}`),
+  ]
+}

@@ -1,0 +1,23 @@
+import type * as z from 'zod'
+import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { type Exercise, exerciseFileName } from './exercise.ts'
+import { exerciseSchema } from './exercise-schema.ts'
+
+/**
+ * Parses the exercise.yaml of a later part of a multi-part exercise. Most YAML keys that it omits are inherited from
+ * `previous`, the part before it. The texts that describe a single part, such as `title` and `task`, are not. Tables
+ * such as `rules` are merged entry by entry, and the learner's `file` always stays the same.
+ */
+export const parseLaterProjectStage = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
+  const { id, mapPositions, files, earlierProjectStages, title, about, task, tips, reasons, starter, ...inherited } =
+    previous
+  const definition = validateYaml({ ...yaml, value: { ...inherited, ...(yaml.value as object) } }, exerciseSchema)
+  return {
+    ...definition,
+    file: exerciseFileName(previous),
+    rules: { ...previous.rules, ...definition.rules },
+    ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
+    ...(definition.outline && { outline: { ...previous.outline, ...definition.outline } }),
+    story: { ...previous.story, ...definition.story },
+  }
+}

@@ -1,0 +1,191 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import { parseScript } from '../../lab/language/script-text.ts'
+import { addCommand } from '../../lab/run/run-commands.ts'
+import { copyRun, type RunState } from '../../lab/run/run-state.ts'
+import { RunView } from '../../lab/run/run-view.ts'
+import { advanceRun, advanceRunClock } from '../../lab/run/scheduler.ts'
+import { startRun } from '../../lab/run/start-run.ts'
+import { labOf } from '../loading/lab-runner.ts'
+import type { Incident } from './incident.ts'
+import { REMEDIES, type RemedyName, type ShopChange, shopLab, substituteDb } from './shop.ts'
+import { type CustomerRequest, completedRequestsOf, type TelemetryEntry, telemetryOf } from './telemetry.ts'
+
+/**
+ * An incident is simulated in rounds of this length. One round runs before the learner is alerted, and another after
+ * each change that they make.
+ */
+export const INCIDENT_ROUND_MS = 14_000
+/** Metrics, and whether the incident is over, are computed from this much of the latest simulated time. */
+export const METRICS_WINDOW_MS = 6000
+
+/**
+ * An incident that is being played: the run of the simulated online shop so far, what can be observed of it, and what
+ * the learner has changed.
+ */
+export interface IncidentSimulation {
+  readonly incident: Incident
+  readonly run: RunState
+  readonly nowMs: number
+  /** Everything that the machines have logged so far. */
+  readonly telemetry: readonly TelemetryEntry[]
+  readonly requests: readonly CustomerRequest[]
+  /** What the learner sees under "Recent changes", including their own. */
+  readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
+  /** The reversible remedies that are in force. Choosing one again undoes it. */
+  readonly activeRemedies: readonly RemedyName[]
+  /** The db that is out of rotation, so that `web` sends it no requests; null if there is none. */
+  readonly drainedDb: string | null
+}
+
+/** Schedules every command of a script for `ms`: `crash(db1)` becomes `crash(db1)@500`. */
+const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
+
+/** Repeats `commands` every `everyMs`, for `INCIDENT_ROUND_MS` from `fromMs`. */
+const periodicCommands = (
+  fromMs: number,
+  everyMs: number,
+  commands: (ms: number, count: number) => string,
+): string[] => {
+  const first = Math.floor(fromMs / everyMs) + 1
+  const length = Math.floor((fromMs + INCIDENT_ROUND_MS) / everyMs) + 1 - first
+  return Array.from({ length }, (_, index) => commands((first + index) * everyMs, first + index))
+}
+
+/**
+ * The cart requests, which repeat in this order and go to the dbs round-robin. Their number, five, is coprime with the
+ * number of dbs (three or four). So every db gets every request in turn, and no fault goes unnoticed by luck.
+ */
+const CART_REQUESTS = [
+  'write(shopper ann)',
+  'read(shopper ann)',
+  'write(shopper ben)',
+  'read(shopper ben)',
+  'read(shopper ann)',
+]
+
+const recurringCommands = (
+  { cartIntervalMs, paymentIntervalMs, cause, faultStartMs }: Incident,
+  fromMs: number,
+): readonly string[] => [
+  ...periodicCommands(fromMs, cartIntervalMs, (ms, count) =>
+    scheduleAt(CART_REQUESTS[count % CART_REQUESTS.length] ?? '', ms),
+  ),
+  ...periodicCommands(fromMs, paymentIntervalMs, ms => scheduleAt('add(buyer paid 30)', ms)),
+  // An intermittent fault strikes every two seconds, and ends shortly afterwards.
+  ...periodicCommands(fromMs, 2000, ms =>
+    cause.intermittentEndScript === undefined || ms < faultStartMs
+      ? ''
+      : `${scheduleAt(cause.faultScript, ms)} ${scheduleAt(cause.intermittentEndScript, ms + 550)}`,
+  ),
+]
+
+/** Adds the commands to the run, and advances it by `INCIDENT_ROUND_MS`. */
+const simulateRound = (simulation: IncidentSimulation, commands: readonly string[]): IncidentSimulation => {
+  const run = copyRun(simulation.run)
+  const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
+  const script = [...commands, ...recurringCommands(simulation.incident, simulation.nowMs)].join(' ')
+  for (const command of parseScript(script, run.setup.lab.names)) addCommand(run, command)
+  const telemetry = [...simulation.telemetry]
+  const inboxIds = new Set<string>()
+  for (let event = advanceRun(run, nowMs * 1000); event !== undefined; event = advanceRun(run, nowMs * 1000))
+    if (event !== null) telemetry.push(...telemetryOf(event, run.world, inboxIds))
+  advanceRunClock(run, nowMs * 1000)
+  return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
+}
+
+/**
+ * Simulates an incident up to the moment at which the learner is alerted. By then some harmless changes have been made,
+ * as false leads, and the fault has struck.
+ */
+export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
+  const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
+  const run = startRun(labOf(shopLab(dbs)), { seed, untilUs: null }, { findings: [], incrementalChecks: false })
+  const causeChanges =
+    cause.changeLogEntry === undefined ? [] : [{ atMs: faultStartMs, description: cause.changeLogEntry }]
+  const changeLog = [...falseLeads, ...causeChanges].sort((a, b) => a.atMs - b.atMs)
+  return simulateRound(
+    { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, activeRemedies: [], drainedDb: null },
+    [
+      ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
+      // An intermittent fault is scheduled by `recurringCommands` instead.
+      cause.intermittentEndScript === undefined
+        ? scheduleAt(substituteDb(cause.faultScript, affectedDb, dbs), faultStartMs)
+        : '',
+    ],
+  )
+}
+
+const applyChanges = (simulation: IncidentSimulation, applied: readonly ShopChange[]): IncidentSimulation => {
+  const { nowMs } = simulation
+  const changeLog = [
+    ...simulation.changeLog,
+    ...applied.map(({ description }) => ({ atMs: nowMs, description: `You: ${description}` })),
+  ]
+  return simulateRound(
+    { ...simulation, changeLog },
+    applied.map(change => scheduleAt(change.script, nowMs + 1)),
+  )
+}
+
+const undrainChanges = ({ drainedDb }: IncidentSimulation): readonly ShopChange[] =>
+  drainedDb === null ? [] : [{ description: `Put ${drainedDb} back into rotation`, script: 'set(drained=none)' }]
+
+/** The change to make when the learner chooses this remedy: the remedy itself, or its undo if it is already active. */
+export const changeForRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): ShopChange => {
+  const remedy: ShopChange = REMEDIES[name]
+  return (activeRemedies.includes(name) && remedy.undo) || remedy
+}
+
+/**
+ * Applies a remedy, or undoes it if it is active, and simulates another `INCIDENT_ROUND_MS`. A drained db is put back
+ * into rotation first, so that the run shows whether the cause is gone. `db` is the remedy's target, if it needs one.
+ */
+export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
+  const remedy = changeForRemedy(simulation, name)
+  const behindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
+  const commands = substituteDb(remedy.script, db, simulation.incident.dbs).replace('$behind', String(behindMs))
+  const activeRemedies = remedy.undo
+    ? [...simulation.activeRemedies, name]
+    : simulation.activeRemedies.filter(active => active !== name)
+  return applyChanges({ ...simulation, activeRemedies, drainedDb: null }, [
+    ...undrainChanges(simulation),
+    { description: substituteDb(remedy.description, db), script: commands },
+  ])
+}
+
+/** A change that may relieve the symptoms, and needs no diagnosis. `drains` is the db that it takes out of rotation. */
+type Mitigation = ShopChange & { readonly drains?: string }
+
+/**
+ * The mitigations that the learner can try without knowing the cause: take a db out of rotation, or roll back a recent
+ * change.
+ */
+export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => [
+  ...incident.dbs.map(db => ({ description: `Take ${db} out of rotation`, script: `set(drained=${db})`, drains: db })),
+  ...incident.falseLeads
+    .flatMap(({ undo }) => undo ?? [])
+    .filter(undo => !changeLog.some(({ description }) => description.endsWith(undo.description))),
+]
+
+/**
+ * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. At most one db is out of rotation, so draining
+ * another puts the previous one back.
+ */
+export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
+  const drainedDb = mitigation.drains ?? simulation.drainedDb
+  return applyChanges(
+    { ...simulation, drainedDb },
+    drainedDb === simulation.drainedDb ? [mitigation] : [...undrainChanges(simulation), mitigation],
+  )
+}
+
+/** The items from the last `METRICS_WINDOW_MS` before `nowMs`. */
+export const inMetricsWindow = <T extends { readonly atMs: number }>(list: readonly T[], nowMs: number): readonly T[] =>
+  list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
+
+/**
+ * Whether the incident is over for the customers: every request that completed in the last `METRICS_WINDOW_MS` went
+ * well.
+ */
+export const hasRecovered = ({ requests, nowMs }: IncidentSimulation): boolean =>
+  inMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

@@ -1,0 +1,49 @@
+import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { ContentError } from '../loading/content-error.ts'
+import type { YamlFile } from '../loading/yaml-file.ts'
+import type { ExcerptPage } from './excerpt-page.ts'
+import type { FrontMatter } from './front-matter.ts'
+import type { Lesson } from './lesson.ts'
+import { mainPath } from './main-path.ts'
+import type { Page } from './page.ts'
+import { isTakeaway } from './takeaway.ts'
+
+/** The pages that a short workshop may show: all but the optional pages and the puzzle. */
+export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
+  mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
+
+const toExcerptPages = (core: NonNullable<FrontMatter['core']>): readonly ExcerptPage[] =>
+  core.map(entry => (typeof entry === 'string' ? { page: entry } : entry))
+
+/**
+ * The lesson's core pages: those that a short workshop shows. The author lists them under `core` in the front matter.
+ *
+ * By default they run from the start through the first page that sets a goal or reveals the answer to a prediction,
+ * followed by the "To remember" summary. If there is no goal or prediction, all of `corePageCandidates` are shown.
+ */
+export const corePagesOf = ({ core, pages }: Lesson): readonly ExcerptPage[] => {
+  if (core !== undefined) return toExcerptPages(core)
+  const candidates = corePageCandidates(pages)
+  const firstTaskIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
+  return candidates.flatMap((page, at) =>
+    firstTaskIndex < 0 || at <= firstTaskIndex || isTakeaway(page) ? { page: page.id } : [],
+  )
+}
+
+/**
+ * Checks the front matter's `core` list, of the pages that a short workshop shows. Throws ContentError if it names a
+ * page twice, or names the puzzle, an optional page or an unknown one.
+ */
+export const checkCorePages = ({ core = [] }: FrontMatter, pages: readonly Page[], frontMatterYaml: YamlFile): void => {
+  const known = corePageCandidates(pages).map(({ id }) => id)
+  const pageIds = toExcerptPages(core).map(({ page }) => page)
+  for (const [at, id] of pageIds.entries()) {
+    const errorHere = (sentence: string): ContentError =>
+      new ContentError(frontMatterYaml.locate(['core', at]), sentence)
+    if (pageIds.indexOf(id) < at) throw errorHere(`the page "${id}" is listed twice; remove one entry`)
+    if (known.includes(id)) continue
+    if (pages.some(page => page.id === id))
+      throw errorHere(`"${id}" is the puzzle or an optional page, and neither can be in the core; remove it`)
+    throw errorHere(`there is no page "${id}"; ${formatSuggestion(id, known)}`)
+  }
+}

@@ -1,0 +1,77 @@
+import { indexOfStoredId } from '../../kernel/stable-ids.ts'
+import type { LessonSummary } from '../catalogue/course.ts'
+import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { labOf } from '../loading/lab-runner.ts'
+import type { Course } from '../loading/load.ts'
+import { type Answer, gradeAnswer } from '../quiz/grade.ts'
+import type { StandaloneItem } from '../quiz/quiz-item.ts'
+
+/** A question or prediction that the learner got wrong at the first attempt, with the correction to show them. */
+export interface FirstAttemptMistake {
+  readonly lessonTitle: string
+  readonly question: string
+  /** The text of the wrong answer, or of the wrong part of an answer with several parts. */
+  readonly wrongAnswer: string
+  /** The right answer. For a question with several right options, it explains the option that the learner got wrong. */
+  readonly correction: string
+}
+
+/**
+ * Describes what was wrong in an answer, and what would have been right. Null if the question has changed so that the
+ * stored answer no longer fits it.
+ */
+const describeMistake = (
+  item: StandaloneItem,
+  answer: Answer,
+): Pick<FirstAttemptMistake, 'wrongAnswer' | 'correction'> | null => {
+  if (item.kind === 'order') {
+    const order = answer.kind === 'order' ? answer.order : []
+    const at = order.findIndex((step, index) => step !== index)
+    const [chosen, right] = [item.steps[order[at] ?? -1], item.steps[at]]
+    return chosen && right
+      ? { wrongAnswer: `Step ${at + 1}: ${chosen.say}`, correction: `Step ${at + 1}: ${right.say}` }
+      : null
+  }
+  if (answer.kind === 'choices' && answer.choices.length === 0) return null
+  const { options } = gradeAnswer(item, answer)
+  const wrongChoice = options.find(({ chosen, right }) => chosen && !right)
+  const missed = options.find(({ chosen, right }) => right && !chosen)
+  if (item.kind !== 'multiple')
+    return wrongChoice && missed ? { wrongAnswer: wrongChoice.say, correction: withExplanation(missed) } : null
+  if (wrongChoice) return { wrongAnswer: wrongChoice.say, correction: wrongChoice.why }
+  return missed ? { wrongAnswer: `You left out: ${missed.say}`, correction: missed.why } : null
+}
+
+const withExplanation = ({ say, why }: { readonly say: string; readonly why: string }): string =>
+  `${say}${/[.!?:]$/.test(say) ? '' : '.'} ${why}`
+
+/**
+ * The predictions and questions of a lesson that the learner got wrong at the first attempt, each with the right
+ * answer. Those whose saved answer no longer fits the lesson are left out. `questionOf` looks up a question by id.
+ */
+export const firstAttemptMistakesIn = (
+  course: Course,
+  { id, title, quizItems }: LessonSummary,
+  progress: Progress,
+  questionOf: (item: string) => StandaloneItem,
+): readonly FirstAttemptMistake[] => {
+  const { predictions, answers } = lessonProgress(progress, id)
+  const predicted = [...predictions].flatMap(([name, { option, truth }]) => {
+    if (option === truth) return []
+    const prediction = labOf(course.lesson(id).lab).predictions.find(candidate => candidate.id === name)
+    const [chosen, right] = [option, truth].map(
+      optionId => prediction?.options[indexOfStoredId(prediction.options, optionId)],
+    )
+    return prediction && chosen && right
+      ? { question: prediction.question, wrongAnswer: chosen.say, correction: withExplanation(right) }
+      : []
+  })
+  const answered = quizItems.flatMap(name => {
+    const first = answers.get(name)?.history[0]
+    if (first === undefined || first.right) return []
+    const item = questionOf(name)
+    const found = describeMistake(item, first.answer)
+    return found === null ? [] : { question: item.stem, ...found }
+  })
+  return [...predicted, ...answered].map(mistake => ({ lessonTitle: title, ...mistake }))
+}

@@ -1,0 +1,59 @@
+import { realpathSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import type { Exercise } from '../course/exercises/exercise.ts'
+import { isUntouchedStarter } from './task-comment.ts'
+import { solutionFile, tryReadSolutionText } from './workspace.ts'
+
+/** A solution file that the learner has changed from the starter. */
+export interface EditedSolution {
+  readonly file: string
+  /** In ms since the Unix epoch. */
+  readonly modifiedAtMs: number
+}
+
+/** The absolute path of a folder, with symbolic links resolved if possible. */
+export const canonicalFolderPath = (folder: string): string => {
+  try {
+    return realpathSync(folder)
+  } catch {
+    return resolve(folder)
+  }
+}
+
+const statFile = (file: string): { readonly mtimeMs: number } | null => {
+  try {
+    const stats = statSync(file)
+    return stats.isFile() ? stats : null
+  } catch {
+    return null
+  }
+}
+
+/** The learner's solution to an exercise in this folder. Null if the file is missing, empty or an untouched starter. */
+export const findEditedSolution = (exercise: Exercise, folder: string): EditedSolution | null => {
+  const file = solutionFile(exercise, folder)
+  const stats = statFile(file)
+  if (stats === null) return null
+  // An unreadable file (in a wrong encoding, for example) cannot be our starter, so it counts as edited.
+  const text = tryReadSolutionText(file)
+  return text !== null && (text.trim() === '' || isUntouchedStarter(exercise, text))
+    ? null
+    : { file, modifiedAtMs: stats.mtimeMs }
+}
+
+/**
+ * The absolute path of the most recently edited solution to the exercise in any of `folders`. Null if there is none, or
+ * if the solution in the folder `here` is at least as recent.
+ */
+export const findNewerSolutionElsewhere = (
+  exercise: Exercise,
+  here: string,
+  folders: readonly string[],
+): string | null => {
+  const currentFolder = canonicalFolderPath(here)
+  // The sort is stable, so `here` wins a tie.
+  const [latest] = [currentFolder, ...folders.map(canonicalFolderPath)]
+    .flatMap(folder => findEditedSolution(exercise, folder) ?? [])
+    .sort((a, b) => b.modifiedAtMs - a.modifiedAtMs)
+  return latest === undefined || dirname(latest.file) === currentFolder ? null : latest.file
+}

@@ -1,0 +1,25 @@
+import type { Exercise } from '../course/exercises/exercise.ts'
+import type { ExerciseVerdict } from './judge/verdict.ts'
+
+/** The folder, relative to the working directory, where the files of exercises go unless `--dir` says otherwise. */
+export const EXERCISE_FOLDER = 'netsplit-exercises'
+
+/** What the judge needs to test a learner's solution: the exercise, the solution file, and which runs to try. */
+export interface JudgingSetup {
+  readonly exercise: Exercise
+  readonly file: string
+  /** The seed from which the judge's runs are derived. */
+  readonly seed: number
+  /** How many runs the judge tries. */
+  readonly runs: number
+}
+
+/** A saved version of the learner's file, with the judge's verdict so far. */
+export interface ExerciseAttempt {
+  /** How many versions of the learner's file have been seen since the exercise was opened, including this one. */
+  readonly version: number
+  readonly text: string
+  /** Whether the file is still the unedited code that the learner was given. */
+  readonly isStarter: boolean
+  readonly verdict: ExerciseVerdict
+}

@@ -1,0 +1,120 @@
+import { SeededRandom } from '../../../course/generated/seeded-random.ts'
+import type { NodeEvent, Outbox } from '../../../kernel/protocol.ts'
+import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
+import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
+import type { CompiledExercise } from '../compiled-exercise.ts'
+import type { DiskContents } from '../disk-contents.ts'
+import type { FaultInjector } from '../faults/fault-injector.ts'
+import type { InvariantMonitor } from '../invariant-monitor.ts'
+import type { Network } from '../network.ts'
+import type { NoteLog } from '../note-log.ts'
+import type { Recorder } from '../recorder.ts'
+import type { ExerciseScenario } from '../scenario.ts'
+import type { MachineEventHandler } from '../sim-spec.ts'
+import type { ScenarioInput, Simulation } from '../simulation.ts'
+import { createMachineApi, createMachineRuntime, createWorldApi, type ScenarioInputHandlers } from './api.ts'
+import { MachineDisk } from './disk.ts'
+import { MachineMessaging } from './messaging.ts'
+import type { Quota } from './quota.ts'
+import { RunningCode } from './running-code.ts'
+import { MachineTimers } from './timers.ts'
+
+/** What the machines of a run share. */
+interface Environment {
+  readonly program: CompiledExercise
+  readonly scenario: ExerciseScenario
+  readonly simulation: Simulation
+  readonly injector: FaultInjector
+  readonly network: Network
+  readonly notes: NoteLog
+  readonly quota: Quota
+  readonly invariantMonitor: InvariantMonitor | null
+  readonly recorder: Recorder | null
+  readonly lineFinder: CallerLineFinder | null
+}
+
+/**
+ * One machine, from a start to the next crash. It builds the machine's timers, disk and messaging, and routes each
+ * event to one of them or to the machine's code.
+ */
+export class MachineIncarnation implements MachineEventHandler {
+  readonly #environment: Environment
+  readonly #peers: readonly string[]
+  readonly #code: RunningCode
+  readonly #timers: MachineTimers
+  readonly #disk: MachineDisk
+  readonly #messaging: MachineMessaging
+  readonly #runtime: MachineRuntime
+  readonly #scenarioInputHandlers: ScenarioInputHandlers = new Map()
+
+  constructor(environment: Environment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
+    const { program, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
+    const code = new RunningCode(id, program, simulation, quota, lineFinder)
+    this.#environment = environment
+    this.#peers = peers
+    this.#code = code
+    this.#timers = new MachineTimers(code, simulation)
+    this.#disk = new MachineDisk(disk, code, simulation, injector, recorder)
+    this.#messaging = new MachineMessaging(code, this.#timers, program, simulation, network, recorder)
+    this.#runtime = createMachineRuntime(
+      code,
+      this.#timers,
+      new SeededRandom(scenario.seed, `${id} ${restarts}`),
+      recorder,
+    )
+  }
+
+  /** Handles an event, and runs the machine's code until every async task has finished or is blocked on an `await`. */
+  handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void {
+    const { simulation, network, invariantMonitor, recorder } = this.#environment
+    const code = this.#code
+    const { realm } = code
+    code.outbox = outbox
+    code.wallClockUs = event.now
+    realm.currentRuntime = this.#runtime
+    realm.monitor.startEvent(simulation.limitMultiplier, simulation.nowMs)
+    if (code.isSolution) invariantMonitor?.beforeEvent(code)
+    try {
+      if (event.type === 'started') this.#start()
+      else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)
+      else if (event.type === 'timer') this.#timers.fire(Number(event.timer))
+      else if (event.type === 'configured') this.#handleScenarioInput(simulation.scenarioInputs[event.config]!)
+      else if (event.type === 'synced') this.#disk.finishSync()
+    } catch (error) {
+      code.fail(error)
+    }
+    realm.drain()
+    if (this.#messaging.retryEarlyMessages()) realm.drain()
+    if (code.isSolution) invariantMonitor?.observe(code)
+    recorder?.afterEvent(code)
+  }
+
+  #start(): void {
+    const { program, scenario, simulation, network, notes, recorder } = this.#environment
+    const code = this.#code
+    simulation.rootCause = code.id
+    const name = code.isSolution ? 'default' : program.exercise.machines[code.id]!.runs
+    const exported = code.module.evaluate()
+    const main = exported?.[name] ?? exported
+    const form = code.isSolution ? 'default function ' : `function ${name}`
+    if (typeof main !== 'function') code.halt(`There is no function to run; write "export ${form}(machine) { ... }".`)
+    const machine = createMachineApi(code, this.#peers, this.#messaging, this.#timers, this.#disk, recorder)
+    const access = { solutionFile: program.solution.file, setup: scenario.setup, simulation, network, notes }
+    const world = code.isSolution
+      ? undefined
+      : createWorldApi(code, this.#messaging, this.#scenarioInputHandlers, access)
+    const onStarted = (): void => {
+      code.isStarting = false
+    }
+    code.realm.natives.runAsync(() => main(machine, world), onStarted, code.fail)
+  }
+
+  #handleScenarioInput({ rootCause, type, body = {}, done }: ScenarioInput): void {
+    const code = this.#code
+    const { runAsync, parse } = code.realm.natives
+    const handler =
+      this.#scenarioInputHandlers.get(type) ?? code.halt(`${code.id} has no world.on('${type}', ...); add it.`)
+    this.#environment.simulation.rootCause = rootCause
+    runAsync(() => handler(parse(JSON.stringify(body))), done, code.fail)
+  }
+}

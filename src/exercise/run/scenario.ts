@@ -1,0 +1,108 @@
+import type { Day, Fault, MachineFault, MessageFault, Request } from '../../../lessons/exercises/netsplit-judge.d.ts'
+import type { Exercise } from '../../course/exercises/exercise.ts'
+import { formatSuggestion } from '../../kernel/suggestion.ts'
+
+/** A request in a scenario. `id` stays the same when shrinking removes other requests. */
+export type ScenarioRequest = Request & { readonly id: string }
+
+/**
+ * A fault in a scenario. With an `opportunityId`, which identifies one message or one action of a machine, the fault is
+ * deterministic: it strikes exactly there. See `FaultSampler`.
+ */
+export type ScenarioFault = Fault & { readonly opportunityId?: string }
+
+export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
+  fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
+
+/** Whether the fault is a crash or pause that strikes right after an action of a machine, such as a send or a sync. */
+export const isAfterActionFault = (fault: ScenarioFault): fault is ScenarioFault & MachineFault => 'after' in fault
+
+/**
+ * Whether the fault waits for something to happen, such as a send, a sync or a `world.note`, instead of striking at a
+ * fixed time.
+ */
+export const waitsForOpportunity = (fault: ScenarioFault): boolean =>
+  isMessageFault(fault) || isAfterActionFault(fault) || 'when' in fault
+
+/** The requests and faults of one run: everything that the run depends on besides the code. */
+export interface ExerciseScenario {
+  readonly seed: number
+  /** The exercise's own data for this run, which its machines and rules can read. */
+  readonly setup: unknown
+  readonly requests: readonly ScenarioRequest[]
+  /**
+   * Requests that are made once all other requests and faults have been over for `settleMs`. Shrinking a failing
+   * scenario never removes them.
+   */
+  readonly finalRequests: readonly ScenarioRequest[]
+  readonly faults: readonly ScenarioFault[]
+  /** When the run stops waiting for unfinished requests (default: the exercise's `limitMs`). */
+  readonly limitMs?: number
+  /** How long the run goes on after its last request and fault (default: the exercise's `settleMs`). */
+  readonly settleMs?: number
+}
+
+/**
+ * Completes a scenario as an exercise's judge.ts generates it (a `Day` in that API), by filling in the defaults and
+ * giving each request an id.
+ */
+export const toExerciseScenario = (
+  { setup = null, requests, finalRequests = [], faults = [], ...timing }: Day,
+  seed: number,
+): ExerciseScenario => ({
+  seed,
+  setup,
+  requests: requests.map((request, index) => ({ ...request, id: `r${index}` })),
+  finalRequests: finalRequests.map((request, index) => ({ ...request, id: `f${index}` })),
+  faults,
+  ...(timing.limitMs !== undefined && { limitMs: timing.limitMs }),
+  ...(timing.settleMs !== undefined && { settleMs: timing.settleMs }),
+})
+
+/**
+ * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`, or at the first matching
+ * message or action from then on. By default, it strikes only once.
+ */
+export const withKeyPressFault = (
+  scenario: ExerciseScenario,
+  { fault }: Exercise['keys'][number],
+  atMs: number,
+): ExerciseScenario => ({
+  ...scenario,
+  faults: [...scenario.faults, { times: 1, ...fault, atMs, untilMs: Number.MAX_SAFE_INTEGER } as Fault],
+})
+
+const REQUIRED_FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
+  lose: [],
+  delay: [],
+  duplicate: [],
+  crash: ['machine'],
+  pause: ['machine'],
+  cut: ['machines'],
+  clock: ['machine', 'byMs'],
+  'slow-disk': ['machine', 'byMs', 'forMs'],
+  event: ['machines', 'type'],
+}
+
+/** Describes the first mistake that the exercise's author has made in a scenario, or returns null. */
+export const findScenarioProblem = (
+  { requests, finalRequests, faults }: ExerciseScenario,
+  { machines }: Exercise,
+): string | null => {
+  const names = [...requests, ...finalRequests].map(({ by }) => by)
+  for (const fault of faults) {
+    if (!Object.hasOwn(REQUIRED_FIELDS, fault.kind))
+      return `There is no fault "${fault.kind}"; ${formatSuggestion(`${fault.kind}`, Object.keys(REQUIRED_FIELDS))}`
+    const missing = REQUIRED_FIELDS[fault.kind].find(field => !(field in fault))
+    if (missing !== undefined) return `A fault of the kind "${fault.kind}" needs "${missing}"; add it.`
+    const { when } = fault
+    if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
+      return 'The "when" of a fault needs a "note" and a "turn"; add them.'
+    const targets = ['machine', 'machines', 'between', 'from', 'to'].flatMap(field => Reflect.get(fault, field) ?? [])
+    names.push(...targets.filter(name => when === undefined || !/^\$\d$/.test(name)))
+  }
+  const unknown = names.map(String).find(name => !Object.hasOwn(machines, name))
+  return unknown === undefined
+    ? null
+    : `There is no machine "${unknown}"; ${formatSuggestion(unknown, Object.keys(machines))}`
+}

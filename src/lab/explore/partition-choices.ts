@@ -1,0 +1,43 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { Command } from '../language/command.ts'
+import { resolveTargets } from '../run/resolve-targets.ts'
+import type { RunState } from '../run/run-state.ts'
+import { RunView } from '../run/run-view.ts'
+
+/** One way in which a search can partition the network, with the servers on two sides. */
+export interface PartitionChoice {
+  /** The `cut` command that makes this partition in the simulator. */
+  readonly command: Command
+  /** The directed links that it cuts, such as `n1>n2`. */
+  readonly links: ReadonlySet<string>
+}
+
+/** With more servers than this there are too many partitions, so only single servers are cut off. */
+const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
+
+/**
+ * Lists the ways to split the servers in two, with the smaller side named first. A large cluster gets only the splits
+ * that isolate one server. Only the first 16 servers can be isolated, because the loop enumerates every subset of them.
+ * A client stays with the server that it is located at.
+ */
+export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
+  const { servers } = run.setup
+  const view = new RunView(run)
+  const sides: (readonly NodeId[])[] = []
+  for (let mask = 1; mask < (1 << Math.min(servers.length, 16)) - 1; mask++) {
+    const side = servers.filter((_, index) => (mask >> index) % 2 === 1)
+    const isHalf = side.length * 2 === servers.length
+    if (side.length * 2 > servers.length || (isHalf && !side.includes(servers[0] as NodeId))) continue
+    if (servers.length <= MAX_SERVERS_FOR_ALL_PARTITIONS || side.length === 1) sides.push(side)
+  }
+  return sides.flatMap(side => {
+    const others = servers.filter(server => !side.includes(server))
+    const command: Command = { verb: 'cut', sides: [side, others], oneWay: false }
+    const result = resolveTargets(command, view)
+    if (!('acts' in result)) return []
+    const links = result.acts.flatMap(action =>
+      action.act === 'cut' ? action.from.flatMap(a => action.to.flatMap(b => [`${a}>${b}`, `${b}>${a}`])) : [],
+    )
+    return [{ command, links: new Set(links) }]
+  })
+}

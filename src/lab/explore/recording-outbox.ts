@@ -1,0 +1,137 @@
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { copyJson, type Json } from '../../kernel/json.ts'
+import type { Completion } from '../../kernel/operation.ts'
+import type { NodeEvent, Outbox, TimerRange } from '../../kernel/protocol.ts'
+import type { Sealed, Signed } from '../../kernel/signature.ts'
+import { msToUs } from '../../kernel/time.ts'
+import type { TraceEffect } from '../../kernel/trace.ts'
+import { distributionQuantileMs } from '../../sim/distribution.ts'
+import { openSealed, sealPayload, signPayload, verifySignature } from '../../sim/seal.ts'
+import type { NodeSpec } from '../../sim/spec.ts'
+import { toSimulationTimeRange } from '../../sim/timers.ts'
+import type { NodeLocalState, SearchMessage } from './local-state.ts'
+import { syncTimerName } from './sync-timers.ts'
+
+type WithoutNow<Event> = Event extends unknown ? Omit<Event, 'now'> : never
+
+/** Interns messages and looks them up by id. */
+interface MessageRegistry {
+  internMessage(from: NodeId, address: NodeId, content: Json): number | null
+  readonly messages: { at(id: number): SearchMessage }
+}
+
+/**
+ * The outbox that a protocol gets in the model checker. It sends and schedules nothing, and only records what a node
+ * does on one input, for `LocalTransitionCache`.
+ */
+export class RecordingOutbox implements Outbox<Json, string> {
+  /** The ids of the messages sent to other nodes. */
+  readonly sends: number[] = []
+  readonly effects: TraceEffect[] = []
+  readonly completions: { readonly op: RequestId; readonly result: Completion }[] = []
+  /**
+   * The node's pending timers, by name. A timer that keeps running maps to its index in the previous
+   * `NodeLocalState.timers`. A timer that was just set maps to the range within which it may fire, corrected for clock
+   * drift.
+   */
+  readonly timers: Map<string, number | TimerRange>
+  /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
+  readonly immediateEvents: WithoutNow<NodeEvent<Json, string, Json>>[] = []
+  /** A snapshot of the disk for each unfinished sync, oldest first. */
+  readonly syncs: Json[]
+  // Set by `sync`. Once the protocol has handled the event, `LocalTransitionCache` clears this flag and starts the
+  // sync.
+  wantsSync = false
+  // How many times the node has called `seal`, earlier events included.
+  sealCount: number
+  readonly #registry: MessageRegistry
+  readonly #seed: number
+  readonly #self: NodeId
+  readonly #ratePpm: number
+
+  constructor(registry: MessageRegistry, seed: number, self: NodeId, before: NodeLocalState, ratePpm: number) {
+    this.#registry = registry
+    this.#seed = seed
+    this.#self = self
+    this.timers = new Map(before.timers.map((name, index) => [name, index]))
+    this.sealCount = before.sealCount
+    this.syncs = [...before.syncs]
+    this.#ratePpm = ratePpm
+  }
+
+  send(to: NodeId, message: Json): void {
+    const id = this.#registry.internMessage(this.#self, to, copyJson(message))
+    if (id === null) return
+    const { record } = this.#registry.messages.at(id)
+    this.effects.push({ type: 'sent', message: record })
+    if (record.to === this.#self)
+      this.immediateEvents.push({ type: 'message', from: this.#self, message: copyJson(message) })
+    else this.sends.push(id)
+  }
+
+  complete(op: RequestId, completion: Completion): void {
+    const result = copyJson(completion)
+    this.completions.push({ op, result })
+    const output = result.outcome === 'ok' ? result.output : null
+    this.effects.push({ type: 'completed', node: this.#self, op, outcome: result.outcome, output })
+  }
+
+  setTimer(timer: string, range: TimerRange): void {
+    this.timers.set(timer, toSimulationTimeRange(range, this.#ratePpm))
+  }
+
+  cancelTimer(timer: string): void {
+    this.timers.delete(timer)
+  }
+
+  sync(): void {
+    this.wantsSync = true
+  }
+
+  /**
+   * Starts a sync of `disk`, which a search models as a timer. Its range is that of `syncMs` without the extreme tails,
+   * which may be unbounded. Unlike other timers, it is not affected by the drift of the node's clock.
+   */
+  startSync(disk: Json, syncMs: NodeSpec['syncMs']): void {
+    const range = {
+      minUs: msToUs(distributionQuantileMs(syncMs, 1e-9)),
+      maxUs: msToUs(distributionQuantileMs(syncMs, 1 - 1e-9)),
+    }
+    this.timers.set(syncTimerName(this.syncs.length), range)
+    this.syncs.push(copyJson(disk))
+  }
+
+  /**
+   * Ends the oldest disk sync and returns the disk that it made durable. Sync timers are named by their position in the
+   * queue, so the remaining ones are renumbered.
+   */
+  finishSync(): Json | undefined {
+    for (const position of this.syncs.keys()) {
+      const next = this.timers.get(syncTimerName(position + 1))
+      if (next === undefined) this.timers.delete(syncTimerName(position))
+      else this.timers.set(syncTimerName(position), next)
+    }
+    return this.syncs.shift()
+  }
+
+  note(text: string, data: Json = null): void {
+    this.effects.push({ type: 'note', node: this.#self, text, data: copyJson(data) })
+  }
+
+  sign<P extends Json>(payload: P): Signed<P> {
+    return signPayload(this.#seed, this.#self, copyJson(payload))
+  }
+
+  verify<P extends Json>(signed: Signed<P>): boolean {
+    return verifySignature(this.#seed, signed)
+  }
+
+  seal<P extends Json>(readers: readonly NodeId[], payload: P): Sealed<P> {
+    this.sealCount += 1
+    return sealPayload(this.#seed, readers, `${this.#self}#${this.sealCount}`, payload)
+  }
+
+  open<P extends Json>(sealed: Sealed<P>): P | undefined {
+    return openSealed(this.#seed, this.#self, sealed)
+  }
+}

@@ -1,0 +1,21 @@
+import type { Lab } from '../definition/lab.ts'
+import type { DefinitionPath } from '../definition/lab-error.ts'
+import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
+import type { RunView } from '../run/run-view.ts'
+import type { PanelPageContext } from './data-source.ts'
+import { compileLiveLabel } from './live-label.ts'
+import type { TextShape } from './shapes/text.ts'
+
+/**
+ * Compiles a panel's optional `caption` into a function that returns the line of text below the panel's shapes. While
+ * the caption has no text to show, the line is blank, so that the panel keeps its height.
+ */
+export const compileCaption = (
+  definition: LiveLabelDefinition | undefined,
+  lab: Lab,
+  path: DefinitionPath,
+): ((run: RunView, pageContext: PanelPageContext) => readonly TextShape[]) => {
+  if (definition === undefined) return () => []
+  const label = compileLiveLabel(definition, lab, [...path, 'caption'])
+  return (run, pageContext) => [{ kind: 'text', lines: [[label(run, pageContext) ?? { text: ' ' }]] }]
+}

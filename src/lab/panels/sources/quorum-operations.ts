@@ -1,0 +1,138 @@
+import type { NodeId, RequestId } from '../../../kernel/ids.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { isRead, type Operation } from '../../../kernel/operation.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { RunView } from '../../run/run-view.ts'
+
+/** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
+export interface QuorumOperation {
+  /**
+   * A copy of the client's request, taken when it reached the coordinator. Look it up in the history for its current
+   * outcome.
+   */
+  readonly request: Operation
+  readonly coordinator: NodeId
+  /** How many replies make a quorum: R for a read, W for a write. */
+  readonly requiredReplies: number
+  /** The nodes that the coordinator has asked so far, possibly including itself. */
+  readonly asked: readonly NodeId[]
+  /**
+   * The nodes whose replies arrived first and count towards the quorum. A coordinator that asks itself replies at once.
+   */
+  readonly quorumMembers: readonly NodeId[]
+  /** The value that each node held for the key when the request reached it. For a read, that is the node's reply. */
+  readonly storedValues: { readonly [node: string]: Json }
+  /** Why the coordinator could not reach a node that it asked, such as `down` or `cut off`, as of the last update. */
+  readonly unreachableReasons: { readonly [node: string]: string }
+  /** The nodes that got this write from a repair instead of from its coordinator. */
+  readonly repaired: readonly NodeId[]
+  /** Once the coordinator has replied to the client, further replies from replicas do not count. */
+  readonly hasRepliedToClient: boolean
+}
+
+/** Only the latest operations are kept, because a panel's state must be bounded. */
+const MAX_OPERATIONS = 32
+
+const heldBy = (run: RunView, node: NodeId, key: string): Json => run.details(node).quorum?.storedValue(key) ?? null
+
+/** Why a coordinator cannot reach a node at the moment, such as `down` or `cut off`. Undefined if it can. */
+export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeId): string | undefined => {
+  if (run.status(node) !== 'up') return run.status(node)
+  return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
+}
+
+/**
+ * Returns the operation as it stands after an event at its coordinator. If the event delivers a reply, `replier` is the
+ * sender.
+ */
+const afterCoordinatorEvent = (
+  operation: QuorumOperation,
+  { effects }: TraceEvent,
+  run: RunView,
+  replier?: NodeId,
+): QuorumOperation => {
+  const { request, coordinator, requiredReplies } = operation
+  const pending = run.details(coordinator).quorum?.pending.findLast(({ op }) => op === request.id)
+  const asked = [...new Set([...operation.asked, ...(pending?.asked ?? [])])]
+  const repliers = [
+    ...operation.quorumMembers,
+    ...asked.filter(node => node === coordinator),
+    ...(replier ? [replier] : []),
+  ]
+  const faults = asked.flatMap(node => {
+    const fault = unreachableReason(run, coordinator, node)
+    return fault === undefined ? [] : [[node, fault]]
+  })
+  return {
+    ...operation,
+    asked,
+    quorumMembers: [...new Set(repliers)].slice(0, requiredReplies),
+    unreachableReasons: Object.fromEntries(faults),
+    hasRepliedToClient: effects.some(
+      effect => effect.type === 'sent' && effect.message.to === request.client && effect.message.info.op === request.id,
+    ),
+  }
+}
+
+const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): QuorumOperation | undefined => {
+  const quorum = run.details(coordinator).quorum
+  const request = run.history.findLast(({ id }) => id === op)
+  if (quorum === undefined || request === undefined) return undefined
+  // If the request is not pending, the coordinator has already served it alone.
+  const { requiredReplies = 1, asked = [coordinator] } = quorum.pending.findLast(pending => pending.op === op) ?? {}
+  const storedValues = { [coordinator]: quorum.storedValue(request.key) }
+  return {
+    request,
+    coordinator,
+    requiredReplies,
+    asked,
+    storedValues,
+    quorumMembers: [],
+    unreachableReasons: {},
+    repaired: [],
+    hasRepliedToClient: false,
+  }
+}
+
+const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: RunView): QuorumOperation => {
+  const { cause, effects } = event
+  const { request, coordinator, hasRepliedToClient } = operation
+  if (cause.type === 'timer' && cause.node === coordinator && !hasRepliedToClient)
+    return afterCoordinatorEvent(operation, event, run)
+  if (cause.type !== 'deliver') return operation
+  const { node, message } = cause
+  if (message.info.op !== request.id) {
+    const isRepair = effects.some(
+      effect =>
+        effect.type === 'note' && effect.text === 'applied' && (effect.data as { op?: RequestId }).op === request.id,
+    )
+    return isRepair ? { ...operation, repaired: [...new Set([...operation.repaired, node])] } : operation
+  }
+  if (hasRepliedToClient) return operation
+  if (node === coordinator) return afterCoordinatorEvent(operation, event, run, message.from)
+  if (message.info.purpose !== 'request') return operation
+  return { ...operation, storedValues: { [node]: heldBy(run, node, request.key), ...operation.storedValues } }
+}
+
+/**
+ * Folds an event into the quorum panel's state: each client's latest write and latest read, in the order in which they
+ * reached their coordinators. Returns `before` if the event concerns none of them.
+ */
+export const observeQuorumOperations = (
+  before: readonly QuorumOperation[] | undefined,
+  event: TraceEvent,
+  run: RunView,
+): readonly QuorumOperation[] | undefined => {
+  const { cause } = event
+  const operations = before ?? []
+  if (cause.type === 'deliver' && cause.message.info.op && run.clients.includes(cause.message.from)) {
+    const operation = startOperation(cause.message.info.op, cause.node, run)
+    if (operation === undefined) return before
+    const kept = operations.filter(
+      ({ request }) => request.client !== operation.request.client || isRead(request) !== isRead(operation.request),
+    )
+    return [...kept, afterCoordinatorEvent(operation, event, run)].slice(-MAX_OPERATIONS)
+  }
+  const after = operations.map(operation => updateOperation(operation, event, run))
+  return after.some((operation, index) => operation !== operations[index]) ? after : before
+}

@@ -1,0 +1,48 @@
+import type { ScheduledCommand } from '../language/command.ts'
+
+/** A command that the learner issued during a run, at time `atUs` and before the event `atIndex`. */
+export interface IssuedCommand {
+  readonly command: ScheduledCommand
+  readonly atUs: number
+  readonly atIndex: number
+  /** The command below this one on the undo stack; null for the first. */
+  readonly previous: IssuedCommand | null
+  /** The command's position on the undo stack, counting from 1 at the bottom. */
+  readonly number: number
+}
+
+/**
+ * The commands that the learner has issued in a session, for undo and redo. The stack is an immutable linked list, so
+ * earlier sessions and snapshots share its older commands.
+ */
+export interface UndoStack {
+  /** The latest command that has not been undone, if any. */
+  readonly last: IssuedCommand | null
+  /** The redo stack, with the next command to restore at the end. */
+  readonly undone: readonly IssuedCommand[]
+}
+
+export const EMPTY_UNDO_STACK: UndoStack = { last: null, undone: [] }
+
+/** `last` and all the commands issued before it, oldest first. */
+export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand[] => {
+  const commands: IssuedCommand[] = []
+  for (let command = last; command !== null; command = command.previous) commands.push(command)
+  return commands.reverse()
+}
+
+/** Returns the undo stack with this command pushed on top of `issued.previous`. Its redo stack is empty. */
+export const issueCommand = (issued: Omit<IssuedCommand, 'number'>): UndoStack => ({
+  last: { ...issued, number: (issued.previous?.number ?? 0) + 1 },
+  undone: [],
+})
+
+/** Moves the latest command to the redo stack. Returns the same object if there is nothing to undo. */
+export const undoCommand = (stack: UndoStack): UndoStack =>
+  stack.last === null ? stack : { last: stack.last.previous, undone: [...stack.undone, stack.last] }
+
+/** Restores the most recently undone command. */
+export const redoCommand = (stack: UndoStack): UndoStack => {
+  const last = stack.undone.at(-1)
+  return last === undefined ? stack : { last, undone: stack.undone.slice(0, -1) }
+}

@@ -1,0 +1,27 @@
+import type { MessageInfo } from '../../kernel/protocol.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+
+/**
+ * Whether a message is background traffic: a heartbeat, or any other message between servers that serves no client
+ * request. Election messages never count as background.
+ */
+export const isBackgroundTraffic = ({ purpose, op }: MessageInfo): boolean =>
+  purpose === 'heartbeat' ||
+  (op === undefined && purpose !== 'election' && purpose !== 'request' && purpose !== 'reply')
+
+/**
+ * Whether an event is visible on the map: a message is sent, delivered or lost, an operation starts or completes, a
+ * fault or repair is applied (`act`), a node's status changes, or a node applies a write (an `applied` note in the
+ * trace). Heartbeats and other background traffic count only if `showBackgroundTraffic` is set.
+ */
+export const isVisibleEvent = ({ cause, effects }: TraceEvent, showBackgroundTraffic: boolean): boolean => {
+  if (cause.type === 'act' || cause.type === 'invoke') return true
+  if (cause.type === 'deliver' && (showBackgroundTraffic || !isBackgroundTraffic(cause.message.info))) return true
+  return effects.some(effect => {
+    if (effect.type === 'sent' || effect.type === 'lost')
+      return showBackgroundTraffic || !isBackgroundTraffic(effect.message.info)
+    return (
+      effect.type === 'completed' || effect.type === 'status' || (effect.type === 'note' && effect.text === 'applied')
+    )
+  })
+}

@@ -1,0 +1,61 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import type { LabChart, RateSeries } from '../definition/lab.ts'
+
+/**
+ * One column of a rate chart: how often the charted event occurred at each node during one interval. `interval` counts
+ * from 0 at the start of the run, in units of the chart's `intervalUs`.
+ */
+interface IntervalCounts {
+  readonly interval: number
+  readonly counts: ReadonlyMap<NodeId, number>
+}
+
+/**
+ * For each series of a lab's rate charts, the event counts in its latest intervals, oldest first. Intervals without
+ * events are omitted.
+ */
+export type RateCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
+
+/** The maximum number of intervals that a chart can show. */
+export const MAX_CHART_INTERVALS = 200
+
+const completedWith =
+  (...outcomes: readonly string[]) =>
+  ({ effects }: TraceEvent): readonly NodeId[] =>
+    effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
+
+/**
+ * The measures that can be charted as a rate. Each maps an event to the nodes for which it counts, with one entry per
+ * occurrence. A request to a paused or busy client is traced twice: when it is made, and again with `waited` when the
+ * client resumes. Only the first counts.
+ */
+export const RATE_COUNTERS: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+  operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
+  ok: completedWith('ok'),
+  fail: completedWith('fail'),
+  unserved: completedWith('fail', 'unknown'),
+  calls: ({ cause }) => (cause.type === 'deliver' && cause.message.info.purpose === 'request' ? [cause.node] : []),
+  messages: ({ effects }) => effects.flatMap(effect => (effect.type === 'sent' ? effect.message.from : [])),
+  lost: ({ effects }) => effects.flatMap(effect => (effect.type === 'lost' ? effect.message.from : [])),
+}
+
+/** Counts an event in every series of the rate charts that it belongs to. Returns the same object if there is none. */
+export const countEventInRateCharts = (
+  before: RateCounts,
+  charts: readonly LabChart[],
+  event: TraceEvent,
+): RateCounts => {
+  let rateCounts = before
+  for (const { rates, intervalUs } of charts)
+    for (const rate of rates) {
+      const nodes = RATE_COUNTERS[rate.measure.name]?.(event) ?? []
+      if (nodes.length === 0) continue
+      const interval = Math.floor(event.atUs / intervalUs)
+      const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []
+      const counts = new Map(intervals.at(-1)?.interval === interval ? intervals.pop()?.counts : [])
+      for (const node of nodes) counts.set(node, (counts.get(node) ?? 0) + 1)
+      rateCounts = new Map(rateCounts).set(rate, [...intervals, { interval, counts }])
+    }
+  return rateCounts
+}

@@ -1,0 +1,118 @@
+import type { FindingName } from '../../check/finding.ts'
+import type { Goal, Lab } from '../definition/lab.ts'
+import type { Condition } from '../language/condition.ts'
+import type { MeasureSelector } from '../language/measure-selector.ts'
+import { isFixedNodeSet } from '../language/node-set.ts'
+import { type ConditionContext, conditionHolds, findingNamesIn } from '../run/condition-holds.ts'
+import { statisticOf } from '../run/measure.ts'
+import type { RunInputs } from '../run/run-state.ts'
+import { RunView } from '../run/run-view.ts'
+import { advanceRun, advanceRunClock } from '../run/scheduler.ts'
+import { startRun } from '../run/start-run.ts'
+import { goalStepStates } from './goal-steps.ts'
+
+/** Findings about the fate of a write, which later events can overturn. */
+const PROVISIONAL_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
+/** Measures that count occurrences. The `sum` statistic of each can only grow during a run. */
+const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
+  'operations',
+  'ok',
+  'fail',
+  'unserved',
+  'calls',
+  'applied',
+  'messages',
+  'lost',
+  'bytes',
+  'elections',
+  'stale-reads',
+]
+/** Measures that only ever gain samples during a run, so the `max` statistic of each can only grow. */
+const SAMPLE_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
+
+/** Whether the measure's value can only grow as the run goes on. */
+const isMonotonic = (selector: MeasureSelector): boolean =>
+  statisticOf(selector) === 'sum'
+    ? COUNT_MEASURES.includes(selector.name)
+    : statisticOf(selector) === 'max' && SAMPLE_MEASURES.includes(selector.name)
+
+/**
+ * Whether the condition has the value `truth` now and will keep it whatever happens. Conservative: returns false when
+ * unsure.
+ */
+const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {
+  switch (c.type) {
+    case 'not':
+      return isPermanently(!truth, c.of, context)
+    case 'all':
+    case 'any':
+      return (c.type === 'all') === truth
+        ? c.of.every(part => isPermanently(truth, part, context))
+        : c.of.some(part => isPermanently(truth, part, context))
+    case 'did':
+      return truth && conditionHolds(c, context)
+    case 'see':
+      return (
+        truth &&
+        !PROVISIONAL_FINDINGS.includes(c.finding) &&
+        isFixedNodeSet(c.by, context) &&
+        isFixedNodeSet(c.at, context) &&
+        conditionHolds(c, context)
+      )
+    case 'operation': {
+      // A later event can change an `open` or `unknown` result. A condition with `after` can become false again too: it
+      // counts only operations since the latest such command, which the learner may repeat.
+      const isFinal = c.is !== 'open' && c.is !== 'unknown' && c.after === undefined
+      return (
+        truth &&
+        isFinal &&
+        isFixedNodeSet(c.selector.clients, context) &&
+        isFixedNodeSet(c.servedBy, context) &&
+        conditionHolds(c, context)
+      )
+    }
+    case 'measure': {
+      if (truth !== (c.compare === '>=') || !isMonotonic(c.measure) || !isFixedNodeSet(c.measure.of, context))
+        return false
+      const value = context.measure(c.measure)
+      return value !== null && (truth ? value >= c.number : value > c.number)
+    }
+    default:
+      return false
+  }
+}
+
+/** Whether the condition can never hold again in this run. Conservative: false when unsure. */
+export const isOutOfReach = (condition: Condition, context: ConditionContext): boolean =>
+  isPermanently(false, condition, context)
+
+/**
+ * Explains to the learner why this run can no longer reach the goal: it is in one of the goal's dead ends, or the
+ * goal's condition can never hold again. Null unless that is certain.
+ */
+export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
+  const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
+  if (deadEnd !== undefined) return deadEnd.because
+  if (!isOutOfReach(goal.when, context)) return null
+  const step = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => isOutOfReach(when, context))]
+  return `This run can no longer meet "${(step ?? goal).description}"${step?.progressText ? ` (${step.progressText})` : ''}.`
+}
+
+/** A run that was stopped when a goal was reached or became unreachable, or else at its end. */
+export interface GoalAttempt {
+  readonly isReached: boolean
+  readonly run: RunView
+}
+
+/** Runs a lab until the goal is reached or becomes unreachable, or the run ends. */
+export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttempt => {
+  const untilUs = inputs.untilUs ?? lab.untilUs
+  const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingNamesIn(when))
+  const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
+  for (;;) {
+    if (advanceRun(run, untilUs) === undefined) advanceRunClock(run, untilUs)
+    const view = new RunView(run)
+    const isReached = run.goals[goal.id] !== undefined
+    if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }
+  }
+}

@@ -1,0 +1,75 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { ProtocolState } from '../../kernel/protocol.ts'
+import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
+import type { Blockchain, ChainBlock, Payment } from './blocks.ts'
+
+export const blockchainOptions = defineOptions({
+  power: numberOption({
+    min: 0,
+    max: 100,
+    default: 25,
+    doc: 'Its share of all hash power, in per cent; 0 for a merchant, who does not mine.',
+  }),
+  blockMs: numberOption({
+    min: 1,
+    default: 1000,
+    doc: 'The mean time between blocks if all miners work on one chain.',
+  }),
+  confirmations: numberOption({
+    integer: true,
+    min: 1,
+    default: 6,
+    doc: 'How many confirmations a payment needs, counting its own block as the first.',
+  }),
+  mining: enumOption(['honest', 'private'], {
+    doc: 'Whether it mines in the open, or in secret in order to double-spend.',
+  }),
+})
+
+export type BlockchainConfig = ConfigOf<typeof blockchainOptions>
+
+/**
+ * A double spend: the attacker pays a coin to a merchant in public, and pays the same coin to itself on a secret fork.
+ */
+export type DoubleSpendAttack = {
+  /** The public payment, which the attacker means to undo. */
+  readonly payment: Payment
+  /**
+   * - `premining`: the attacker is mining the first secret block, which holds its payment to itself.
+   * - `race`: the attacker has paid in public, and its fork is racing the public chain.
+   * - `won`: the attacker has published its fork.
+   */
+  phase: 'premining' | 'race' | 'won'
+  // Oldest first.
+  secretBlocks: ChainBlock[]
+}
+/**
+ * `mined` counts the blocks that this node has mined, and supplies their nonces. `deepestReorg` is the most blocks that
+ * one change of tip has undone here.
+ */
+export type BlockchainDisk = { chain: Blockchain; mined: number; deepestReorg: number }
+export type BlockchainMemory = {
+  readonly self: NodeId
+  readonly peers: readonly NodeId[]
+  config: BlockchainConfig
+  /** Payments that are not in a block yet. */
+  mempool: Payment[]
+  /** Blocks whose parents are not known yet. */
+  orphans: ChainBlock[]
+  /** The operation ids of the payments for which this merchant has delivered the goods. */
+  delivered: string[]
+  attack: DoubleSpendAttack | null
+  /**
+   * When the `draw` timer was set, by this node's clock. That timer fires after a random delay, and measuring the delay
+   * is how a miner draws a random number: protocols have no other source of randomness.
+   */
+  drawTimerSetAtUs: number
+}
+export type BlockchainNodeState = ProtocolState<BlockchainDisk, BlockchainMemory>
+
+/**
+ * How many blocks the secret chain is ahead of the public one; negative if it is behind, and 0 while there are no
+ * secret blocks.
+ */
+export const attackerLead = ({ secretBlocks }: DoubleSpendAttack, { height }: Blockchain): number =>
+  (secretBlocks.at(-1)?.height ?? height) - height

@@ -1,0 +1,63 @@
+import type { NodeDetails } from '../../kernel/details.ts'
+import { numberFact } from '../../kernel/facts.ts'
+import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import { attackerLead, type BlockchainNodeState, type DoubleSpendAttack } from './blockchain-state.ts'
+import { type Blockchain, confirmationsOf, knownBlocks } from './blocks.ts'
+
+const attackFact = (attack: DoubleSpendAttack, chain: Blockchain): Fact => {
+  if (attack.phase === 'won') return { label: 'secret', value: 'won' }
+  const lead = attackerLead(attack, chain)
+  return numberFact('secret', Math.abs(lead), lead < 0 ? ' behind' : ' ahead')
+}
+
+/**
+ * What a blockchain node shows on screen. A spent coin appears like a key in a store, with its recipient as the value.
+ * That value is tentative until the payment has enough confirmations.
+ */
+export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }: BlockchainNodeState): NodeView => {
+  const { config, attack } = memory
+  const secretTip = attack?.secretBlocks.at(-1)
+  const values: { [coin: string]: KeyCopy } = {}
+  let mostConfirmations = 0
+  for (const [coin, { payment, height }] of Object.entries(chain.spent)) {
+    const depth = confirmationsOf(chain, coin)
+    mostConfirmations = Math.max(mostConfirmations, depth)
+    const copy = { value: payment.value, version: `block ${height}`, op: payment.op }
+    values[coin] = depth < config.confirmations ? { ...copy, tentative: true } : copy
+  }
+  // An attacker shows its own version of events: on its secret fork, the coin was paid to the attacker itself.
+  const firstSecretBlock = attack?.secretBlocks[0]
+  for (const { key, value, op } of firstSecretBlock?.payments ?? [])
+    values[key] = { value, version: `block ${firstSecretBlock?.height}`, op, tentative: true }
+  const facts: Fact[] = [
+    ...(attack === null
+      ? []
+      : [attackFact(attack, chain), numberFact('secret height', chain.height + attackerLead(attack, chain))]),
+    numberFact('height', chain.height),
+    numberFact('confirmations', mostConfirmations, ` of ${config.confirmations}`),
+    numberFact('re-org', deepestReorg),
+    numberFact('power', config.power, '%'),
+    { label: 'builds', value: secretTip === undefined ? `block ${chain.height}` : `secret ${secretTip.height}` },
+    numberFact('mined', mined),
+  ]
+  return { role: config.power === 0 ? 'merchant' : 'miner', values, facts }
+}
+
+/** What panels need to draw a node's tree of blocks, including an attacker's secret ones. */
+export const blockchainDetails = ({
+  disk: { chain },
+  memory: { attack, config, delivered },
+}: BlockchainNodeState): NodeDetails => ({
+  blockchain: {
+    blocks: [...knownBlocks(chain), ...(attack?.secretBlocks ?? [])],
+    tip: chain.tip,
+    secretTip: attack?.secretBlocks.at(-1)?.id,
+    isAttacker: config.mining === 'private',
+    hashPowerPercent: config.power,
+    requiredConfirmations: config.confirmations,
+    confirmationsByPayment: Object.fromEntries(
+      Object.values(chain.spent).map(({ payment }) => [payment.op, confirmationsOf(chain, payment.key)]),
+    ),
+    delivered: [...delivered],
+  },
+})

@@ -1,0 +1,366 @@
+/**
+ * A small proof-of-work blockchain: Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System", 2008. Miners put
+ * payments into blocks and build on the longest chain that they know, or on the first that they saw if two are equally
+ * long (section 5). A miner's probability of finding the next block is proportional to its share of the hash power. A
+ * merchant does not mine, and waits for several confirmations before it delivers the goods.
+ *
+ * Nothing is ever final. When a node learns of a longer chain, it replaces its last blocks and undoes their payments.
+ * Section 11 gives the probability that an attacker with a share q of the power catches up from z blocks behind: it
+ * falls with z but never reaches 0.
+ *
+ * The attacker is that of section 11, as Rosenfeld describes it ("Analysis of hashrate-based double spending", arXiv
+ * 1402.2009, without Nakamoto's approximation). It secretly mines one block in which it pays its coin to itself, then
+ * pays the same coin in public and goes on mining in secret. It publishes its fork once the fork is the longer chain
+ * and the public payment has enough confirmations for the merchant to deliver.
+ *
+ * Mining is simulated by a timer with an exponentially distributed duration. A protocol's only source of randomness is
+ * a timer with a uniformly random delay, so a miner first times one of those and computes the duration from the result.
+ *
+ * A block's id is its digest, so nobody can alter another miner's block. All blocks have the same difficulty, so the
+ * longest chain is the heaviest. Payments are not signed. A coin can be spent only once on each chain.
+ */
+
+import { assertNever } from '../../kernel/assert-never.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import { isRead } from '../../kernel/operation.ts'
+import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
+import type { Call, CallReply } from '../shared/call.ts'
+import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { afterMs, afterUs } from '../shared/timer.ts'
+import {
+  attackerLead,
+  type BlockchainConfig,
+  type BlockchainDisk,
+  type BlockchainMemory,
+  type BlockchainNodeState,
+  blockchainOptions,
+  type DoubleSpendAttack,
+} from './blockchain-state.ts'
+import { blockchainDetails, blockchainView } from './blockchain-view.ts'
+import {
+  blocksUpTo,
+  type ChainBlock,
+  confirmationsOf,
+  createBlock,
+  genesisId,
+  hasValidDigest,
+  heightOf,
+  moveTip,
+  type Payment,
+} from './blocks.ts'
+
+type BlockchainMessage =
+  | Call
+  | CallReply
+  | { readonly t: 'payment'; readonly payment: Payment }
+  /** Consecutive blocks, oldest first. */
+  | { readonly t: 'blocks'; readonly blocks: readonly ChainBlock[] }
+  /** Requests a block and its ancestors. */
+  | { readonly t: 'ask'; readonly id: string }
+
+/**
+ * - `draw` fires after a random delay, which the miner measures and uses as a random number.
+ * - `mine` fires when the miner finds a block.
+ * - `publish` makes a double-spending attacker reveal its secret fork.
+ */
+type Timer = 'draw' | 'mine' | 'publish'
+type Out = Outbox<BlockchainMessage, Timer>
+
+/**
+ * Protocols have no random number generator, so a miner draws a number by measuring a timer with a random delay. The
+ * delay is between 1 µs and this limit.
+ */
+const MAX_RANDOM_DELAY_US = 10_000
+const MAX_MEMPOOL_PAYMENTS = 64
+const MAX_ORPHAN_BLOCKS = 64
+const MAX_BLOCKS_PER_REPLY = 50
+
+const multicast = ({ peers }: BlockchainMemory, message: BlockchainMessage, out: Out): void => {
+  for (const to of peers) out.send(to, message)
+}
+
+const receiveCall = (state: BlockchainNodeState, call: Call, from: NodeId, out: Out): void => {
+  const { disk, memory } = state
+  const { op, kind, key, input, attempt } = call
+  const reply = (result: CallReply['result']): void => out.send(from, { t: 'answer', op, attempt, result })
+  const spent = Object.hasOwn(disk.chain.spent, key) ? disk.chain.spent[key]?.payment : undefined
+  if (isRead({ kind })) reply({ outcome: 'ok', output: spent?.value ?? null })
+  else if (kind !== 'write' && kind !== 'put')
+    reply({ outcome: 'fail', reason: 'a coin can only be paid or looked at' })
+  else if (spent !== undefined && spent.op !== op) reply({ outcome: 'fail', reason: 'that coin is spent' })
+  else {
+    const payment: Payment = { op, key, value: input, payer: { client: from, attempt } }
+    const { mining, power } = memory.config
+    if (mining === 'private' && power > 0 && memory.attack === null)
+      memory.attack = { payment, phase: 'premining', secretBlocks: [] }
+    else if (!memory.mempool.some(pending => pending.op === op)) {
+      addToMempool(memory, payment)
+      multicast(memory, { t: 'payment', payment }, out)
+    }
+  }
+}
+
+const receivePayment = ({ disk, memory }: BlockchainNodeState, payment: Payment): void => {
+  const isKnown = memory.mempool.some(({ op }) => op === payment.op) || confirmationsOf(disk.chain, payment.key) > 0
+  if (!isKnown) addToMempool(memory, payment)
+}
+
+const addToMempool = ({ mempool }: BlockchainMemory, payment: Payment): void => {
+  if (mempool.length < MAX_MEMPOOL_PAYMENTS) mempool.push(payment)
+}
+
+/**
+ * Makes a merchant deliver the goods, by replying to the payer, for each payment that has enough confirmations. Only
+ * nodes without hash power act as merchants.
+ */
+const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => {
+  const { config, delivered } = memory
+  if (config.power > 0) return
+  for (const [coin, { payment }] of Object.entries(disk.chain.spent)) {
+    const { payer, op } = payment
+    if (payer === null || delivered.includes(op) || confirmationsOf(disk.chain, coin) < config.confirmations) continue
+    delivered.push(op)
+    out.note('delivers', { coin })
+    out.send(payer.client, { t: 'answer', op, attempt: payer.attempt, result: { outcome: 'ok', output: null } })
+  }
+}
+
+/**
+ * Starts mining the next block, unless the node has no hash power. The short `draw` timer supplies a random number,
+ * from which `scheduleNextBlock` computes the mining time. Mining times are memoryless, so there is no need to start
+ * again when the tip changes.
+ */
+const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
+  out.cancelTimer('mine')
+  if (memory.config.power === 0) {
+    out.cancelTimer('draw')
+    return
+  }
+  memory.drawTimerSetAtUs = now
+  out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
+}
+
+/**
+ * Sets the timer for finding the next block. The `draw` timer has just fired after a uniformly random delay, and
+ * inverse transform sampling turns that delay into an exponentially distributed mining time.
+ */
+const scheduleNextBlock = ({ config, drawTimerSetAtUs }: BlockchainMemory, now: number, out: Out): void => {
+  const uniform = Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
+  const meanUs = (config.blockMs * 1000 * 100) / config.power
+  out.setTimer('mine', afterUs(Math.round(-Math.log(uniform) * meanUs)))
+}
+
+const onBlockMined = (state: BlockchainNodeState, now: number, out: Out): void => {
+  const { disk, memory } = state
+  const { self, attack, mempool } = memory
+  const nonce = ++disk.mined
+  if (attack === null || attack.phase === 'won') {
+    const { tip, height } = disk.chain
+    // A coin (a payment's `key`) can be spent only once, so skip spent coins and take the first of any conflicting
+    // payments.
+    const payments = mempool.filter(
+      ({ key }, i) => confirmationsOf(disk.chain, key) === 0 && mempool.findIndex(pending => pending.key === key) === i,
+    )
+    const block = createBlock({ parent: tip, height: height + 1, miner: self, nonce, payments })
+    multicast(memory, { t: 'blocks', blocks: [block] }, out)
+    receiveBlocks(state, [block], null, out)
+  } else mineSecretBlock(state, attack, nonce, out)
+  startMining(memory, now, out)
+}
+
+/**
+ * Stores the blocks and switches to the longest chain. Missing ancestors are requested from `from`, which is null for
+ * this node's own blocks.
+ */
+const receiveBlocks = (
+  state: BlockchainNodeState,
+  blocks: readonly ChainBlock[],
+  from: NodeId | null,
+  out: Out,
+): void => {
+  const { disk, memory } = state
+  const { chain } = disk
+  let unattached = [...memory.orphans, ...blocks.filter(hasValidDigest)]
+  let best = chain.tip
+  for (;;) {
+    const attachable = unattached.filter(({ parent, height }) => heightOf(chain, parent) === height - 1)
+    if (attachable.length === 0) break
+    for (const block of attachable) {
+      chain.blocks[block.id] ??= block
+      if (block.height > heightOf(chain, best)) best = block.id
+    }
+    unattached = unattached.filter(block => !attachable.includes(block))
+  }
+  memory.orphans = unattached.slice(-MAX_ORPHAN_BLOCKS)
+  const orphan = blocks.find(block => unattached.includes(block))
+  if (orphan !== undefined && from !== null) out.send(from, { t: 'ask', id: orphan.parent })
+  if (best !== chain.tip) switchToTip(state, best, out)
+}
+
+const switchToTip = (state: BlockchainNodeState, tip: string, out: Out): void => {
+  const { disk, memory } = state
+  const { disconnected, connected } = moveTip(disk.chain, tip)
+  for (const payment of disconnected.flatMap(({ payments }) => payments)) {
+    out.note('rolled back', { key: payment.key, op: payment.op })
+    addToMempool(memory, payment)
+  }
+  for (const { payments, height } of connected)
+    for (const { key, op } of payments) {
+      out.note('applied', { key, op, over: null, index: height })
+      memory.mempool = memory.mempool.filter(pending => pending.op !== op)
+    }
+  if (disconnected.length > 0) out.note('re-org', { depth: disconnected.length })
+  disk.deepestReorg = Math.max(disk.deepestReorg, disconnected.length)
+  considerPublishing(state, out)
+  deliverGoods(state, out)
+  out.sync()
+}
+
+const mineSecretBlock = (state: BlockchainNodeState, attack: DoubleSpendAttack, nonce: number, out: Out): void => {
+  const { disk, memory } = state
+  const { payment, secretBlocks } = attack
+  const { id: parent, height } = secretBlocks.at(-1) ?? { id: disk.chain.tip, height: disk.chain.height }
+  const selfPayment: Payment = {
+    op: `${payment.op}*` as Payment['op'],
+    key: payment.key,
+    value: memory.self,
+    payer: null,
+  }
+  const payments = secretBlocks.length === 0 ? [selfPayment] : []
+  secretBlocks.push(createBlock({ parent, height: height + 1, miner: memory.self, nonce, payments }))
+  if (attack.phase === 'premining') {
+    attack.phase = 'race'
+    out.note('pays, one block ahead', { coin: payment.key })
+    multicast(memory, { t: 'payment', payment }, out)
+  }
+  considerPublishing(state, out)
+}
+
+const considerPublishing = ({ disk, memory }: BlockchainNodeState, out: Out): void => {
+  const { attack, config } = memory
+  if (attack?.phase !== 'race') return
+  const isConfirmed = confirmationsOf(disk.chain, attack.payment.key) >= config.confirmations
+  // The merchant sees the last confirmation at about the same time as this node. Wait for the merchant to hand over the
+  // goods before publishing the secret fork.
+  if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', afterMs(config.blockMs / 10))
+}
+
+const publish = (state: BlockchainNodeState, out: Out): void => {
+  const { disk, memory } = state
+  const { attack } = memory
+  if (attack?.phase !== 'race' || attackerLead(attack, disk.chain) <= 0) return
+  const blocks = attack.secretBlocks
+  attack.phase = 'won'
+  attack.secretBlocks = []
+  multicast(memory, { t: 'blocks', blocks }, out)
+  out.note('shows its chain', { blocks: blocks.length })
+  receiveBlocks(state, blocks, null, out)
+}
+
+const receive = (state: BlockchainNodeState, from: NodeId, m: BlockchainMessage, out: Out): void => {
+  switch (m.t) {
+    case 'call':
+      receiveCall(state, m, from, out)
+      break
+    case 'payment':
+      receivePayment(state, m.payment)
+      break
+    case 'blocks':
+      receiveBlocks(state, m.blocks, from, out)
+      break
+    case 'ask': {
+      const blocks = blocksUpTo(state.disk.chain, m.id, MAX_BLOCKS_PER_REPLY)
+      if (blocks.length > 0) out.send(from, { t: 'blocks', blocks })
+      break
+    }
+    case 'answer':
+      break
+    default:
+      assertNever(m)
+  }
+}
+
+const on = (
+  state: BlockchainNodeState,
+  event: NodeEvent<BlockchainMessage, Timer, Partial<BlockchainConfig>>,
+  out: Out,
+): void => {
+  const { memory } = state
+  switch (event.type) {
+    case 'started':
+      startMining(memory, event.now, out)
+      break
+    case 'message':
+      receive(state, event.from, event.message, out)
+      break
+    case 'timer':
+      if (event.timer === 'draw') scheduleNextBlock(memory, event.now, out)
+      else if (event.timer === 'mine') onBlockMined(state, event.now, out)
+      else publish(state, out)
+      break
+    case 'request':
+      out.complete(event.request.id, { outcome: 'fail', reason: 'a client pays, through a miner' })
+      break
+    case 'configured': {
+      const { power, blockMs } = memory.config
+      memory.config = blockchainOptions.withDefaults(event.config)
+      if (power !== memory.config.power || blockMs !== memory.config.blockMs) startMining(memory, event.now, out)
+      break
+    }
+    case 'synced':
+      break
+    default:
+      assertNever(event)
+  }
+}
+
+const describe = (m: BlockchainMessage): MessageInfo => {
+  switch (m.t) {
+    case 'call':
+    case 'answer':
+      return describeCallOrReply(m)
+    case 'payment': {
+      const { key, value, op } = m.payment
+      return messageInfo(`pay ${key}=${JSON.stringify(value)}`, 'control', jsonBytes(value), op)
+    }
+    case 'blocks': {
+      const last = m.blocks.at(-1)
+      const label = m.blocks.length === 1 ? `block ${last?.height}` : `${m.blocks.length} blocks to ${last?.height}`
+      // A nominal 80 bytes for each block, the size of a Bitcoin block header.
+      return messageInfo(label, 'replicate', 80 * m.blocks.length)
+    }
+    case 'ask':
+      return messageInfo('ask for blocks', 'repair')
+    default:
+      return assertNever(m)
+  }
+}
+
+/** A node of a proof-of-work blockchain: a miner, or a merchant if it has no hash power. */
+export const blockchain: Protocol<
+  BlockchainDisk,
+  BlockchainMemory,
+  BlockchainMessage,
+  Timer,
+  Partial<BlockchainConfig>
+> = {
+  name: 'chain',
+  revision: 1,
+  boot: (self, peers, disk, config) => ({
+    disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
+    memory: {
+      self,
+      peers,
+      config: blockchainOptions.withDefaults(config),
+      mempool: [],
+      orphans: [],
+      delivered: [],
+      attack: null,
+      drawTimerSetAtUs: 0,
+    },
+  }),
+  on,
+  view: blockchainView,
+  details: blockchainDetails,
+  describe,
+}

@@ -1,0 +1,68 @@
+import {
+  booleanOption,
+  type ConfigOf,
+  defineOptions,
+  enumOption,
+  nodeOption,
+  numberOption,
+  numberOrNullOption,
+} from '../options.ts'
+
+/**
+ * The options of one organisation's service on a request's path through several organisations (`organisation.ts`). An
+ * option whose name ends in H is in hours. A point in time is given in hours since the start of the run, unless the
+ * option says otherwise.
+ */
+export const organisationOptions = defineOptions({
+  next: nodeOption({ default: '', doc: 'The next domain on the path; empty for the last one.' }),
+  zoneH: numberOption({ min: -12, max: 14, default: 0, doc: 'How many hours its office clock is ahead of UTC.' }),
+  windowFromH: numberOption({
+    min: 0,
+    max: 24,
+    default: 0,
+    doc: 'When its maintenance window opens, by its office clock.',
+  }),
+  windowToH: numberOption({
+    min: 0,
+    max: 24,
+    default: 24,
+    doc: 'When its maintenance window closes, by its office clock.',
+  }),
+
+  plan: enumOption(['none', 'moment', 'dates', 'evidence'], {
+    doc: 'How it gets from the old root to the new one: never, at an agreed moment, in steps on agreed dates, or in steps when its neighbours are seen to be ready.',
+  }),
+  momentH: numberOption({ min: 0, default: 24, doc: 'The hour of the agreed moment.' }),
+  localTime: booleanOption({ default: false, doc: 'It reads the agreed moment off its office clock.' }),
+  onlyInWindow: booleanOption({ default: false, doc: 'It changes nothing outside its window, whatever was agreed.' }),
+  expandH: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'With dates or evidence: from this hour on it may accept both roots.',
+  }),
+  presentH: numberOption({
+    min: 0,
+    default: 24,
+    doc: 'With dates: from this hour on it presents the new certificate.',
+  }),
+  retireH: numberOption({
+    min: 0,
+    default: 48,
+    doc: 'With dates: from this hour on it no longer accepts the old root.',
+  }),
+  quietH: numberOption({
+    min: 0,
+    default: 24,
+    doc: 'With evidence: it drops the old root when no neighbour has presented it for this many hours.',
+  }),
+  oldEndsH: numberOption({ min: 0, default: 1000, doc: 'The hour at which certificates under the old root expire.' }),
+
+  newDefaultH: numberOrNullOption({
+    min: 0,
+    default: null,
+    doc: 'The hour at which it changes a default, and from then on refuses calls that write; null for never.',
+  }),
+  replyH: numberOption({ min: 0, default: 3, doc: 'How many working hours its support takes to answer a ticket.' }),
+})
+
+export type OrganisationConfig = ConfigOf<typeof organisationOptions>

@@ -1,0 +1,193 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import type { Outbox } from '../../kernel/protocol.ts'
+import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
+import { afterMs } from '../shared/timer.ts'
+
+/**
+ * Options for a load balancer's pool of backends. Health checks remove a backend after two consecutive misses and
+ * restore it after two replies, as in HAProxy. Outlier detection ejects it for a while after `ejectAfter` consecutive
+ * failed requests, as in Envoy. Both rely on timeouts, so both can misjudge a backend that is slow or partitioned.
+ */
+export const backendPoolOptions = defineOptions({
+  backends: nodeListOption({ doc: 'The servers behind it.' }),
+  policy: enumOption(['round-robin', 'least-outstanding'], {
+    doc: 'It gives requests to each server in turn, or to the one with the fewest unanswered requests.',
+  }),
+  checkMs: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'How often it checks the health of every server; a server that misses two checks in a row gets no requests. 0 for never.',
+  }),
+  ejectAfter: numberOption({
+    integer: true,
+    min: 0,
+    default: 0,
+    doc: 'After this many consecutive failures, a server is ejected for ejectMs; 0 for never.',
+  }),
+  ejectMs: numberOption({ min: 0.001, default: 3000, doc: 'How long a server is ejected after failed requests.' }),
+})
+
+type BackendPoolConfig = ConfigOf<typeof backendPoolOptions>
+
+/** How many health checks in a row a backend must fail to become unhealthy, or pass to become healthy again. */
+const HEALTH_CHECK_THRESHOLD = 2
+
+/** What the load balancer knows about one backend. */
+type BackendStatus = {
+  /** The status according to the health checks. */
+  healthy: boolean
+  /** How many health checks in a row have disagreed with `healthy`: failed while it is true, or passed while false. */
+  disagreeingChecks: number
+  /** The last round of health checks that the backend replied to. */
+  lastRepliedRound: number
+  /** Consecutive failed requests. */
+  failures: number
+  ejected: boolean
+  /** Requests that the backend has not replied to yet. */
+  outstanding: number
+}
+/** A load balancer's view of its backends: which are healthy, and whose turn is next. */
+export type BackendPool = {
+  statusByBackend: { [backend: string]: BackendStatus }
+  /** The index in the option `backends` at which round robin continues. */
+  nextIndex: number
+  /** The number of the current round of health checks. */
+  checkRound: number
+}
+
+type Out = Pick<Outbox<never, `back:${string}`>, 'note' | 'setTimer'>
+
+const createBackendStatus = (): BackendStatus => ({
+  healthy: true,
+  disagreeingChecks: 0,
+  lastRepliedRound: 0,
+  failures: 0,
+  ejected: false,
+  outstanding: 0,
+})
+
+/** Creates the pool of a balancer that has just started. Every backend counts as healthy and gets requests. */
+export const createBackendPool = ({ backends }: BackendPoolConfig): BackendPool => ({
+  statusByBackend: Object.fromEntries(backends.map(backend => [backend, createBackendStatus()])),
+  nextIndex: 0,
+  checkRound: 0,
+})
+
+/**
+ * Applies a changed config to the pool. Backends that remain keep their status. Turning off health checks makes them
+ * all healthy, and turning off ejection ends all ejections.
+ */
+export const reconfigureBackendPool = (pool: BackendPool, config: BackendPoolConfig): void => {
+  const { statusByBackend } = pool
+  const next: BackendPool['statusByBackend'] = {}
+  for (const backend of config.backends) {
+    const status = lookup(statusByBackend, backend) ?? createBackendStatus()
+    if (config.checkMs === 0) Object.assign(status, { healthy: true, disagreeingChecks: 0 })
+    if (config.ejectAfter === 0) Object.assign(status, { ejected: false, failures: 0 })
+    next[backend] = status
+  }
+  pool.statusByBackend = next
+}
+
+const isAvailable = (status: BackendStatus | undefined): status is BackendStatus =>
+  status?.healthy === true && status.ejected === false
+
+/** The backends that currently get requests, in their configured order. */
+export const availableBackends = (
+  { statusByBackend }: BackendPool,
+  { backends }: BackendPoolConfig,
+): readonly NodeId[] => backends.filter(backend => isAvailable(lookup(statusByBackend, backend)))
+
+/**
+ * Chooses the backend for a request, and advances the round robin past it. With the policy `least-outstanding`, the
+ * round robin only breaks ties. A backend that this call has already `tried` is the last resort. Returns undefined if
+ * all backends are unhealthy or ejected.
+ */
+export const chooseBackend = (
+  pool: BackendPool,
+  config: BackendPoolConfig,
+  tried: readonly NodeId[],
+): NodeId | undefined => {
+  const { backends, policy } = config
+  const available = availableBackends(pool, config)
+  const untried = available.filter(backend => !tried.includes(backend))
+  const candidates = untried.length > 0 ? untried : available
+  const distance = (backend: NodeId): number =>
+    (backends.indexOf(backend) - pool.nextIndex + backends.length) % backends.length
+  const load = (backend: NodeId): number =>
+    policy === 'least-outstanding' ? (lookup(pool.statusByBackend, backend)?.outstanding ?? 0) : 0
+  const [chosen] = candidates.toSorted((a, b) => load(a) - load(b) || distance(a) - distance(b))
+  if (chosen !== undefined) pool.nextIndex = (backends.indexOf(chosen) + 1) % backends.length
+  return chosen
+}
+
+const recordHealthCheck = (status: BackendStatus, backend: string, passed: boolean, out: Out): void => {
+  if (status.healthy === passed) {
+    status.disagreeingChecks = 0
+    return
+  }
+  status.disagreeingChecks += 1
+  if (status.disagreeingChecks < HEALTH_CHECK_THRESHOLD) return
+  status.healthy = passed
+  status.disagreeingChecks = 0
+  out.note(passed ? 'trust' : 'suspect', { node: backend })
+}
+
+/**
+ * Records a miss for each backend that has not replied in the current round of health checks. Then starts the next
+ * round and returns its number.
+ */
+export const startCheckRound = (pool: BackendPool, out: Out): number => {
+  const { checkRound, statusByBackend } = pool
+  for (const [backend, status] of Object.entries(statusByBackend))
+    if (checkRound > 0 && status.lastRepliedRound < checkRound) recordHealthCheck(status, backend, false, out)
+  pool.checkRound += 1
+  return pool.checkRound
+}
+
+/**
+ * Counts a reply to a health check as a passed check. A duplicate is ignored, and so is a reply to an earlier round,
+ * because that round has already been counted.
+ */
+export const receiveCheckReply = (pool: BackendPool, backend: NodeId, round: number, out: Out): void => {
+  const status = lookup(pool.statusByBackend, backend)
+  if (status === undefined || round !== pool.checkRound || status.lastRepliedRound === round) return
+  status.lastRepliedRound = round
+  recordHealthCheck(status, backend, true, out)
+}
+
+/**
+ * Records that a request to a backend has ended. After `ejectAfter` consecutive failures, the backend is ejected, and a
+ * `back:` timer is set to readmit it after `ejectMs`.
+ */
+export const recordRequestOutcome = (
+  pool: BackendPool,
+  backend: NodeId,
+  succeeded: boolean,
+  { ejectAfter, ejectMs }: BackendPoolConfig,
+  out: Out,
+): void => {
+  const status = lookup(pool.statusByBackend, backend)
+  if (status === undefined) return
+  status.outstanding = Math.max(0, status.outstanding - 1)
+  status.failures = succeeded ? 0 : status.failures + 1
+  if (ejectAfter === 0 || status.ejected || status.failures < ejectAfter) return
+  status.ejected = true
+  out.note('suspect', { node: backend })
+  out.setTimer(`back:${backend}`, afterMs(ejectMs))
+}
+
+/** Ends a backend's ejection. It gets requests again if it is healthy, but a single failure ejects it again. */
+export const readmitBackend = (
+  pool: BackendPool,
+  backend: string,
+  { ejectAfter }: BackendPoolConfig,
+  out: Out,
+): void => {
+  const status = lookup(pool.statusByBackend, backend)
+  if (status?.ejected !== true) return
+  status.ejected = false
+  status.failures = Math.max(0, ejectAfter - 1)
+  out.note('trust', { node: backend })
+}

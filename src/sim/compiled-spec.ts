@@ -1,0 +1,94 @@
+import type { NodeId } from '../kernel/ids.ts'
+import type { AnyProtocol } from '../kernel/protocol.ts'
+import { fnv1a64, type Word64 } from './fnv.ts'
+import { randomSubstreamOf } from './random.ts'
+import type { LinkSpec, NodeSpec, SimSpec } from './spec.ts'
+import { genericStrategies } from './strategies.ts'
+import type { ByzantineStrategy } from './strategy.ts'
+
+/** A node's specification, with the values that the simulator derives from it once rather than at every event. */
+export interface CompiledNode {
+  readonly spec: NodeSpec
+  readonly protocol: AnyProtocol
+  /** Selects the node's own sequence of random numbers. */
+  readonly randomSubstream: Word64
+  /** Selects the sequence of random numbers for the delays of one of the node's timers. */
+  timerRandomSubstream(timer: string): Word64
+  /** Whether the node has `syncMs: 0`, so that its disk is durable at the end of every event, even without a sync. */
+  readonly instantDisk: boolean
+}
+
+interface CompiledLink {
+  readonly spec: LinkSpec
+  /** Selects the link's own sequence of random numbers. */
+  readonly randomSubstream: Word64
+}
+
+/**
+ * A run's specification as lookup tables: its nodes, links and Byzantine strategies by name. It is derived from the
+ * specification alone.
+ */
+export interface CompiledSpec {
+  readonly nodes: ReadonlyMap<string, CompiledNode>
+  readonly strategies: ReadonlyMap<string, ByzantineStrategy>
+  link(from: NodeId, to: NodeId): CompiledLink
+}
+
+const compiledSpecs = new WeakMap<SimSpec, CompiledSpec>()
+
+/**
+ * Builds the lookup tables of nodes, links and Byzantine strategies for a specification. The result is cached for each
+ * `spec` object.
+ */
+export const compileSpec = (spec: SimSpec): CompiledSpec => {
+  const cached = compiledSpecs.get(spec)
+  if (cached !== undefined) return cached
+  const compiled = createCompiledSpec(spec)
+  compiledSpecs.set(spec, compiled)
+  return compiled
+}
+
+/**
+ * Returns a function that gives each of a node's timers its own substream of random numbers, by hashing the timer's
+ * name onto `prefix`. It caches the last result, because a node mostly sets the same timer again and again.
+ */
+const createTimerSubstreamLookup = (prefix: Word64): CompiledNode['timerRandomSubstream'] => {
+  let last = { timer: '', substream: prefix }
+  return timer => {
+    if (timer !== last.timer) last = { timer, substream: fnv1a64(timer, prefix) }
+    return last.substream
+  }
+}
+
+const createCompiledSpec = (spec: SimSpec): CompiledSpec => {
+  const links = new Map<string, Map<string, CompiledLink>>()
+  return {
+    nodes: new Map(
+      spec.nodes.map(node => [
+        node.id,
+        {
+          spec: node,
+          protocol: node.protocol,
+          randomSubstream: randomSubstreamOf(node.id),
+          timerRandomSubstream: createTimerSubstreamLookup(randomSubstreamOf(`${node.id}/`)),
+          instantDisk: node.syncMs === 0,
+        },
+      ]),
+    ),
+    strategies: new Map([...genericStrategies, ...(spec.strategies ?? [])].map(strategy => [strategy.name, strategy])),
+    link(from, to) {
+      let row = links.get(from)
+      if (row === undefined) {
+        row = new Map()
+        links.set(from, row)
+      }
+      let link = row.get(to)
+      if (link === undefined) {
+        const name = `${from}>${to}`
+        link = { spec: { ...spec.network, ...spec.links[name] }, randomSubstream: randomSubstreamOf(name) }
+        row.set(to, link)
+      }
+      return link
+    },
+  }
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import { blankLine, type Line, line } from '../line.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { Screen } from '../screen/screen.tsx'
+import { wrapText } from '../wrap-text.ts'
+import type { ExistingSolutionState } from './existing-solution.ts'
+
+/**
+ * Draws a numbered option with its file's path below it. The path may use the screen's full width, so that it rarely
+ * wraps.
+ */
+const optionLines = (digit: number, label: string, file: string, columns: number): readonly Line[] => [
+  blankLine,
+  [{ text: `${digit} `, style: 'key' }, { text: label }],
+  ...wrapText(line(sanitizeLine(file), 'accent'), columns - 2, columns).map(row => [{ text: '  ' }, ...row]),
+]
+
+/**
+ * Asks whether to continue with a solution that the learner started in another folder, or to start again in this one.
+ */
+export const ExistingSolutionScreen = ({ context, state }: ViewProps<ExistingSolutionState>): ReactNode => {
+  const columns = context.size.columns - 2
+  return (
+    <Screen
+      context={context}
+      title={sanitizeLine(state.title)}
+      fullWidth={[
+        line('You have worked on this exercise in another folder.'),
+        ...optionLines(1, 'Continue with that file', state.existingPath, columns),
+        ...optionLines(2, 'Start again here, and leave that file as it is', state.freshPath, columns),
+      ]}
+      keys={[{ key: '1 2', label: 'choose' }]}
+      fixedKeys={[
+        { key: 'esc', label: 'back' },
+        { key: '?', label: 'more' },
+      ]}
+    />
+  )
+}

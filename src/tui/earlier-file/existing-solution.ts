@@ -1,0 +1,27 @@
+import { dirname } from 'node:path'
+import type { PressedKey } from '../keymap.ts'
+import type { Transition } from '../screen/transition.ts'
+
+/** The state of the screen that asks whether to continue an exercise that was started in another folder. */
+export interface ExistingSolutionState {
+  /** The id of the exercise. */
+  readonly id: string
+  readonly title: string
+  /** The solution file that the learner has already worked on, in another folder. */
+  readonly existingPath: string
+  /** Where the solution file goes if the learner starts afresh. */
+  readonly freshPath: string
+}
+
+/**
+ * `1` continues with the existing solution, and `2` starts afresh. Either closes this screen and opens the exercise.
+ */
+export const onExistingSolutionKey = (
+  state: ExistingSolutionState,
+  { id }: PressedKey,
+): Transition<ExistingSolutionState> => {
+  const file = [state.existingPath, state.freshPath][Number(id) - 1]
+  if (file === undefined) return { state, notice: id === 'enter' ? 'Press 1 or 2 to choose.' : null }
+  const location = { folder: dirname(file), ...(file === state.existingPath && { earlier: file }) }
+  return { state, leaves: 'back', effects: [{ type: 'open-exercise', id: state.id, ...location }] }
+}

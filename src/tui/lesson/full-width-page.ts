@@ -1,0 +1,73 @@
+import type { Page } from '../../course/lesson/page.ts'
+import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import type { KeyAction, PressedKey } from '../keymap.ts'
+import type { Line } from '../line.ts'
+import { proseLines } from '../prose/prose-lines.ts'
+import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import type { Transition } from '../screen/transition.ts'
+import { stringWidth } from '../width.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+
+/** The columns and rows that a page without a stage has for its prose in a terminal of 80x24. */
+const FULL_WIDTH_COLUMNS = 78
+const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
+
+const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
+  proseLines([{ kind: 'paragraph', text: [{ text: title, style: 'strong' }] }, ...blocks], columns, screenReader)
+
+const scrollWindowOf = (state: LessonState, context: ScreenContext): ScrollWindow => {
+  const lines = linesOf(
+    currentPageOf(state),
+    Math.min(context.size.columns - 2, FULL_WIDTH_COLUMNS),
+    context.theme.screenReader,
+  )
+  return scrollWindow(lines, context, state.scrolled)
+}
+
+/** The visible lines of a page whose prose takes the whole width, and the hints for the keys that scroll it. */
+export const fullWidthPageView = (
+  state: LessonState,
+  context: ScreenContext,
+): { fullWidth: Line[]; keys: KeyHint[] } => {
+  const { lines, keys } = scrollWindowOf(state, context)
+  return { fullWidth: lines, keys }
+}
+
+const LESSON_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous', 'tip']
+
+/**
+ * Handles a key on a page whose prose takes the whole width. Up and down scroll. Other keys are swallowed, so that they
+ * do not control the lesson's run while the stage is hidden. Returns null to leave the key to the lesson: on any other
+ * page, and for the keys that turn the page or show a tip.
+ */
+export const onFullWidthPageKey = (
+  state: LessonState,
+  { action }: PressedKey,
+  context: ScreenContext,
+): Transition<LessonState> | null => {
+  if (!takesWholeWidth(currentPageOf(state)) || LESSON_ACTIONS.includes(action)) return null
+  if (action !== 'up' && action !== 'down') return { state }
+  return { state: { ...state, scrolled: scrollWindowOf(state, context).topAfter(action) } }
+}
+
+/**
+ * Checks that a page whose prose takes the whole width fits a terminal of 80x24. Returns an empty list if it does, and
+ * otherwise the first problem with its remedy.
+ */
+export const fullWidthPageFitErrors = (page: Page): readonly string[] => {
+  const code = page.blocks.flatMap(block => (block.kind === 'code' ? block.lines.map(sanitizeLine) : []))
+  const tooWide = code.find(line => stringWidth(line) > FULL_WIDTH_COLUMNS)
+  if (tooWide !== undefined)
+    return [
+      `the line of code that begins "${tooWide.trim().slice(0, 24)}" needs ${stringWidth(tooWide)} columns in a terminal of 80x24, and there are ${FULL_WIDTH_COLUMNS}; break it in two`,
+    ]
+  const rows = linesOf(page, FULL_WIDTH_COLUMNS).length
+  if (rows <= FULL_WIDTH_ROWS) return []
+  return [
+    `this page needs ${rows} rows in a terminal of 80x24, and there are ${FULL_WIDTH_ROWS}; shorten it, or move some words below "### More"`,
+  ]
+}

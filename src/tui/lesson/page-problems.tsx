@@ -1,0 +1,133 @@
+import { renderToString } from 'ink'
+import { foldProgress, type Progress } from '../../course/learner/progress.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import type { Page } from '../../course/lesson/page.ts'
+import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import { ProseColumnsContext } from '../prose/prose.tsx'
+import { ThemeContext } from '../prose/styled-text.tsx'
+import { startQuiz } from '../quiz/quiz-state.ts'
+import { layoutOf } from '../screen/layout.ts'
+import type { RunningLab } from '../stage/running-lab.ts'
+import { cardsWithOverlongText } from '../stage/stage.ts'
+import { createTheme } from '../theme.ts'
+import { pageStageErrors } from './check-stage.ts'
+import { fullWidthPageFitErrors } from './full-width-page.ts'
+import { PageProse } from './lesson-screen.tsx'
+import { type LessonState, openPage } from './lesson-state.ts'
+import { isSolvableByHand } from './play-solution.ts'
+import { createPuzzleRun, type PuzzleTask, simulateAllScenarios } from './puzzle-state.ts'
+
+/**
+ * A problem with a lesson's page that its author has to fix, such as text that does not fit. `problem` says what is
+ * wrong and how to fix it.
+ */
+export interface PageProblem {
+  readonly page: Page
+  readonly problem: string
+  /** The line of the lesson's file to report (default: that of the page's title). */
+  readonly line?: number
+}
+
+/** Pages are written for a terminal of the default size. */
+const layout = layoutOf({ columns: 80, rows: 24 })
+const theme = createTheme({ colour: false, unicode: true, screenReader: false })
+
+/**
+ * Checks a lesson's pages as they would appear in a terminal of 80x24. It reports content that would be cut off,
+ * `stage:` links that point at nothing, and puzzles whose solution is too fast for a person. A card that overflows is
+ * reported only once in a lesson.
+ */
+export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
+  const progress = progressWithLongestAnswers(lesson, lab)
+  const reported = new Set<string>()
+  let before: RunningLab | null = null
+  return lesson.pages.flatMap((page, index) => {
+    const state = openPage(lesson, lab, index, progress, before)
+    before = state.running
+    if (page.skipped) return []
+    if (takesWholeWidth(page)) return fullWidthPageFitErrors(page).map(problem => ({ page, problem }))
+    const rows = Math.max(...statesToMeasure(state).map(countProseRows))
+    const proseError = `this page needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words, or move some below "### More"`
+    const cards = overfullCards(state, page).flatMap(({ id, text, room }) => {
+      const isReported = reported.has(id) || reported.has(text)
+      reported.add(id).add(text)
+      if (isReported) return []
+      return `the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
+    })
+    return [...(rows > layout.rows ? [proseError] : []), ...cards, ...explanationFitErrors(state), ...paceErrors(state)]
+      .map(problem => ({
+        page,
+        problem,
+      }))
+      .concat(pageStageErrors(state).map(error => ({ page, ...error })))
+  })
+}
+
+const explanationFitErrors = (state: LessonState): readonly string[] => {
+  const { task } = state
+  if (task.kind !== 'puzzle' || task.puzzle.why === null) return []
+  const rows = countProseRows({ ...state, task: { ...task, isExplained: true } })
+  if (rows <= layout.rows) return []
+  return [
+    `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
+  ]
+}
+
+const paceErrors = (state: LessonState): readonly string[] =>
+  state.task.kind === 'puzzle' && state.task.puzzle.kind === 'break' && !isSolvableByHand(state, state.task)
+    ? [
+        'at the pace of the screen the solution fails for somebody who is half a second late; time its keys earlier, or widen their windows',
+      ]
+    : []
+
+/**
+ * The cards (the servers' boxes on the map) whose text does not fit. A page of questions has none, because it shows no
+ * map.
+ */
+const overfullCards = ({ running, task }: LessonState, { views }: Page): ReturnType<typeof cardsWithOverlongText> =>
+  task.kind === 'questions' ? [] : cardsWithOverlongText(running, layout, views)
+
+/**
+ * The progress of a learner who has chosen the longest option in every prediction. The page after a prediction quotes
+ * the chosen option, so this makes that page as tall as it can be.
+ */
+const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progress =>
+  foldProgress(
+    predictions.map(({ id, options }, index) => {
+      const option = options.toSorted((a, b) => b.say.length - a.say.length)[0]?.id ?? ''
+      const stamp = { id: `${index}`, at: new Date(0).toISOString(), v: 1 }
+      return { kind: 'predicted', lesson: lesson.id, prediction: id, option, certainty: 2, ...stamp }
+    }),
+  )
+
+/**
+ * The page once its puzzle is solved, when it has more to show. A "break it" puzzle adds the learner's best score, for
+ * which any number will do here. A "make it hold" puzzle adds the values measured in a scenario.
+ */
+const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
+  if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
+  const { settings } = task.puzzle.solution
+  const testedTask = simulateAllScenarios(task, settings)
+  const start = createPuzzleRun(testedTask, settings, false)
+  const session = start.session.advanceTo(testedTask.scenarioResults[testedTask.scenarioIndex]?.run.nowUs ?? 0)
+  return { ...state, task: testedTask, running: { ...start, session } }
+}
+
+/** The states of a page to measure: the page itself, a puzzle before and after solving, or each question. */
+const statesToMeasure = (state: LessonState): readonly LessonState[] => {
+  const { task } = state
+  if (task.kind === 'puzzle') return [state, afterSolving(state, task)]
+  if (task.kind !== 'questions') return [state]
+  return (task.quiz?.items ?? []).map(item => ({ ...state, task: { ...task, quiz: startQuiz([item]) ?? null } }))
+}
+
+const countProseRows = (state: LessonState): number =>
+  renderToString(
+    <ThemeContext value={theme}>
+      <ProseColumnsContext value={layout.proseColumns}>
+        <PageProse state={state} isSideBySide />
+      </ProseColumnsContext>
+    </ThemeContext>,
+    { columns: layout.proseColumns },
+  ).split('\n').length

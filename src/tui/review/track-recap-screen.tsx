@@ -1,0 +1,89 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import type { FirstAttemptMistake } from '../../course/review/first-mistakes.ts'
+import { type QuestionHistory, questionHistories } from '../../course/review/question-history.ts'
+import { blankLine, type Line, line } from '../line.ts'
+import { WrappedText } from '../prose/prose.tsx'
+import { StyledText } from '../prose/styled-text.tsx'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ViewProps } from '../screen/context.ts'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
+import type { Theme } from '../theme.ts'
+import { wrapText } from '../wrap-text.ts'
+import type { TrackRecapState } from './track-recap.ts'
+import { TRACK_RECAP_TITLE } from './track-recap.ts'
+
+const summaryOf = (answered: readonly QuestionHistory[]): readonly string[] => {
+  const missed = answered.filter(({ attempts }) => !attempts[0]?.right)
+  const corrected = missed.filter(({ attempts }) => attempts.at(-1)?.right).length
+  const score = `You got ${answered.length - missed.length} of ${answered.length} right the first time.`
+  if (missed.length === 0) return [score, 'Nothing here surprised you.']
+  return [
+    corrected === 0 ? score : `${score} Since then you have got ${corrected} more right.`,
+    'What surprised you comes back in the review.',
+  ]
+}
+
+const drawMistake = (
+  mistake: FirstAttemptMistake,
+  { stageColumns, rows }: Layout,
+  { glyph }: Theme,
+): readonly Line[] => {
+  const part = (heading: Line, text: string): readonly Line[] => [
+    heading,
+    ...wrapText(sanitizeLine(text), stageColumns),
+  ]
+  const parts = [
+    part(line(sanitizeLine(mistake.lessonTitle), 'title'), mistake.question),
+    part(line(`${glyph.bad} You first believed`, 'bad'), mistake.wrongAnswer),
+    part(line(`${glyph.ok} Now you know`, 'ok'), mistake.correction),
+  ]
+  const withBlankRows = parts.flatMap(lines => [blankLine, ...lines]).slice(1)
+  return withBlankRows.length <= rows ? withBlankRows : parts.flat()
+}
+
+/**
+ * The recap at the end of a track. It shows the learner's first wrong answers with their corrections, one at a time.
+ */
+export const TrackRecapScreen = ({ context, state }: ViewProps<TrackRecapState>): ReactNode => {
+  const { track, mistakes, mistakeIndex, next } = state
+  const layout = layoutOf(context.size)
+  const mistake = mistakes[mistakeIndex]
+  const stage = mistake === undefined ? [] : drawMistake(mistake, layout, context.theme)
+  const prose = (
+    <Box flexDirection="column" rowGap={1}>
+      {summaryOf(questionHistories(track.lessons, context.progress)).map(text => (
+        <WrappedText key={text}>
+          <StyledText>{text}</StyledText>
+        </WrappedText>
+      ))}
+      <Box flexDirection="column">
+        {[...new Set(mistakes.map(({ lessonTitle }) => lessonTitle))].map(lesson => (
+          <StyledText key={lesson} style={lesson === mistake?.lessonTitle ? 'strong' : 'dim'}>
+            {`${lesson === mistake?.lessonTitle ? context.theme.glyph.pointer : ' '} ${sanitizeLine(lesson)}`}
+          </StyledText>
+        ))}
+      </Box>
+    </Box>
+  )
+  return (
+    <Screen
+      context={context}
+      title={`${TRACK_RECAP_TITLE}: ${track.title}`}
+      indicator={
+        mistake === undefined ? null : (
+          <StyledText style="dim">{`surprise ${mistakeIndex + 1} of ${mistakes.length}`}</StyledText>
+        )
+      }
+      prose={prose}
+      // A small screen has room for only one pane, so the mistake replaces the prose with the score.
+      {...(layout.isSideBySide || mistake === undefined ? { stage } : { stage: [], fullWidth: stage })}
+      keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
+      fixedKeys={[
+        { key: 'enter', label: next === null ? 'all lessons' : `next: ${next.title}` },
+        { key: 'esc', label: 'back' },
+      ]}
+    />
+  )
+}

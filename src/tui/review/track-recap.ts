@@ -1,0 +1,59 @@
+import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
+import type { FirstAttemptMistake } from '../../course/review/first-mistakes.ts'
+import { questionHistories } from '../../course/review/question-history.ts'
+import type { PressedKey } from '../keymap.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import type { MenuEntries } from '../screen/menu.tsx'
+import type { Transition } from '../screen/transition.ts'
+
+/** The state of the track recap: the screen at the end of a track that revisits the learner's mistakes. */
+export interface TrackRecapState {
+  readonly track: Track
+  readonly mistakes: readonly FirstAttemptMistake[]
+  readonly mistakeIndex: number
+  /** The lesson that enter opens, if any. */
+  readonly next: LessonSummary | null
+}
+
+export const TRACK_RECAP_TITLE = 'Looking back'
+
+const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
+  questionHistories(lessons, progress).length > 0
+
+/**
+ * The track whose recap should follow this lesson: the lesson is the track's last, or all its other lessons are
+ * finished. Undefined if the learner has answered no question in the track, because there is then nothing to recap.
+ */
+export const trackEndedBy = (context: ScreenContext, lesson: string): Track | undefined =>
+  context.course.tracks.find(track => {
+    const ids = track.lessons.map(({ id }) => id)
+    const isDone = (id: string): boolean => id === lesson || lessonProgress(context.progress, id).status === 'finished'
+    return ids.includes(lesson) && (ids.at(-1) === lesson || ids.every(isDone)) && hasAnswers(context, track)
+  })
+
+/**
+ * The home screen's entry for a track's recap, below the track's lessons. Empty until the learner has answered a
+ * question in the track.
+ */
+export const trackRecapEntries = (context: ScreenContext, track: Track): MenuEntries =>
+  hasAnswers(context, track)
+    ? [
+        {
+          value: `look-back ${track.id}`,
+          label: `  ${TRACK_RECAP_TITLE}`,
+          about: 'What you first believed in these lessons, and what you know now.',
+        },
+      ]
+    : []
+
+/**
+ * Handles a key press in the track recap. Left and right move between the learner's mistakes. Enter closes the recap
+ * and opens the next lesson, if there is one.
+ */
+export const onTrackRecapKey = (state: TrackRecapState, { id, action }: PressedKey): Transition<TrackRecapState> => {
+  const { next, mistakes } = state
+  if (action === 'next') return { state, leaves: 'back', effects: next ? [{ type: 'open-lesson', id: next.id }] : [] }
+  const mistakeIndex = state.mistakeIndex + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
+  return { state: mistakeIndex in mistakes ? { ...state, mistakeIndex } : state }
+}

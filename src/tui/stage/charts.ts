@@ -1,0 +1,156 @@
+import { sum } from '../../kernel/sum.ts'
+import type { LabChart } from '../../lab/definition/lab.ts'
+import type { MeasureSelector } from '../../lab/language/measure-selector.ts'
+import { formatQuantity } from '../../lab/panels/format-quantity.ts'
+import type { Session } from '../../lab/session/session.ts'
+import { PARTIAL_BLOCKS } from '../glyphs.ts'
+import { alignLeftAndRight, blankLine, type Line, line } from '../line.ts'
+import type { Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
+import type { Panel } from './panel.ts'
+import { describeRates, drawRates, type RatesView, ratesOfRun } from './rates.ts'
+import { headingRule } from './story-rows.ts'
+
+/** One bar of a chart. `value` is null if there is nothing to measure yet. */
+export interface ChartBar {
+  readonly label: string
+  readonly value: number | null
+  readonly valueText: string
+}
+
+/** A row of column headers, followed by the data rows. The first column holds the rows' names. */
+type Table = readonly (readonly string[])[]
+
+/** The data of one chart. It can have three parts: bars, a table of numbers, and a plot of rates over time. */
+export interface ChartView {
+  readonly title: string
+  readonly bars: readonly ChartBar[]
+  /** The value of a full-width bar (default: the largest value). */
+  readonly max?: number
+  readonly table?: Table
+  readonly rates?: RatesView
+}
+
+const tableOfRun = (session: Session, { table }: LabChart): Table => {
+  if (table === null) return []
+  const cell = (selector: MeasureSelector, column: number): string => {
+    const value = session.measure(selector)
+    return value === null ? '' : formatQuantity(value, table.columns[column]?.unit ?? 'count')
+  }
+  return [
+    ['', ...table.columns.map(({ label }) => label)],
+    ...table.rows.map(({ label, measures }) => [label, ...measures.map(cell)]),
+  ]
+}
+
+/** Describes the charts for a screen reader: their rates over time, and a line for each bar or table row. */
+export const describeCharts = (views: readonly ChartView[]): readonly string[] =>
+  views.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
+    ...(rates ? describeRates(rates) : []),
+    ...bars.map(({ label, valueText }) => `${label}: ${valueText}`),
+    ...rows.map(
+      ([name, ...cells]) => `${name}: ${cells.map((cell, column) => `${heads[column + 1]} ${cell}`).join(', ')}`,
+    ),
+  ])
+
+/**
+ * Measures the lab's charts at the session's current moment. `ids` selects the charts. An empty list selects the charts
+ * that have no id.
+ */
+export const chartsOfRun = (session: Session, ids: readonly string[] = []): readonly ChartView[] =>
+  session.lab.charts
+    .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
+    .map(chart => ({
+      ...barsOf(session, chart),
+      table: tableOfRun(session, chart),
+      ...(chart.rates.length > 0 && { rates: ratesOfRun(session, chart) }),
+    }))
+
+const barsOf = (session: Session, { title, unit, bars }: LabChart): Omit<ChartView, 'table'> => ({
+  title,
+  bars: bars.map(({ label, quantity }) => {
+    const value = typeof quantity === 'number' ? quantity : session.measure(quantity)
+    return { label, value, valueText: value === null ? 'nothing yet' : formatQuantity(value, unit) }
+  }),
+})
+
+/** Draws a table, with the names aligned left and the numbers aligned right. */
+const tableLines = (table: Table, width: number): readonly Line[] => {
+  const widths = (table[0] ?? []).map((_, column) => Math.max(...table.map(row => stringWidth(row[column] ?? ''))))
+  const room = width - (widths[0] ?? 0)
+  const gap = Math.floor((room - sum(widths.slice(1))) / Math.max(1, widths.length - 1))
+  return table.map((row, index) =>
+    row.map((text, column) =>
+      column === 0
+        ? { text: text.padEnd(widths[0] ?? 0) }
+        : { text: text.padStart((widths[column] ?? 0) + gap), style: index === 0 ? 'dim' : 'strong' },
+    ),
+  )
+}
+
+/**
+ * A bar of block characters for `value`, scaled so that `max` is `width` columns long. Any value above zero is visible,
+ * however small.
+ */
+export const barText = (
+  value: number,
+  max: number,
+  width: number,
+  { glyph, unicode }: Pick<Theme, 'glyph' | 'unicode'>,
+): string => {
+  const eighths = max === 0 ? 0 : Math.round((value / max) * width * 8)
+  const rest = unicode ? (PARTIAL_BLOCKS[eighths % 8] ?? '').trim() : ''
+  const text = `${glyph.block.repeat(Math.floor(eighths / 8))}${rest}`
+  return text === '' && value > 0 ? (unicode ? '▏' : '|') : text
+}
+
+/**
+ * Draws as many charts as fit, one below the other. Above each bar, its label is on the left and its value on the
+ * right. `timeText` goes at the right end of the first heading.
+ */
+export const drawCharts = (
+  views: readonly ChartView[],
+  timeText: string,
+  width: number,
+  height: number,
+  theme: Theme,
+): Line[] => {
+  const rows: Line[] = []
+  for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of views) {
+    const chartLines = [
+      headingRule(title, rows.length === 0 ? timeText : '', width, theme),
+      ...bars.flatMap(({ label, value, valueText }) => [
+        alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
+        line(barText(value ?? 0, max, width, theme), 'accent'),
+      ]),
+      ...tableLines(table, width),
+      ...(rates ? drawRates(rates, width, height - rows.length - 1, theme) : []),
+    ]
+    // A chart is shown in full or not at all. The exception is a first chart without a table, which is shown without
+    // its bars, as labels and values.
+    if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
+    else if (rows.length === 0 && table.length === 0)
+      rows.push(
+        ...chartLines.filter((_, row) => row === 0 || (row % 2 === 1 && row < chartLines.length - 1)),
+        blankLine,
+      )
+  }
+  return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
+}
+
+/** The height of a chart in rows, if each of its plots of a rate over time takes `rowsPerRatePlot` rows. */
+const chartRows = ({ bars, table = [], rates }: ChartView, rowsPerRatePlot: number): number =>
+  1 + 2 * bars.length + table.length + (rates ? rates.series.length * rowsPerRatePlot + 1 : 0)
+
+/** In a wider chart it is hard to match a label to its number. */
+const MAX_COLUMNS = 80
+
+/** The charts as a panel. `timeText` goes at the right end of the first heading. */
+export const chartsPanel = (views: readonly ChartView[], timeText: string): Panel => ({
+  heightRange: () => ({
+    min: views[0] ? chartRows(views[0], 2) - views[0].bars.length : 0,
+    max: views.reduce((rows, view) => rows + chartRows(view, 6) + 1, -1),
+  }),
+  draw: (width, height, theme) => drawCharts(views, timeText, Math.min(width, MAX_COLUMNS), height, theme),
+  describe: () => describeCharts(views).map(text => line(text)),
+})

@@ -1,0 +1,34 @@
+import type { Canvas } from '../canvas.ts'
+import type { Style, Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
+import type { FreeSpace, Point } from './free-space.ts'
+import type { MapView } from './map-view.ts'
+import type { MapPlacement } from './place-cards.ts'
+import type { DrawnLinks } from './route-links.ts'
+import type { PartitionWall } from './walls.ts'
+
+/** Everything that the steps of drawing one map share, including the canvas that they draw on. */
+export interface MapDrawContext {
+  readonly view: MapView
+  readonly theme: Theme
+  readonly canvas: Canvas
+  /** Which cells are still free for labels and markers. */
+  readonly space: FreeSpace
+  readonly placement: MapPlacement
+  readonly drawnLinks: DrawnLinks
+  readonly wall: PartitionWall | null
+}
+
+const isWordCharacter = (character: string): boolean => /[\p{L}\p{N}]/u.test(character)
+
+/**
+ * Writes text on the map in `style`. A value to which the lab assigns a colour appears in that colour, wherever it
+ * stands as a whole word.
+ */
+export const writeColoured = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
+  canvas.text(x, y, text, style)
+  for (const [value, hue] of Object.entries(view.colours ?? {}))
+    for (let at = text.indexOf(value); at >= 0 && value !== ''; at = text.indexOf(value, at + 1))
+      if (!isWordCharacter(text.charAt(at - 1)) && !isWordCharacter(text.charAt(at + value.length)))
+        canvas.text(x + stringWidth(text.slice(0, at)), y, value, [style, hue].flat())
+}

@@ -1,0 +1,159 @@
+import { createKeyedCache, type KeyedCache } from '../keyed-cache.ts'
+import { stringWidth } from '../width.ts'
+import { type Box, expandBox, type Point } from './free-space.ts'
+import { DOWN, LEFT, type LineAnchor, LineRouter, RIGHT, ROUTING_COST, UP } from './line-router.ts'
+import { bundleConnections, type MapConnection, mapConnectionsOf, pairKey } from './link-bundles.ts'
+import type { MapView } from './map-view.ts'
+import type { MapPlacement } from './place-cards.ts'
+import type { PartitionWall } from './walls.ts'
+
+/** A link between two nodes, with the cells of its line on the map. */
+export interface DrawnLink extends MapConnection {
+  /**
+   * The cells from the edge of `from` to the edge of `to`, both included. Empty if the link gets a caption instead of a
+   * line, or if no path exists.
+   */
+  readonly path: readonly Point[]
+}
+
+/** The links on the map, keyed by `pairKey`. */
+export type DrawnLinks = ReadonlyMap<string, DrawnLink>
+
+/**
+ * The cells on a card's border where a link may end. The cheapest are left and right of the first line of text, and in
+ * the middle of the top and bottom borders. Cells at the machine's name cost extra.
+ */
+const cardAnchors = ({ x, y, width, height }: Box, name: string): readonly LineAnchor[] => {
+  const anchors: LineAnchor[] = []
+  for (let row = 1; row < height - 1; row++)
+    anchors.push(
+      { x, y: y + row, outward: LEFT, cost: 4 * row },
+      { x: x + width - 1, y: y + row, outward: RIGHT, cost: 4 * row },
+    )
+  for (let column = 1; column < width - 1; column++) {
+    const cost = 4 + 2 * Math.abs(column - Math.floor(width / 2))
+    anchors.push(
+      { x: x + column, y, outward: UP, cost: cost + (column < stringWidth(name) + 5 ? 18 : 0) },
+      { x: x + column, y: y + height - 1, outward: DOWN, cost },
+    )
+  }
+  return anchors
+}
+
+const clientAnchors = ({ x, y, width }: Box): readonly LineAnchor[] => [
+  { x: x - 1, y, outward: LEFT, cost: 0 },
+  { x: x + width, y, outward: RIGHT, cost: 0 },
+  { x: x + 1, y, outward: UP, cost: 8 },
+  { x: x + width - 1, y, outward: UP, cost: 10 },
+  { x: x + 1, y: y + 1, outward: DOWN, cost: 0 },
+]
+
+const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textBoxes: readonly Box[]): LineRouter => {
+  const names = [...placement.clients.values()].map(box => expandBox(box, 1, 0))
+  const router = new LineRouter(placement.size, [...placement.cards.values(), ...names, ...textBoxes])
+  for (const box of placement.cards.values()) {
+    router.addPenalty(expandBox(box, 1, 0), 6, 0)
+    router.addPenalty(expandBox(box, 0, 1), 0, 1)
+  }
+  for (const { box } of placement.frames) {
+    for (const y of [box.y, box.y + box.height - 1]) router.addPenalty({ ...box, y, height: 1 }, 8, 30)
+    for (const x of [box.x, box.x + box.width - 1]) router.addPenalty({ ...box, x, width: 1 }, 30, 8)
+  }
+  if (wall) router.addPenalty(wall.box, 100, 100)
+  return router
+}
+
+/** The extra cost of attaching a bundle of lines to a node at a second place, which would draw a loop. */
+const SECOND_ANCHOR_COST = 90
+
+const routeInOrder = (
+  links: readonly MapConnection[],
+  view: MapView,
+  placement: MapPlacement,
+  router: LineRouter,
+): DrawnLinks => {
+  const anchors = new Map([
+    ...view.cards.map(({ id, name }) => [id, cardAnchors(placement.cards.get(id)!, name)] as const),
+    ...[...placement.clients].map(([id, box]) => [id, clientAnchors(box)] as const),
+  ])
+  const joined = new Map<string, Point | undefined>()
+  const anchorsOf = (id: string, bundle: string): readonly LineAnchor[] => {
+    const used = joined.get(`${id} ${bundle}`)
+    return (anchors.get(id) ?? []).map(anchor =>
+      used
+        ? { ...anchor, cost: anchor.x === used.x && anchor.y === used.y ? 0 : anchor.cost + SECOND_ANCHOR_COST }
+        : anchor,
+    )
+  }
+  const lengthOf = ({ from, to }: MapConnection): number => {
+    const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
+    return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
+  }
+  // Where fully connected machines share one line (a bus), their longest working link is routed first, so that the rest
+  // can branch off it. Cut links follow all of the bus's working links, so that each side of a cut is connected without
+  // them. Other links go shortest first.
+  const rank = (link: MapConnection): number =>
+    !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
+      ? lengthOf(link)
+      : -lengthOf(link)
+  const drawnLinks = new Map<string, DrawnLink>()
+  for (const bundle of new Set(links.map(link => link.bundle)))
+    for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {
+      const path = link.isCaptionOnly
+        ? []
+        : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
+      joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
+      drawnLinks.set(pairKey(link), { ...link, path })
+    }
+  return drawnLinks
+}
+
+const MAX_ATTEMPTS = 4
+
+/**
+ * Routes the links up to `MAX_ATTEMPTS` times, and keeps the attempt whose crossings and overlaps have the lowest
+ * `ROUTING_COST`. An early line can block a later one, so the bundle of lines with the worst conflicts goes first in
+ * the next attempt. It stops early once at most one crossing is left.
+ */
+const untangle = (
+  links: readonly MapConnection[],
+  view: MapView,
+  placement: MapPlacement,
+  newRouter: () => LineRouter,
+): DrawnLinks => {
+  const attempts: { readonly drawnLinks: DrawnLinks; readonly cost: number }[] = []
+  const promoted = new Set<string>()
+  for (let order = links; attempts.length < MAX_ATTEMPTS; ) {
+    const router = newRouter()
+    const drawnLinks = routeInOrder(order, view, placement, router)
+    const conflicts = [...router.conflictCostByBundle].sort((a, b) => b[1] - a[1])
+    const cost = conflicts.reduce((sum, [, conflictCost]) => sum + conflictCost, 0)
+    attempts.push({ drawnLinks, cost })
+    const [worst] = conflicts.find(([bundle]) => !promoted.has(bundle)) ?? []
+    if (worst === undefined || cost <= ROUTING_COST.crossing) break
+    promoted.add(worst)
+    order = order.toSorted((a, b) => Number(b.bundle === worst) - Number(a.bundle === worst))
+  }
+  return attempts.sort((a, b) => a.cost - b.cost)[0]!.drawnLinks
+}
+
+const caches = new WeakMap<MapPlacement, KeyedCache<DrawnLinks>>()
+
+/**
+ * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
+ * the line drawn for a partition, if any. Results are cached for each `placement` object.
+ */
+export const routeLinks = (
+  view: MapView,
+  placement: MapPlacement,
+  wall: PartitionWall | null,
+  textBoxes: readonly Box[],
+): DrawnLinks => {
+  const links = mapConnectionsOf(view, wall)
+  const key = JSON.stringify([links, wall?.box, textBoxes])
+  const cache = caches.get(placement) ?? createKeyedCache<DrawnLinks>()
+  caches.set(placement, cache)
+  return cache(key, () =>
+    untangle(bundleConnections(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
+  )
+}

@@ -1,0 +1,19 @@
+import { type Line, line, truncateLine } from '../../line.ts'
+import type { Theme } from '../../theme.ts'
+
+/**
+ * Draws rows of text in place of a diagram that does not fit. The row at index `focus` stays visible, and a last line
+ * counts the rows left out.
+ */
+export const drawTextFallback = (
+  rows: readonly Line[],
+  focus: number,
+  width: number,
+  height: number,
+  theme: Theme,
+): Line[] => {
+  const count = rows.length <= height ? rows.length : Math.max(1, height - 1)
+  const first = Math.max(0, focus + 1 - count)
+  const rest = count < rows.length ? [line(`${rows.length - count} more`, 'dim')] : []
+  return [...rows.slice(first, first + count), ...rest].slice(0, height).map(row => truncateLine(row, width, theme))
+}

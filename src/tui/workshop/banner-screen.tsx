@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react'
+import { displayedPageNumber } from '../../course/workshop/counted-pages.ts'
+import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
+import { StyledText } from '../prose/styled-text.tsx'
+import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import { Screen } from '../screen/screen.tsx'
+import type { Tone } from '../theme.ts'
+import { drawLargeText } from './large-text.ts'
+import { requiredUnlockCode } from './workshop.ts'
+
+interface BannerContent {
+  readonly largeText: string
+  readonly tone: Tone
+  readonly caption: string
+  readonly keys: readonly KeyHint[]
+}
+
+/**
+ * Each option gets its own colour and shape, so that the instructor can count the votes from across the room. The tones
+ * are used only for their colours, not for their meanings.
+ */
+const VOTE_TONES: readonly Tone[] = ['message', 'unknown', 'bad', 'ok', 'accent', 'plain']
+const VOTE_SHAPES = '■◣◆×+='
+
+const BACK_HINT: KeyHint = { key: 'enter', label: 'back to the page' }
+
+const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): BannerContent => {
+  const { task } = state
+  const { banner, role, typedUnlockDigits } = workshop
+  if (banner === 'done')
+    return {
+      largeText: 'DONE',
+      tone: 'ok',
+      caption: 'I am done.',
+      keys: [{ key: '#', label: 'I need help' }, BACK_HINT],
+    }
+  if (banner === 'help') return { largeText: 'HELP', tone: 'bad', caption: 'I need help.', keys: [BACK_HINT] }
+  if (banner !== null) {
+    const { digit, say } = banner
+    return {
+      largeText: `${digit}${VOTE_SHAPES[digit - 1] ?? ''}`,
+      tone: VOTE_TONES[digit - 1] ?? 'plain',
+      caption: `I vote ${digit}: ${say}`,
+      keys:
+        task.kind === 'predict' && !task.hasRunStarted
+          ? [{ key: `1-${task.order.length}`, label: 'vote again' }, BACK_HINT]
+          : [BACK_HINT],
+    }
+  }
+  const code = requiredUnlockCode(state, workshop) ?? ''
+  if (role === 'instructor')
+    return {
+      largeText: code,
+      tone: 'accent',
+      caption: `Type ${code} to open this page.`,
+      keys: [{ key: 'enter', label: 'go on' }],
+    }
+  return {
+    largeText: typedUnlockDigits.padEnd(code.length, '_'),
+    tone: 'accent',
+    caption: 'Wait here for the group. The leader has the code.',
+    keys: [
+      { key: '0-9', label: 'code' },
+      { key: '#', label: 'done or help' },
+      { key: 'backspace', label: 'previous page' },
+    ],
+  }
+}
+
+/**
+ * Covers the page with a banner in large letters that can be read from across the room: a vote, "DONE" or "HELP".
+ *
+ * It also covers a page that is locked to make the group wait. The instructor then sees the code that unlocks the page,
+ * and participants see the digits that they have typed.
+ */
+export const BannerScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+  const { size, theme, notice } = context
+  const { largeText, tone, caption, keys } = bannerContentOf(context, state)
+  return (
+    <Screen
+      context={context}
+      title={state.lesson.title}
+      indicator={<StyledText>{`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}</StyledText>}
+      fullWidth={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
+      notice={notice ?? caption}
+      fixedKeys={keys}
+    />
+  )
+}

@@ -1,0 +1,146 @@
+import { setImmediate } from 'node:timers/promises'
+import type { FindingName } from '../check/finding.ts'
+import { formatWithCommas } from '../kernel/format-number.ts'
+import type { Lab } from '../lab/definition/lab.ts'
+import { explore } from '../lab/explore/explore.ts'
+import { searchRequestsOf, searchStartUs } from '../lab/explore/requests.ts'
+import type { ScheduledCommand } from '../lab/language/command.ts'
+import type { RunInputs } from '../lab/run/run-state.ts'
+import { startRun } from '../lab/run/start-run.ts'
+import { shortenRunStepwise } from '../lab/session/shorten-run.ts'
+import type { FindingSearchProgress, FindingSearchTask } from '../tui/sandbox/finding-search.ts'
+import { sweepRuns, type WorkerPoolOptions } from './parallel-sweep.ts'
+
+/** How long the search runs before it yields to the event loop, so that keys are handled. */
+const TIME_SLICE_MS = 15
+const PROGRESS_INTERVAL_MS = 250
+/** The cap on the states that the exhaustive search visits. More would not fit in memory alongside the app. */
+const MAX_STATES = 3_000_000
+
+/** The time limits for the two phases of the search for a run that shows a finding. */
+export interface SearchTimeouts {
+  /** The limit for the first phase, which repeats the learner's run with other seeds. */
+  readonly seedSweepMs: number
+  /** The limit for the second phase, which searches the lab's runs exhaustively. */
+  readonly exhaustiveSearchMs: number
+}
+const DEFAULT_TIMEOUTS: SearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
+
+const inProgress = (status: string): FindingSearchProgress => ({ status, run: null, why: null })
+const found = (run: RunInputs): FindingSearchProgress => ({ status: '', run, why: null })
+const notFound = (why: string): FindingSearchProgress => ({ status: '', run: null, why })
+
+/**
+ * Looks for a run that shows `task.finding`, and yields its progress and then the result.
+ *
+ * It first tries the run on the screen with other seeds, on the worker threads of `pool`. It then searches the lab's
+ * runs with at most two faults. Both phases have a time limit, and the second is skipped if the lab has clients that
+ * never stop.
+ */
+export async function* findRunWithFinding(
+  task: FindingSearchTask,
+  signal: AbortSignal,
+  { seedSweepMs, exhaustiveSearchMs }: SearchTimeouts = DEFAULT_TIMEOUTS,
+  pool?: WorkerPoolOptions,
+): AsyncGenerator<FindingSearchProgress, void, void> {
+  const { lab, inputs, count } = task.similarRuns
+  const label = task.hasGeneratedRequests ? 'Runs with all clients active' : 'This run with other seeds'
+  yield inProgress(`${label}: 0 of ${count}`)
+  // This avoids AbortSignal.any() with AbortSignal.timeout(), because nothing else would reference the timeout signal,
+  // and Node may garbage-collect it before it fires.
+  const sweepAbort = new AbortController()
+  const abortSweep = (): void => sweepAbort.abort()
+  setTimeout(abortSweep, seedSweepMs).unref()
+  signal.addEventListener('abort', abortSweep)
+  for await (const runs of sweepRuns(task.similarRuns, sweepAbort.signal, pool)) {
+    const occurrence = runs.findings[task.finding]
+    if (occurrence !== undefined) {
+      const run = { ...inputs, seed: occurrence.seed }
+      const commands = task.hasGeneratedRequests
+        ? await shrinkCommands(lab, run, task.finding, sweepAbort.signal)
+        : (inputs.commands ?? [])
+      yield found({ seed: run.seed, settings: inputs.settings ?? {}, commands })
+      return
+    }
+    yield inProgress(`${label}: ${runs.count} of ${count}`)
+  }
+  if (signal.aborted) return
+  if (startRun(lab, { settings: task.settings }).workloadStates.length > 0) {
+    yield notFound('No such run was found. To look further, switch off the clients that never stop.')
+    return
+  }
+  yield* searchExhaustively(task, signal, exhaustiveSearchMs)
+}
+
+/**
+ * Drops the commands that the run does not need in order to show the finding, until `signal` aborts. Yields to the
+ * event loop after each attempt, so that keys are handled.
+ */
+const shrinkCommands = async (
+  lab: Lab,
+  run: RunInputs,
+  finding: FindingName,
+  signal: AbortSignal,
+): Promise<readonly ScheduledCommand[]> => {
+  const work = shortenRunStepwise(lab, run, finding)
+  let next = work.next()
+  while (!next.done && !signal.aborted) {
+    await setImmediate()
+    next = work.next()
+  }
+  return next.value
+}
+
+/**
+ * Searches the lab's runs with at most two faults for one that shows the finding. It works in short time slices, and
+ * gives up after `searchMs` or at its limits on depth and states.
+ */
+async function* searchExhaustively(
+  { similarRuns: { lab, inputs }, settings, requests, finding }: FindingSearchTask,
+  signal: AbortSignal,
+  searchMs: number,
+): AsyncGenerator<FindingSearchProgress, void, void> {
+  const work = explore({
+    lab,
+    choice: { seed: inputs.seed, settings },
+    atUs: searchStartUs(lab),
+    finding,
+    requests: searchRequestsOf(lab, requests) ?? [],
+    faults: ['cut', 'crash', 'drop'],
+    maxFaults: 2,
+    prompt: false,
+    limits: { depth: 100, states: MAX_STATES },
+  })
+  const endMs = performance.now() + searchMs
+  let [lastYieldMs, lastProgressMs] = [performance.now(), performance.now()]
+  for (let next = work.next(); !signal.aborted; next = work.next()) {
+    if (next.done) {
+      const { found: run, complete } = next.value
+      if (run !== null) yield found(run)
+      else
+        yield notFound(
+          complete
+            ? 'No such run was found with these requests and at most two faults.'
+            : 'No such run was found. There may be one.',
+        )
+      return
+    }
+    const nowMs = performance.now()
+    if (nowMs >= endMs) {
+      yield notFound(`No such run was found in ${searchMs / 1000} seconds of searching. There may be one.`)
+      return
+    }
+    if (nowMs - lastYieldMs < TIME_SLICE_MS) continue
+    if (nowMs - lastProgressMs >= PROGRESS_INTERVAL_MS) {
+      const { states, isReplaying } = next.value('')
+      if (isReplaying) yield inProgress('Checking that the lab can reproduce the steps found')
+      // The search first tries runs with client requests and no faults. Meanwhile it has stored no state but the
+      // initial one.
+      else if (states <= 1) yield inProgress('Trying runs in which nothing breaks')
+      else yield inProgress(`All runs of the lab: ${formatWithCommas(states)} states so far`)
+      lastProgressMs = nowMs
+    }
+    await setImmediate()
+    lastYieldMs = performance.now()
+  }
+}

@@ -1,0 +1,61 @@
+import { resolve } from 'node:path'
+import { expect, test } from 'vitest'
+import type { FindingName } from '../../src/check/finding.ts'
+import { findLab } from '../../src/course/labs/labs.ts'
+import { parseScript } from '../../src/lab/language/script-text.ts'
+import { runLab } from '../../src/lab/run/run-lab.ts'
+import { Session } from '../../src/lab/session/session.ts'
+import {
+  type FindingSearchProgress,
+  type FindingSearchTask,
+  modeAfterFindingDigit,
+} from '../../src/tui/sandbox/finding-search.ts'
+import { findRunWithFinding, type SearchTimeouts } from '../../src/tutor/find-run-with-finding.ts'
+import type { WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+// The runs with other seeds are made by what is in dist/.
+import '../e2e/program.ts'
+
+const crew: WorkerPoolOptions = { threads: 1, program: resolve('bin', 'netsplit.js') }
+const never = new AbortController().signal
+const HOUR = 3_600_000
+
+const taskOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchTask => {
+  const lab = findLab(bundledCourse, name)
+  const commands = parseScript(script, lab.names)
+  const inputs = { seed: lab.seed, settings, commands, untilUs: lab.untilUs }
+  return { similarRuns: { lab, inputs, count: 300 }, hasGeneratedRequests: false, settings, requests: [], finding }
+}
+
+const endOf = async (task: FindingSearchTask, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
+  let last: FindingSearchProgress | undefined
+  for await (const soFar of findRunWithFinding(task, never, patience, crew)) last = soFar
+  return last
+}
+
+test('a run that another seed makes show the finding is found without a search', async () => {
+  const task = taskOf('quorum', 'write(alice x)@1 read(bob x)@60', 'stale-read', { quorum: 'n5r1w1' })
+  const { lab, inputs } = task.similarRuns
+  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  expect(end?.run).toMatchObject({ commands: inputs.commands })
+  expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
+})
+
+test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
+  const lab = findLab(bundledCourse, 'quorum')
+  const session = Session.create(lab, { settings: { quorum: 'n5r1w1' } })
+  const { task } = modeAfterFindingDigit(0, 1, session)
+  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  expect(end?.run?.commands).toHaveLength(2)
+  expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
+})
+
+test('what no other seed shows is searched for, and given up in a sentence', async () => {
+  const task = taskOf('quorum', '', 'stale-read')
+  const end = await endOf(task, { seedSweepMs: 0, exhaustiveSearchMs: 0 })
+  expect(end).toEqual({
+    status: '',
+    run: null,
+    why: 'No such run was found in 0 seconds of searching. There may be one.',
+  })
+})
