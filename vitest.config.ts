@@ -5,7 +5,7 @@ import { bundledSources } from './test/support/bundled-sources.ts'
 const plugins = process.argv.includes('related') ? [] : [bundledSources()]
 
 /** These do one thing a million times. V8 makes that much faster in a process that has done nothing else. */
-const ALONE = ['test/**/{safety,faults,store-modes,figure-8,source-search,ink-plugins,width}.test.ts']
+const ALONE = ['test/**/{safety,faults,store-modes,figure-8,reads-from-search,ink-plugins,width}.test.ts']
 
 /** These go through the whole course or start the program. If one of them began last, all other cores would wait for it. */
 const LONG = [

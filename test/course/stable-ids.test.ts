@@ -63,7 +63,7 @@ describe('default ids', () => {
     for (const option of [0, 1]) {
       const trial = new Trial(course).openLesson(id, 2)
       trial.press(`${trial.lesson.task.order.indexOf(option) + 1}`).play()
-      expect(trial.lesson.task).toMatchObject({ kind: 'answer', said: option, truth: 0 })
+      expect(trial.lesson.task).toMatchObject({ kind: 'answer', chosenIndex: option, correctIndex: 0 })
     }
   })
 })
@@ -84,7 +84,7 @@ describe('a lesson that was reworded and got a page', () => {
       progress: before.model.progress,
       notice: null,
     })
-    expect(after.openLesson(id).lesson).toMatchObject({ page: 3, task: { said: 1 } })
+    expect(after.openLesson(id).lesson).toMatchObject({ page: 3, task: { chosenIndex: 1 } })
   })
 
   it('keeps the numbers of its pages', () => {

@@ -46,7 +46,9 @@ it.each(exerciseFolders('lessons'))('in %s, every wrong solution and typo has a 
   const realm = new Realm(new Int32Array(2))
   for (const { text } of readSampleSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
     const runner = runnerOf(exercise, text, realm)
-    expect(await judged(runner, { runs: 1, suspect: await firstFailure(runner) })).toMatchObject({ status: 'failed' })
+    expect(await judged(runner, { runs: 1, lastFailedScenario: await firstFailure(runner) })).toMatchObject({
+      status: 'failed',
+    })
   }
   const { text } = exercise.files.solution
   for (const mutant of TYPOS.map(typo => text.replace(...typo)).filter(mutant => mutant !== text)) {
@@ -83,12 +85,12 @@ it.each([
 it('a swallowed error fails no run by itself, and one that is thrown again is named once', async () => {
   const verdictOn = statement => {
     const runner = runnerOf(breaker, shopWith(statement))
-    return judged(runner, { runs: 5, suspect: runner.generateScenario(1, 0) })
+    return judged(runner, { runs: 5, lastFailedScenario: runner.generateScenario(1, 0) })
   }
   const harmless = await verdictOn('await Promise.allSettled([typo()]); works = true')
-  expect(harmless).toMatchObject({ status: 'passed', replays: [{ swallowed: null }] })
+  expect(harmless).toMatchObject({ status: 'passed', replays: [{ swallowedError: null }] })
   const rethrown = await verdictOn('await typo().catch(error => { throw error })')
-  expect(rethrown).toMatchObject({ codeError: { line: 2 }, replays: [{ swallowed: null }] })
+  expect(rethrown).toMatchObject({ codeError: { line: 2 }, replays: [{ swallowedError: null }] })
 })
 
 it.each([

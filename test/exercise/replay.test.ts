@@ -27,8 +27,9 @@ const storyOf = replay => foldedStoryOf(replay).map(({ text }) => text)
 const stateAt = (replay, text, id = 'n1') => {
   const step = replay.steps.findIndex(one => one.text.includes(text))
   expect(step, text).not.toBe(-1)
-  return replay.clusterStates.findLast(({ steps, atUs }) => steps <= step + 1 && atUs <= replay.steps[step].atUs)
-    .states[id]
+  return replay.clusterStates.findLast(
+    ({ stepCount, atUs }) => stepCount <= step + 1 && atUs <= replay.steps[step].atUs,
+  ).machineStates[id]
 }
 const actionsOf = ({ steps }) =>
   steps.filter(({ kind }) => kind !== 'change').map(({ atUs, text, line }) => [atUs, text, line])

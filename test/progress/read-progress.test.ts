@@ -70,11 +70,11 @@ test.each(['', '\ufeff'])('events that were joined by %j and no newline are both
     { id: 'a', kind: 'x' },
     { id: 'b', kind: 'x' },
   ]
-  expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual({ lines, damaged: 0 })
+  expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual({ records: lines, damaged: 0 })
 })
 
 test.each(['[\n{"id": "a",\n"kind": "x"}\n]', '{"id":"a","kind":"x", }\n'])('the edited export %j is read', text => {
-  expect(parseProgressFile(text)).toEqual({ lines: [{ id: 'a', kind: 'x' }], damaged: 0 })
+  expect(parseProgressFile(text)).toEqual({ records: [{ id: 'a', kind: 'x' }], damaged: 0 })
 })
 
 test('events of a later version are kept, with members that this one does not know', () => {

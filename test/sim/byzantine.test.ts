@@ -161,13 +161,11 @@ describe('a Byzantine node', () => {
 
   it('needs a strategy that there is', () => {
     const stage = new Theatre()
-    expect(stage.refusedVote({ act: 'byzantine', node: n1, strategy: 'polite' })).toBe(
+    expect(stage.refusal({ act: 'byzantine', node: n1, strategy: 'polite' })).toBe(
       'There is no strategy polite; there are silent, equivocate, corrupt-values, delay-replay, twins.',
     )
-    expect(stage.refusedVote({ act: 'byzantine', node: n4, strategy: 'silent' })).toBe(
-      'There is no node n4 in this run.',
-    )
-    expect(stage.refusedVote({ act: 'byzantine', node: n1, strategy: null })).toBe('n1 is honest already.')
+    expect(stage.refusal({ act: 'byzantine', node: n4, strategy: 'silent' })).toBe('There is no node n4 in this run.')
+    expect(stage.refusal({ act: 'byzantine', node: n1, strategy: null })).toBe('n1 is honest already.')
   })
 })
 
@@ -185,10 +183,10 @@ describe('a bit of memory', () => {
 
   it('has to be a bit of a whole number', () => {
     const stage = new Theatre().tell('n1', { write: { version: 35 } })
-    expect(stage.refusedVote({ ...flip, path: ['disk', 'written'] })).toBe(
+    expect(stage.refusal({ ...flip, path: ['disk', 'written'] })).toBe(
       'disk.written of n1 is no whole number with a bit 6.',
     )
-    expect(stage.refusedVote({ ...flip, bit: 52 })).toContain('no whole number with a bit 52')
-    expect(stage.refusedVote({ ...flip, path: ['disk', 'missing'] })).toContain('n1 has no disk.missing')
+    expect(stage.refusal({ ...flip, bit: 52 })).toContain('no whole number with a bit 52')
+    expect(stage.refusal({ ...flip, path: ['disk', 'missing'] })).toContain('n1 has no disk.missing')
   })
 })

@@ -108,8 +108,8 @@ describe('a link', () => {
     expect(hasActiveFault(stage.spec, stage.world)).toBe(true)
     stage.act({ act: 'link', links: [[n1, n2]], set: { latencyMs: 10 } })
     expect(hasActiveFault(stage.spec, stage.world)).toBe(false)
-    expect(stage.refusedVote({ act: 'link', links: [[n1, n2]], set: { loss: 2 } })).toContain('probability')
-    expect(stage.refusedVote({ act: 'link', links: [[n1, n2]], set: { bandwidth: 0 } })).toContain('bandwidth')
+    expect(stage.refusal({ act: 'link', links: [[n1, n2]], set: { loss: 2 } })).toContain('probability')
+    expect(stage.refusal({ act: 'link', links: [[n1, n2]], set: { bandwidth: 0 } })).toContain('bandwidth')
   })
 })
 
@@ -129,7 +129,7 @@ describe('a cut', () => {
     expect(hasActiveFault(stage.spec, stage.world)).toBe(true)
     stage.act({ act: 'heal' })
     expect([isCut(stage.world, n1, n2), hasActiveFault(stage.spec, stage.world)]).toEqual([false, false])
-    expect(stage.refusedVote({ act: 'heal' })).toBe('No link is cut.')
+    expect(stage.refusal({ act: 'heal' })).toBe('No link is cut.')
   })
 
   it('heals link by link', () => {
@@ -144,10 +144,10 @@ describe('a cut', () => {
 
   it('names nodes of this run only', () => {
     const stage = new Theatre()
-    expect(stage.refusedVote({ act: 'cut', from: [n1], to: [id('n9')], oneWay: true })).toBe(
+    expect(stage.refusal({ act: 'cut', from: [n1], to: [id('n9')], oneWay: true })).toBe(
       'There is no node n9 in this run.',
     )
-    expect(stage.refusedVote({ act: 'cut', from: [n1], to: [n1], oneWay: true })).toContain('no link between')
+    expect(stage.refusal({ act: 'cut', from: [n1], to: [n1], oneWay: true })).toContain('no link between')
   })
 
   it('changes nothing on other links: every other message arrives at the same time as without it', () => {
@@ -213,12 +213,8 @@ describe('a message under way', () => {
 
   it('is refused when it is not there any more', () => {
     const gone = stage().to(50)
-    expect(gone.refusedVote({ act: 'message', message: sent, do: 'drop' })).toBe(
-      'The message n1>n2#1 is not under way.',
-    )
-    expect(stage().refusedVote({ act: 'message', message: sent, do: 'release' })).toBe(
-      'The message n1>n2#1 is not held.',
-    )
+    expect(gone.refusal({ act: 'message', message: sent, do: 'drop' })).toBe('The message n1>n2#1 is not under way.')
+    expect(stage().refusal({ act: 'message', message: sent, do: 'release' })).toBe('The message n1>n2#1 is not held.')
   })
 })
 

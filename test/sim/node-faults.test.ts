@@ -34,15 +34,15 @@ describe('a crash', () => {
 
   it('is refused twice, and so is a start of a node that runs or starts', () => {
     const stage = new Theatre()
-    expect(stage.refusedVote({ act: 'restart', node: n1, disk: 'kept' })).toContain('n1 is running')
+    expect(stage.refusal({ act: 'restart', node: n1, disk: 'kept' })).toContain('n1 is running')
     stage.act({ act: 'crash', node: n1 })
-    expect(stage.refusedVote({ act: 'crash', node: n1 })).toBe('n1 is down already.')
-    expect(stage.refusedVote({ act: 'request', node: n1, request: { kind: 'read', key: 'k', input: null } })).toContain(
+    expect(stage.refusal({ act: 'crash', node: n1 })).toBe('n1 is down already.')
+    expect(stage.refusal({ act: 'request', node: n1, request: { kind: 'read', key: 'k', input: null } })).toContain(
       'n1 is down',
     )
     stage.act({ act: 'restart', node: n1, disk: 'kept' })
-    expect(stage.refusedVote({ act: 'restart', node: n1, disk: 'kept' })).toBe('n1 is starting already.')
-    expect(stage.refusedVote({ act: 'crash', node: id('n9') })).toBe('There is no node n9 in this run.')
+    expect(stage.refusal({ act: 'restart', node: n1, disk: 'kept' })).toBe('n1 is starting already.')
+    expect(stage.refusal({ act: 'crash', node: id('n9') })).toBe('There is no node n9 in this run.')
   })
 })
 
@@ -104,7 +104,7 @@ describe('a pause', () => {
     const stage = new Theatre().act({ act: 'pause', node: n1, forUs: 40_000 }).send('n2', 'n1', 'hello').to(60)
     expect(stage.log('n1')).toContain('40 hello from n2')
     expect(stage.events.some(({ cause }) => cause.type === 'act' && cause.kind === 'resume')).toBe(true)
-    expect(stage.refusedVote({ act: 'resume', node: n1 })).toBe('n1 is not paused.')
+    expect(stage.refusal({ act: 'resume', node: n1 })).toBe('n1 is not paused.')
   })
 
   it('buffers no more than the inbox holds', () => {
@@ -219,7 +219,7 @@ describe('a clock', () => {
   })
 
   it('does not stand still', () => {
-    expect(new Theatre().refusedVote({ act: 'clock', node: n1, ratePpm: -1_000_000 })).toContain('cannot stand still')
+    expect(new Theatre().refusal({ act: 'clock', node: n1, ratePpm: -1_000_000 })).toContain('cannot stand still')
   })
 })
 
@@ -271,13 +271,11 @@ describe('corruption of memory', () => {
     const stage = new Theatre().tell('n1', { write: { x: [1, 2] } })
     stage.act({ act: 'corrupt', node: n1, path: ['disk', 'written', 'x', 1], value: 9 })
     expect(written(stage)).toEqual({ x: [1, 9] })
-    expect(stage.refusedVote({ act: 'corrupt', node: n1, path: ['disk', 'missing'], value: 1 })).toBe(
+    expect(stage.refusal({ act: 'corrupt', node: n1, path: ['disk', 'missing'], value: 1 })).toBe(
       'n1 has no disk.missing in its state.',
     )
-    expect(stage.refusedVote({ act: 'corrupt', node: n1, path: ['disk', '__proto__', 'x'], value: 1 })).toContain(
-      'has no',
-    )
-    expect(stage.refusedVote({ act: 'corrupt', node: n1, path: [], value: 1 })).toContain('has no')
+    expect(stage.refusal({ act: 'corrupt', node: n1, path: ['disk', '__proto__', 'x'], value: 1 })).toContain('has no')
+    expect(stage.refusal({ act: 'corrupt', node: n1, path: [], value: 1 })).toContain('has no')
   })
 
   it('does not reach copies of the world, though they share what is frozen', () => {

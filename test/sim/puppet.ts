@@ -97,7 +97,7 @@ export class Theatre {
     return this
   }
 
-  refusedVote(act: SimAction): string {
+  refusal(act: SimAction): string {
     const before = JSON.stringify(this.world)
     const result = applyAction(this.spec, this.world, act)
     if (JSON.stringify(this.world) !== before) throw new Error('the act changed the world')

@@ -17,7 +17,7 @@ it('gives its entries in the order of time and then of asking, whatever is added
     fc.oneof(
       fc.record({ add: fc.nat(20) }),
       fc.record({ pop: fc.constant(true) }),
-      fc.record({ removedMessageSlot: fc.nat(30) }),
+      fc.record({ removeAt: fc.nat(30) }),
       fc.record({ removeUs: fc.nat(20) }),
     ),
   )
@@ -32,9 +32,9 @@ it('gives its entries in the order of time and then of asking, whatever is added
         } else if ('pop' in step) {
           expect(heapPop(heap)).toEqual(model.shift())
         } else if ('removeAt' in step) {
-          if (step.removedMessageSlot >= heap.length) return
-          const gone = heap[step.removedMessageSlot]
-          heapRemoveAt(heap, step.removedMessageSlot)
+          if (step.removeAt >= heap.length) return
+          const gone = heap[step.removeAt]
+          heapRemoveAt(heap, step.removeAt)
           model = model.filter(each => each.seq !== gone?.seq)
         } else {
           const gone = new Set(model.filter(each => each.us === step.removeUs).map(each => `${each.seq}`))

@@ -37,11 +37,7 @@ describe('two-leaders', () => {
   })
 
   test('one sighting for one stretch of time, one more for the next', () => {
-    const play = new Play(twoLeadersDetector)
-      .leads(1, 'n1', 1)
-      .leads(2, 'n2', 2)
-      .logicalTime(3, 'n1')
-      .logicalTime(4, 'n2')
+    const play = new Play(twoLeadersDetector).leads(1, 'n1', 1).leads(2, 'n2', 2).tick(3, 'n1').tick(4, 'n2')
     expect(play.found).toHaveLength(1)
     play.leads(5, 'n1', null).leads(6, 'n1', 3)
     expect(play.found).toHaveLength(2)
@@ -129,7 +125,7 @@ describe('diverged and converged', () => {
     const play = new Play(divergedDetector).inFlight(1)
     const [a, b] = [play.invoke(1, 'alice', 'write', 1), play.invoke(2, 'alice', 'write', 2)]
     return {
-      play: play.applied(3, 'n1', a, null, 1).applied(4, 'n2', a, null, 1).applied(5, 'n1', b, a, 2).logicalTime(6),
+      play: play.applied(3, 'n1', a, null, 1).applied(4, 'n2', a, null, 1).applied(5, 'n1', b, a, 2).tick(6),
       b,
     }
   }
@@ -137,22 +133,15 @@ describe('diverged and converged', () => {
   test('a copy that lags behind is no divergence while news is on its way, and is one when none comes for as long as settling takes', () => {
     const { play } = lagging()
     expect(play.found).toEqual([])
-    play
-      .inFlight(0)
-      .logicalTime(7)
-      .logicalTime(900)
-      .faulty(910, true)
-      .logicalTime(920)
-      .faulty(930, false)
-      .logicalTime(1900)
+    play.inFlight(0).tick(7).tick(900).faulty(910, true).tick(920).faulty(930, false).tick(1900)
     expect(play.found).toEqual([])
-    play.logicalTime(1930)
+    play.tick(1930)
     expect(play.found).toMatchObject([{ atUs: 1_930_000 }])
   })
 
   test('a copy that catches up with the next heartbeat, as a follower of Raft does, has not diverged', () => {
     const { play, b } = lagging()
-    play.inFlight(0).logicalTime(7).applied(60, 'n2', b, null, 2).logicalTime(2000)
+    play.inFlight(0).tick(7).applied(60, 'n2', b, null, 2).tick(2000)
     expect(play.found).toEqual([])
   })
 
@@ -160,14 +149,14 @@ describe('diverged and converged', () => {
     const { play, a, b } = parted(convergedDetector)
     play.applied(10, 'n1', b, a, 'B')
     expect(play.found).toEqual([])
-    play.faulty(11, false).logicalTime(12)
+    play.faulty(11, false).tick(12)
     expect(play.found).toEqual([])
-    play.inFlight(0).logicalTime(13)
+    play.inFlight(0).tick(13)
     expect(play.found).toMatchObject([{ key: 'x', atUs: 13_000 }])
-    play.logicalTime(14)
+    play.tick(14)
     expect(play.found).toHaveLength(1)
     const calm = new Play(convergedDetector)
-    calm.applied(1, 'n1', calm.invoke(0, 'alice', 'write', 1), null, 1).logicalTime(2)
+    calm.applied(1, 'n1', calm.invoke(0, 'alice', 'write', 1), null, 1).tick(2)
     expect(calm.found).toEqual([])
   })
 

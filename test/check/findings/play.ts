@@ -26,7 +26,7 @@ export class Play {
   readonly #views = new Map<NodeId, NodeView>()
   readonly #status = new Map<NodeId, NodeStatus>()
   #history: Operation[] = []
-  #opportunityCounts = new Map<string, number>()
+  #counts = new Map<string, number>()
   #faulty = false
   #inFlight = 0
   #ended = false
@@ -81,13 +81,13 @@ export class Play {
     return JSON.stringify(this.#state, (_, value) => (value instanceof Map ? [...value] : value)).length
   }
 
-  logicalTime(atMs: number, node = 'n1'): this {
+  tick(atMs: number, node = 'n1'): this {
     return this.event(atMs, { type: 'timer', node: nodeId(node), timer: 'tick' })
   }
 
   invoke(atMs: number, client: string, kind: OperationKind, input: Json, key = 'x'): RequestId {
-    const ordinal = (this.#opportunityCounts.get(client) ?? 0) + 1
-    this.#opportunityCounts.set(client, ordinal)
+    const ordinal = (this.#counts.get(client) ?? 0) + 1
+    this.#counts.set(client, ordinal)
     const id = requestId(nodeId(client), ordinal)
     const reading = kind === 'read' || kind === 'get'
     const request = { id, kind, key, input: reading ? null : input }
@@ -170,7 +170,7 @@ export class Play {
   leads(atMs: number, node: string, term: number | null, over = '*'): this {
     const { authority: _, ...view } = this.#views.get(nodeId(node)) ?? noView
     this.#views.set(nodeId(node), term === null ? view : { ...view, authority: { over, term } })
-    return this.logicalTime(atMs, node)
+    return this.tick(atMs, node)
   }
 
   asks(client: string, server: string): this {
@@ -223,6 +223,6 @@ export class Play {
 
   end(atMs: number): this {
     this.#ended = true
-    return this.logicalTime(atMs)
+    return this.tick(atMs)
   }
 }

@@ -226,9 +226,9 @@ describe('dirty-read', () => {
 
   test('the value is gone when its only copy comes back empty', () => {
     const { play } = readThenCrash()
-    play.status(30, 'n1', 'up').logicalTime(900)
+    play.status(30, 'n1', 'up').tick(900)
     expect(play.found).toEqual([])
-    play.logicalTime(1031)
+    play.tick(1031)
     expect(play.found).toMatchObject([{ by: 'bob', key: 'x', ops: ['bob#1', 'alice#2'], final: true }])
     expect(play.found[0]?.evidence).toContain('Bob read x=2 at 0.013 s.')
   })
@@ -236,13 +236,13 @@ describe('dirty-read', () => {
   test('not when the copy comes back with it', () => {
     const { play, two } = readThenCrash()
     play.holds('n1', { x: { value: 2, version: '', op: two } })
-    play.status(30, 'n1', 'up').logicalTime(2000)
+    play.status(30, 'n1', 'up').tick(2000)
     expect(play.found).toEqual([])
   })
 
   test('not while the node that holds it is down', () => {
     const { play } = readThenCrash()
-    play.logicalTime(5000).end(6000)
+    play.tick(5000).end(6000)
     expect(play.found).toEqual([])
   })
 })

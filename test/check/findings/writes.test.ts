@@ -19,9 +19,9 @@ const splitThenLastWriteWins = () => {
 describe('acked-write-lost', () => {
   test('a write that the other side of a cut overwrote in ignorance', () => {
     const { play, a, b } = splitThenLastWriteWins()
-    play.faulty(100, false).applied(110, 'n1', b, a, 'B').logicalTime(1099)
+    play.faulty(100, false).applied(110, 'n1', b, a, 'B').tick(1099)
     expect(play.found).toEqual([])
-    play.logicalTime(1100)
+    play.tick(1100)
     expect(play.found).toMatchObject([{ by: 'alice', key: 'x', ops: [a], final: true, atUs: 1_100_000 }])
     expect(play.found[0]?.evidence).toBe(
       'Alice wrote A (x) and got an OK at 0.012 s. At 1.10 s no live replica holds it or a value derived from it.',
@@ -34,13 +34,13 @@ describe('acked-write-lost', () => {
     play.applied(11, 'n1', a, null, 1).complete(12, a, 'ok')
     const b = play.invoke(20, 'bob', 'write', 2)
     play.applied(21, 'n1', b, a, 2).complete(22, b, 'ok').applied(23, 'n2', b, null, 2).holds('n1', {})
-    play.logicalTime(5000)
+    play.tick(5000)
     expect(play.found).toEqual([])
   })
 
   test('a link made only after the later write was answered does not save the earlier one', () => {
     const { play, a, b } = splitThenLastWriteWins()
-    play.applied(90, 'n1', b, a, 'B').faulty(100, false).logicalTime(2000)
+    play.applied(90, 'n1', b, a, 'B').faulty(100, false).tick(2000)
     expect(play.found.map(one => one.ops)).toEqual([[a]])
   })
 
@@ -51,7 +51,7 @@ describe('acked-write-lost', () => {
       play.complete(12, a, 'ok').complete(12, b, 'ok')
       play.note(20, 'n1', 'applied', { key: 'x', op: a, over: null, keeps })
       play.note(21, 'n1', 'applied', { key: 'x', op: b, over: a, keeps })
-      play.holds('n1', { x: { value: 2, version: '', op: b } }).logicalTime(5000)
+      play.holds('n1', { x: { value: 2, version: '', op: b } }).tick(5000)
       return play.found.map(one => one.ops)
     }
     expect(lost(true)).toEqual([])
@@ -75,7 +75,7 @@ describe('acked-write-lost', () => {
       .applied(31, 'n1', b, a, 5, { index: 5 })
       .holds('n2', {})
       .holds('n3', {})
-      .logicalTime(5000)
+      .tick(5000)
     expect(play.found).toEqual([])
   })
 
@@ -91,13 +91,13 @@ describe('acked-write-lost', () => {
       ],
     }
     for (const node of ['n1', 'n2', 'n3']) play.holds(node, { x: both })
-    play.faulty(100, false).logicalTime(2000)
+    play.faulty(100, false).tick(2000)
     expect(play.found).toEqual([])
   })
 
   test('not while a fault is in force, even at the end of the run', () => {
     const { play, a, b } = splitThenLastWriteWins()
-    play.applied(30, 'n1', b, a, 'B').logicalTime(9000).end(9001)
+    play.applied(30, 'n1', b, a, 'B').tick(9000).end(9001)
     expect(play.found).toEqual([])
   })
 
@@ -109,7 +109,7 @@ describe('acked-write-lost', () => {
 
   test('taken back when the write turns up again after all', () => {
     const { play, a, b } = splitThenLastWriteWins()
-    play.inFlight(1).faulty(100, false).applied(110, 'n1', b, a, 'B').logicalTime(1200)
+    play.inFlight(1).faulty(100, false).applied(110, 'n1', b, a, 'B').tick(1200)
     expect(play.found).toMatchObject([{ final: false }])
     play.inFlight(0).applied(1300, 'n1', a, b, 'A')
     expect(play.found).toEqual([])
@@ -124,7 +124,7 @@ describe('acked-write-lost', () => {
       play.complete(i * 10 + 2, id, 'ok')
       over = id
     }
-    play.status(4000, 'n1', 'down').status(4100, 'n1', 'up').logicalTime(9000).end(9001)
+    play.status(4000, 'n1', 'down').status(4100, 'n1', 'up').tick(9000).end(9001)
     expect(play.found).toEqual([])
     expect(play.size).toBeLessThan(60_000)
   })
@@ -134,9 +134,9 @@ describe('unacked-but-kept', () => {
   test('a write that was never answered and is there in the end', () => {
     const play = new Play(unackedButKeptDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
-    play.applied(11, 'n1', a, null, 1).complete(500, a, 'unknown').logicalTime(1499)
+    play.applied(11, 'n1', a, null, 1).complete(500, a, 'unknown').tick(1499)
     expect(play.found).toEqual([])
-    play.logicalTime(1500).end(2000)
+    play.tick(1500).end(2000)
     expect(play.found).toMatchObject([{ by: 'alice', ops: [a], final: true }])
     expect(play.found[0]?.evidence).toBe(
       'Alice asked to write 1 (x) and never learned the outcome. The live replicas hold it anyway.',

@@ -60,7 +60,7 @@ const DOCUMENTED = `
 
 const SIGNS: { readonly [gets: string]: string } = {
   'no answer': '?',
-  isViolation: '-',
+  fails: '-',
   'not possible': 'n/a',
   'one must go': 'either',
 }

@@ -79,11 +79,15 @@ describe('a round', () => {
     learner.play('fallacies', at => at % 2 === 0)
     const { id, remainingQuestions } = learner.round('fallacies')
     for (const [at, source] of remainingQuestions.entries()) {
-      expect(learner.round('fallacies')).toMatchObject({ id, open: remainingQuestions.slice(at), done: { length: at } })
+      expect(learner.round('fallacies')).toMatchObject({
+        id,
+        remainingQuestions: remainingQuestions.slice(at),
+        givenAnswers: { length: at },
+      })
       learner.answer(source, at % 3 === 0, id)
       learner.answer(remainingQuestions[9], true, 'review')
     }
-    expect(learner.round('fallacies')).toMatchObject({ id: 'fallacies#3', done: [] })
+    expect(learner.round('fallacies')).toMatchObject({ id: 'fallacies#3', givenAnswers: [] })
   })
 })
 

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 takeaway('challenges/logical-clocks', 'tells a conflict from a write that knew of the other', async load => {
-  const { logicalTime: tick, compare } = load({})
+  const { tick, compare } = load({})
   const pizza = tick(tick([0, 0], 0), 0)
   const sushi = tick([0, 0], 1)
   const heard = tick(sushi, 1, pizza)
@@ -16,7 +16,7 @@ takeaway('challenges/logical-clocks', 'tells a conflict from a write that knew o
 })
 
 takeaway('challenges/logical-clocks', 'is not set back by a late or repeated message', async load => {
-  const { logicalTime: tick, compare } = load({})
+  const { tick, compare } = load({})
   const pizza = tick([0, 0], 0)
   const curry = tick(pizza, 0)
   const sushi = tick(tick([0, 0], 1, curry), 1)
@@ -26,8 +26,8 @@ takeaway('challenges/logical-clocks', 'is not set back by a late or repeated mes
 })
 
 takeaway('challenges/logical-clocks', 'keeps the order across a restart only with the saved vector', async load => {
-  const saved = load({}).logicalTime([1, 0], 0)
-  const { logicalTime: tick, compare } = load({})
+  const saved = load({}).tick([1, 0], 0)
+  const { tick, compare } = load({})
   expect(compare(tick(saved, 0), saved)).toBe('after')
   expect(compare(tick([0, 0], 0), saved)).toBe('before')
 })

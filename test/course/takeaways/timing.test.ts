@@ -3,7 +3,7 @@ import { takeaway } from './takeaway.ts'
 
 /** A database of one row, which outlives the code that uses it. A transaction that throws changes nothing. */
 const database = () => {
-  let saved = { highestKnown: 0, value: 0 }
+  let saved = { highest: 0, value: 0 }
   const transaction = async work => {
     await Promise.resolve()
     const row = { ...saved }

@@ -13,8 +13,8 @@ class Mirror {
   windows = []
 
   constructor({ spec, world }) {
-    this.reactions = new LocalTransitionCache(spec, world)
-    this.number = this.reactions.internLocalState(0, {
+    this.transitions = new LocalTransitionCache(spec, world)
+    this.localStateId = this.transitions.internLocalState(0, {
       state: world.nodes.n1.state,
       durable: null,
       timers: [],
@@ -25,7 +25,7 @@ class Mirror {
   }
 
   /** Null for what the explorer handles within the event before: a message to oneself, or a sync that takes no time. */
-  deliveryInputId(cause) {
+  inputOf(cause) {
     if (cause.type === 'invoke') return { type: 'request', request: cause.request }
     if (cause.type === 'timer') return { type: 'timer', timer: cause.timer }
     if (cause.type === 'synced' && !this.hasInstantDisk) return { type: 'timer', timer: OLDEST_SYNC_TIMER }
@@ -34,10 +34,15 @@ class Mirror {
   }
 
   follow({ cause, atUs }) {
-    const stimulus = this.deliveryInputId(cause)
-    if (stimulus === null) return
-    const { next, timers } = this.reactions.react(0, this.number, this.reactions.internInput(stimulus), atUs)
-    this.number = next
+    const input = this.inputOf(cause)
+    if (input === null) return
+    const { nextLocalStateId, timers } = this.transitions.transitionOf(
+      0,
+      this.localStateId,
+      this.transitions.internInput(input),
+      atUs,
+    )
+    this.localStateId = nextLocalStateId
     this.windows = timers.map(one =>
       typeof one === 'number' ? this.windows[one] : [atUs + one.minUs, atUs + one.maxUs],
     )
@@ -51,7 +56,7 @@ const expectSame = (mirror, world) => {
     ...node.timers.map(one => [one.name, one.firesUs]),
     ...syncs.map(one => [one.timer, one.doneUs]),
   ])
-  const standing = mirror.reactions.localState(0, mirror.number)
+  const standing = mirror.transitions.localState(0, mirror.localStateId)
   expect(standing.state).toEqual(node.state)
   expect(standing.syncs).toEqual(syncs.map(({ disk }) => disk))
   expect(standing.timers).toEqual([...dueUs.keys()].sort())
@@ -119,7 +124,7 @@ test('syncs that are under way when a search begins finish in order, at their ti
     runs.expand(row, (_, next, length) => rows.push(next.slice(0, length)))
     return rows
   }
-  expect(after(runs.start).flatMap(after)).toHaveLength(1)
+  expect(after(runs.initialStateId).flatMap(after)).toHaveLength(1)
   const { durable, state } = runs.localTransitions.localState(0, 2)
   expect(durable).toEqual({ written: 2 })
   expect(state.memory.log.slice(1)).toEqual([6000, 7000].map(now => ({ now, what: 'synced' })))

@@ -16,11 +16,11 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 
 const raft = labOf(bundledCourse.lesson('onward/raft').lab)
 const cart = labOf(bundledCourse.lesson('base/tunable-consistency').lab)
-const viewpoint = { fromUs: 1e6, colourOf: () => undefined }
+const pageContext = { setupEndUs: 1e6, colourOf: () => undefined }
 const run = (lab: Lab, script: string, ms: number, settings: KnobSettings = {}): Session =>
   Session.create(lab, { settings, commands: parseScript(script, lab.names) }).advanceTo(ms * 1000)
 const read = (session: Session, panel: string): string =>
-  picturePanel(session.picture(panel, viewpoint)!)
+  picturePanel(session.picture(panel, pageContext)!)
     .describe(createTheme({ colour: false, unicode: true }))
     .map(plainText)
     .join('\n')
@@ -112,7 +112,7 @@ describe('quorum', () => {
 
 describe('tables of live labels', () => {
   const textOf = (label: LiveLabelDefinition) =>
-    compileLiveLabel(label, cart, [])(run(cart, 'w@1100 r@1100', 1150), viewpoint)?.text
+    compileLiveLabel(label, cart, [])(run(cart, 'w@1100 r@1100', 1150), pageContext)?.text
 
   it('fills in values, answers, switches and measures', () => {
     expect(textOf('{n3.ticket} {bob.answer} {knob copies} {latency of alice|ms}')).toBe('Sunday Friday 3 21 ms')

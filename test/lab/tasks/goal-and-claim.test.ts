@@ -225,7 +225,7 @@ describe('a claim about all orders', () => {
 
   it('counts the orders that show the finding', () => {
     const result = checked('read(alice x) write(alice x) read(bob x) write(bob x)')
-    expect(result).toMatchObject({ holds: false, variants: [{ hits: 4, seeds: 6 }] })
+    expect(result).toMatchObject({ holds: false, variants: [{ matchingRunCount: 4, runCount: 6 }] })
   })
 
   it('does not pass when nothing could be counted', () => {

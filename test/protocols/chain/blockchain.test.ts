@@ -215,7 +215,7 @@ describe('blocks', () => {
     const ledger = { blocks: { [a.id]: a, [b1.id]: b1, [b2.id]: b2 }, tip: 'genesis', height: 0, spent: {} }
     moveTip(ledger, a.id)
     expect(confirmationsOf(ledger, 'coin')).toBe(1)
-    expect(moveTip(ledger, b2.id)).toMatchObject({ undone: [a], done: [b1, b2] })
+    expect(moveTip(ledger, b2.id)).toMatchObject({ disconnected: [a], connected: [b1, b2] })
     expect(ledger).toMatchObject({ height: 2, spent: { coin: { payment: { value: 'mallory' }, height: 1 } } })
     expect(confirmationsOf(ledger, 'coin')).toBe(2)
   })

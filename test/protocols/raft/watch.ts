@@ -16,7 +16,7 @@ export class RaftWatch {
   readonly violations: string[] = []
   readonly leaders = new Map<number, NodeId>()
   readonly committed = new Map<number, Committed>()
-  private highestKnown = 0
+  private highest = 0
   private readonly roles = new Map<NodeId, string>()
   private readonly applied = new Map<NodeId, number>()
   private readonly servers: readonly NodeId[]
@@ -49,7 +49,7 @@ export class RaftWatch {
     const other = this.leaders.get(term)
     if (other !== undefined) this.report(`Election Safety: ${other} and ${id} were both elected in term ${term}`)
     this.leaders.set(term, id)
-    for (let index = this.highestKnown; index > disk.logStart; index -= 1) {
+    for (let index = this.highest; index > disk.logStart; index -= 1) {
       const known = this.committed.get(index)
       if (known === undefined || known.byTerm >= term) continue
       if (termAt(disk, index) !== known.entryTerm)
@@ -71,7 +71,7 @@ export class RaftWatch {
       const known = this.committed.get(index)
       if (known === undefined) {
         this.committed.set(index, { entry, byTerm: disk.currentTerm, entryTerm: found.term })
-        if (index > this.highestKnown) this.highestKnown = index
+        if (index > this.highest) this.highest = index
       } else if (known.entry !== entry)
         this.report(`State Machine Safety: at ${index} ${id} applies ${entry}, another had ${known.entry}`)
     }

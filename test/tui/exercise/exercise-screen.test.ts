@@ -47,7 +47,7 @@ it.each([
 it('calls a passing run a bad day only if it has faults', () => {
   const [replay] = failed.replays
   const screenWith = faults => {
-    const replays = [{ ...replay, rule: null, plan: { ...replay.scenario, faults } }]
+    const replays = [{ ...replay, rule: null, scenario: { ...replay.scenario, faults } }]
     return textOf(judged(new Trial(course), { verdict: { ...failed, status: 'passed', replays } }))
   }
   expect(screenWith(replay.scenario.faults)).toContain('a bad day that it survives')
@@ -88,7 +88,7 @@ const withRecording = (count, scenes = []) => {
     foldedText: `step ${at}`,
     line: null,
     machine: null,
-    trip: null,
+    envelope: null,
     message: null,
   }))
   const replays = [{ ...replay, steps, clusterStates: [replay.clusterStates[0], ...scenes] }]
@@ -99,11 +99,11 @@ it('the timeline draws a crash and a cut for as long as they last', () => {
   const [a, b] = Object.keys(exercise.machines).filter(id => !exercise.machines[id].client)
   const scene = (step, rest) => ({
     atUs: step * 1000,
-    steps: step + 1,
+    stepCount: step + 1,
     cards: {},
     statuses: {},
     cuts: [],
-    states: {},
+    machineStates: {},
     ...rest,
   })
   const cuts = [

@@ -67,8 +67,8 @@ it('space is recommended only when there is something to run', () => {
 
 it('no tip leads to a switch that is set already', () => {
   const trial = goal().press('t')
-  expect(trial.lesson.task.hint).toBe('Alice has to retry.')
-  expect(trial.press('r i').lesson.task.hint).toBe('Press w.')
+  expect(trial.lesson.task.tipText).toBe('Alice has to retry.')
+  expect(trial.press('r i').lesson.task.tipText).toBe('Press w.')
 })
 
 it('a failed run points to the switches where turning one starts it again', () => {
@@ -112,7 +112,7 @@ it('a prediction lists a switch that an earlier goal turned only if that would c
     const text = LAB.replace('knobs: { retries: two }, do', 'do').replace('truth: alice unknown', `truth: ${truth}`)
     const pages = '## Goal\ngoal: once\nkeys: w r i\n\n## Ask\npredict: cut\n\n## Answer\nanswer: cut\n'
     const lesson = lessonWith(pages, { lab: { ...files.lab, text } })
-    return new Trial({ ...course, lesson: () => lesson }).openLesson(ID, 2).lesson.task.switches
+    return new Trial({ ...course, lesson: () => lesson }).openLesson(ID, 2).lesson.task.knobSummary
   }
   expect(switchesWith('not alice ok')).toBeNull()
   expect(switchesWith('measure lost <= 1')).toBe('Settings for this run · retries: none')

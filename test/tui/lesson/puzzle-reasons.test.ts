@@ -27,7 +27,7 @@ it.each([
 ])('stops at the deciding moment and gives the reasons after %s (%#)', (keys, edit) => {
   const trial = open(edit).press(keys).play()
   expect(text(trial)).toMatch(/Why it works: It waits.*The trap: Haste.*In production: Measure/s)
-  expect(trial.lesson.task.day).toBe(0)
+  expect(trial.lesson.task.scenarioIndex).toBe(0)
   const { nowUs } = trial.lesson.running.session
   expect(nowUs / 100_000).toBeCloseTo(2, 0)
   expect(trial.press('space').play().lesson.running.session.nowUs).toBeGreaterThan(nowUs)

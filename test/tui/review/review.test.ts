@@ -82,11 +82,11 @@ const surprised = (): { experiments: Trial; said: string } => {
   const { order, prediction } = trial.lesson.task
   const wrong = prediction.options.findIndex(({ say }) => /twice/i.test(say))
   trial.press(`${order.indexOf(wrong) + 1} enter escape`)
-  return { experiments: trial, said: prediction.options[wrong]?.say ?? 'no such option' }
+  return { trial, said: prediction.options[wrong]?.say ?? 'no such option' }
 }
 
 test('a wrong prediction is counted on home the next day, and is asked again with its run', () => {
-  const { experiments: trial } = surprised()
+  const { trial } = surprised()
   expect(textOf(trial.choose('review'))).toContain('The next review is tomorrow.')
   trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
   expect(textOf(trial)).toContain('Review 1 question')
@@ -103,7 +103,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
 })
 
 test('a track ends with what the learner first believed, and then the next track begins', () => {
-  const { experiments: trial, said } = surprised()
+  const { trial, said } = surprised()
   const last = course.lesson('start/why-distribute')
   const oneLastPage = { ...last, pages: last.pages.filter(({ id }) => id === 'to-remember') }
   const { lab } = trial.openLesson(last.id).lesson
@@ -121,7 +121,7 @@ test.each([
   { columns: 80, rows: 24 },
   { columns: 60, rows: 18 },
 ])('home needs no scrolling at $columns x $rows, also with a track unfolded', size => {
-  const trial = surprised().experiments.send({ type: 'resize', size })
+  const trial = surprised().trial.send({ type: 'resize', size })
   for (const track of [null, ...course.index.tracks]) {
     if (track !== null) trial.choose(`track ${track.id}`)
     for (const { label } of menuViewOf(trial.model, trial.screen)?.entries ?? [])

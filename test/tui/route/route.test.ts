@@ -34,7 +34,7 @@ it('resumes through "Continue", on home and after quitting', () => {
   expect(text(trial)).toMatch(/Continue The essentials.*page 4 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
-  expect(openHome(restarted(trial).model)[1]).toMatchObject([{ shows: false, route: { page: pages[3]?.page } }])
+  expect(openHome(restarted(trial).model)[1]).toMatchObject([{ shouldShow: false, route: { page: pages[3]?.page } }])
   expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')
   expect(place(trial.choose('continue'))).toEqual(pages[3])
 })
@@ -62,7 +62,7 @@ it('counts predictions for their lesson', () => {
 it('keeps its quiz for later, and then offers choices that open', () => {
   const trial = new Trial(course).openRoute(route, pages.at(-1)!).press('enter 1 2 escape escape')
   expect(text(trial)).toContain('Finish the quiz')
-  expect(restarted(trial).choose('continue').screen).toMatchObject({ kind: 'quiz', state: { at: 1 } })
+  expect(restarted(trial).choose('continue').screen).toMatchObject({ kind: 'quiz', state: { questionIndex: 1 } })
   expect(answerQuiz(trial.choose('quiz'))).toBe(route.questions.length - 1)
   expect(text(restarted(trial))).toMatch(/Next: One click.*The essentials +1 h ●/s)
   const end = (value: string): Trial => restarted(trial).choose('route essentials').choose(value)

@@ -210,9 +210,9 @@ test('% shows how many of a thousand runs like this one have each finding, and a
   const trial = atRaft().press('p w %')
   const task = backgroundWork(trial.model)?.task
   expect(trial.rows.join('\n')).toContain('0 of 1,000 runs')
-  expect(task?.choice.commands).toHaveLength(2)
+  expect(task?.inputs.commands).toHaveLength(2)
   if (task === null) return never()
-  trial.send({ type: 'sweep-progress', runs: runSeedBatch(task.lab, task.choice, 0, 3) })
+  trial.send({ type: 'sweep-progress', runs: runSeedBatch(task.lab, task.inputs, 0, 3) })
   const shown = stripVTControlCharacters(trial.rows.join('\n'))
   expect(shown).toMatch(/3 of 1,000 runs[\s\S]*a live machine does not serve +44 to 100 %/)
   // Reading the help does not stop it.
@@ -226,7 +226,7 @@ test('* looks for the nearest run with a finding, which takes the place of the o
   const trial = atRaft().press('p w *')
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
   const task = backgroundWork(trial.press('1').model)?.task
-  expect(task).toMatchObject({ finding: 'stale-read', requests: [], similarRuns: { choice: { commands: [{}, {}] } } })
+  expect(task).toMatchObject({ finding: 'stale-read', requests: [], similarRuns: { inputs: { commands: [{}, {}] } } })
   trial.send({ type: 'search-progress', soFar: { status: '1,234 states so far', run: null, why: null } })
   expect(trial.rows.join('\n')).toContain('1,234 states so far')
   trial.send({ type: 'search-progress', soFar: { status: '', run: { seed: 7 }, why: null } })

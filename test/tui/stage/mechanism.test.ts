@@ -97,7 +97,7 @@ describe('cards', () => {
   })
 
   test('are hit where the chosen set draws them', () => {
-    const running = runOf({ cards: { store: ['usual'] }, cardSets: { isTall: { store: ['one', 'two', 'three'] } } })
+    const running = runOf({ cards: { store: ['usual'] }, cardSets: { tall: { store: ['one', 'two', 'three'] } } })
     const layout = layoutOf({ columns: 120, rows: 40 })
     const options = { views: ['map', 'cards=tall'] } as const
     const rows = drawStage(running, layout, theme, options).map(plainText)

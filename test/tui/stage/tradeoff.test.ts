@@ -3,11 +3,11 @@ import { plainText } from '../../../src/tui/line.ts'
 import { drawTradeoff } from '../../../src/tui/stage/tradeoff.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
-const point = (label: string, waitMs: number, stale: number, isChosen = false) => ({
-  value: label,
+const point = (label: string, writePlusReadMs: number, staleFraction: number, isChosen = false) => ({
+  knobValue: label,
   label,
-  waitMs,
-  stale,
+  writePlusReadMs,
+  staleFraction,
   isChosen,
 })
 

@@ -19,7 +19,7 @@ const readerWithHandTimer = () => {
     armed,
     type: (text: string) => reader.read(new TextEncoder().encode(text)),
     ring: () => armed.shift()?.expired(),
-    nodeIds: () =>
+    ids: () =>
       inputs.map(input =>
         input.kind === 'key' ? input.key.id : input.kind === 'paste' ? `paste:${input.text}` : 'click',
       ),
@@ -28,14 +28,14 @@ const readerWithHandTimer = () => {
 
 describe('a key reader', () => {
   it('delivers plain keys at once, with no timer', () => {
-    const { type, nodeIds: ids, armed } = readerWithHandTimer()
+    const { type, ids, armed } = readerWithHandTimer()
     type('ab')
     expect(ids()).toEqual(['a', 'b'])
     expect(armed).toHaveLength(0)
   })
 
   it('takes a lone escape for the escape key when time is up', () => {
-    const { type, nodeIds: ids, ring, armed } = readerWithHandTimer()
+    const { type, ids, ring, armed } = readerWithHandTimer()
     type('\x1b')
     expect(ids()).toEqual([])
     expect(armed.map(timer => timer.delayMs)).toEqual([SEQUENCE_TIMEOUT_MS])
@@ -44,7 +44,7 @@ describe('a key reader', () => {
   })
 
   it('joins a sequence that a slow line has split', () => {
-    const { type, nodeIds: ids, armed } = readerWithHandTimer()
+    const { type, ids, armed } = readerWithHandTimer()
     type('\x1b')
     type('[')
     type('A')
@@ -53,7 +53,7 @@ describe('a key reader', () => {
   })
 
   it('waits longer for the end of a paste, but not for ever', () => {
-    const { type, nodeIds: ids, ring, armed } = readerWithHandTimer()
+    const { type, ids, ring, armed } = readerWithHandTimer()
     type('\x1b[200~text')
     expect(armed.map(timer => timer.delayMs)).toEqual([PASTE_TIMEOUT_MS])
     ring()
@@ -62,7 +62,7 @@ describe('a key reader', () => {
   })
 
   it('delivers nothing after it was stopped', () => {
-    const { reader, type, nodeIds: ids, armed } = readerWithHandTimer()
+    const { reader, type, ids, armed } = readerWithHandTimer()
     type('\x1b')
     reader.stop()
     expect(armed).toHaveLength(0)

@@ -30,7 +30,7 @@ const branch = (startDepth: number, length: number, paysAt: number, parent?: num
   caption: { text: 'a branch' },
   nodes: Array.from({ length }, (_, i) => ({
     label: { text: String(startDepth + i) },
-    note: startDepth + i === paysAt ? { text: 'pays' } : undefined,
+    labelAbove: startDepth + i === paysAt ? { text: 'pays' } : undefined,
   })),
 })
 
@@ -161,7 +161,11 @@ it('every diagram stays in its room and lets no control character through', () =
         poolPanel({
           kind: 'pool',
           callers: all.map(({ text }) => ({ text })),
-          workers: all.map(({ text, a }, caller) => ({ caller, waited: a / 40, status: { text } })),
+          workers: all.map(({ text, a }, callerIndex) => ({
+            callerIndex,
+            elapsedTimeoutFraction: a / 40,
+            status: { text },
+          })),
           timeoutLabel: name(0),
           bulkhead: { limit: 1, label: { text: name(0) } },
           queuedCallerIndexes: all.flatMap(({ b }, caller) => new Array<number>(b).fill(caller)),
