@@ -25,7 +25,7 @@ export interface RunContext {
    */
   readonly faulty: boolean
   /** How many messages between servers are in flight or stopped by a `hold` action, not counting heartbeats. */
-  readonly inFlight: number
+  readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
   /** The lab's settling time: after this long without faults, whatever is going to be repaired has been repaired. */

@@ -314,12 +314,11 @@ const withResponsesFirst = (history: History): History =>
  */
 const RESPONSE_SHIFT_US = 0.5
 
-/**
- * The default step budget of the search for a sequential order. Even with a larger budget, the search pauses after this
- * many steps for the causal check, which is quicker but can only prove a violation. Shrinking a counterexample gets at
- * most this many steps too.
- */
+/** The default number of steps that the search for a sequential order may take. */
 const DEFAULT_BUDGET = 200_000
+/** The search pauses after this many steps for the causal check, which is quicker but can only prove a violation. */
+const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
+const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
 
 /**
  * Checks sequential consistency (Lamport 1979): whether some order of all operations respects each client's program
@@ -351,7 +350,7 @@ export function* checkSequentialInSlices(
   if (programOrderOf(history).programs.some(program => program.some(group => group.length > MAX_OVERLAP_GROUP_SIZE)))
     return unknown(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
   const search = searchFor(history)
-  let result = yield* runSubtask(search.runUntil(Math.min(budget, DEFAULT_BUDGET), yieldEvery), unknown)
+  let result = yield* runSubtask(search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery), unknown)
   if (result === 'unfinished') {
     // A history that is not even causally consistent cannot be sequentially consistent, and that is quick to check.
     const causal = yield* runSubtask(checkCausalInSlices(history, model, { ...options, variant: 'CM' }), unknown)
@@ -376,7 +375,7 @@ export function* checkSequentialInSlices(
     })
   return violated(
     yield* runSubtask(
-      findCounterexample(history, createViolationTest(searchFor, Math.min(budget, DEFAULT_BUDGET))),
+      findCounterexample(history, createViolationTest(searchFor, Math.min(budget, MAX_SHRINKING_STEPS))),
       partialVerdict,
     ),
   )

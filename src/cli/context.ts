@@ -36,9 +36,9 @@ export interface CommandContext extends Io {
    * Opens the tutor on the screen `start`, and resolves when it closes.
    *
    * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes.
-   * `selection.course` replaces that course, and `selection.follow` replaces the watcher that triggers the reloads.
+   * `selection.course` replaces that course, and `selection.watcher` replaces the watcher that triggers the reloads.
    */
-  showTutor(start: AppStart, selection?: { readonly course: Course; readonly follow?: CourseWatcher }): Promise<void>
+  showTutor(start: AppStart, selection?: { readonly course: Course; readonly watcher?: CourseWatcher }): Promise<void>
 }
 
 /** Builds a handler's context from the parsed global options. Throws UsageError if `--lessons` is not a folder. */
@@ -66,7 +66,7 @@ export const createCommandContext = (
         activeCourse,
         capabilities,
         start,
-        selection?.follow ?? (await createCourseWatcher(courseFolder, activeCourse)),
+        selection?.watcher ?? (await createCourseWatcher(courseFolder, activeCourse)),
       )
     },
   }

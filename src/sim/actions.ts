@@ -159,10 +159,10 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/**
- * Flips one bit of a non-negative integer in the node's state. Only bits 0 to 51 are allowed, so the result is still a
- * safe integer. The trace records the flip as a corruption.
- */
+/** Flipping any bit up to this one leaves a safe integer safe. */
+const MAX_FLIPPABLE_BIT = 51
+
+/** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
 const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | RefusedAction => {
   const target = resolvePath(step, action)
   if ('refused' in target) return target
@@ -170,7 +170,7 @@ const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | 
   const number = parent[field]
   let weight = 1
   for (let i = 0; i < action.bit; i++) weight *= 2
-  if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < 0 || action.bit > 51)
+  if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < 0 || action.bit > MAX_FLIPPABLE_BIT)
     return refuse(`${action.path.join('.')} of ${action.node} is no whole number with a bit ${action.bit}.`)
   parent[field] = Math.floor(number / weight) % 2 === 1 ? number - weight : number + weight
   return causeOf({ act: 'corrupt', node: action.node }, `bit ${action.bit} of ${String(field)} in ${action.node} flips`)

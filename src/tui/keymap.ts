@@ -39,7 +39,7 @@ export type KeyAction =
   | 'another'
   | 'details'
   // Goes on to the next part of a multi-part exercise (its next project stage), or to a workshop's next step.
-  | 'stage'
+  | 'next-project-stage'
   | 'solution'
   // Searches for a run that shows a finding of the learner's choice, starting with other seeds of the current run.
   | 'search-for-finding'
@@ -112,7 +112,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
   bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
   bind('exercise', 'o', 'details', 'the whole message and variables'),
-  bind('exercise', '>', 'stage', 'the next stage or workshop step'),
+  bind('exercise', '>', 'next-project-stage', 'the next stage or workshop step'),
   bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
   bind('sandbox', 'v', 'without', 'this run without the latest fault'),

@@ -64,7 +64,10 @@ const openExercise = async (
     needsChoice,
   } = resolveExerciseLocation(exercise, { chosen, configDir, interactive: true })
   if (needsChoice && existingPath !== null)
-    return { type: 'earlier-file-found', state: { id, title, existingPath, freshPath: solutionFile(exercise, folder) } }
+    return {
+      type: 'existing-solution-found',
+      state: { id, title, existingPath, freshPath: solutionFile(exercise, folder) },
+    }
   const file = prepareWorkspace(exercise, folder)
   if (configDir !== null) await recordRecentExerciseFolders(configDir, [canonicalFolderPath(folder)])
   return openedMessage(file, ignoredJsFileNotice(file), existingPath && `You last worked on this in ${existingPath}.`)
@@ -82,8 +85,10 @@ export const performExerciseEffect = async (
   if (effect.type === 'open-exercise') {
     const exercise = course.exercises().find(({ id }) => id === effect.id)
     if (exercise === undefined) throw new Error(`The course has no exercise "${effect.id}".`)
-    if (effect.earlier !== undefined && !existsSync(effect.earlier))
-      return notice(`Your file ${effect.earlier} is no longer there. Put it back, or open the exercise to start again.`)
+    if (effect.existingPath !== undefined && !existsSync(effect.existingPath))
+      return notice(
+        `Your file ${effect.existingPath} is no longer there. Put it back, or open the exercise to start again.`,
+      )
     return openExercise(exercise, effect.folder, context)
   }
   const { exercise, file } = effect.assignment

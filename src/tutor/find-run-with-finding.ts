@@ -108,7 +108,7 @@ async function* searchExhaustively(
     requests: searchRequestsOf(lab, requests) ?? [],
     faults: ['cut', 'crash', 'drop'],
     maxFaults: 2,
-    prompt: false,
+    deliversBeforeTimers: false,
     limits: { depth: 100, states: MAX_STATES },
   })
   const endMs = performance.now() + searchMs

@@ -38,7 +38,7 @@ const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedQuizItem => 
  * the lesson has no such item.
  */
 export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQuizItem => {
-  if (source.kind === 'run') return generateQuizItem(source.generatedKind, source.seed)
+  if (source.kind === 'generated') return generateQuizItem(source.generatedKind, source.seed)
   const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
   if (standalone) return standalone
   const lesson = course.lesson(source.lesson)
@@ -56,11 +56,11 @@ export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQ
  */
 export const loadTrackRecap = (
   course: Course,
-  { track, progress, next }: Extract<AppEffect, { type: 'look-back' }>,
+  { track, progress, next }: Extract<AppEffect, { type: 'load-track-recap' }>,
 ): AppMessage => {
   const mistakes = track.lessons.flatMap(lesson =>
     firstAttemptMistakesIn(course, lesson, progress, item =>
-      resolveQuestion(course, { kind: 'lesson', lesson: lesson.id, item }),
+      resolveQuestion(course, { kind: 'hand-written', lesson: lesson.id, item }),
     ),
   )
   return { type: 'track-recap-ready', state: { track, mistakes, mistakeIndex: 0, next } }

@@ -256,10 +256,10 @@ const createCourseEffectHandler = (initialCourse: Course, exerciseContext: Exerc
         return {
           type: 'review-scheduled',
           schedule: reviewScheduleOf(course.index, effect.progress),
-          startsReview: effect.starts,
+          startsReview: effect.startsReview,
         }
       }
-      case 'look-back':
+      case 'load-track-recap':
         return loadTrackRecap(course, effect)
       case 'open-atlas':
         return { type: 'atlas-opened', atlas: course.atlas() }

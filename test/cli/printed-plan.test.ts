@@ -87,11 +87,11 @@ let walk = null
 /** What a participant records who votes on every prediction of the ninety minutes, and turns every page. */
 const walked = () => {
   walk ??= participant(resolveChosenCourse(NINETY, bundledCourse))
-  for (let keys = 0; keys < 100 && walk.screen.kind !== 'look-back'; keys++) {
+  for (let keys = 0; keys < 100 && walk.screen.kind !== 'track-recap'; keys++) {
     if (walk.screen.kind === 'exercise') walk.press('>')
     walk.press(walk.lesson.task.kind === 'predict' ? '1 V 1 space' : 'enter').play()
   }
-  expect(walk.screen.kind).toBe('look-back')
+  expect(walk.screen.kind).toBe('track-recap')
   return walk
 }
 
@@ -182,7 +182,7 @@ it('a plan takes the exercises of a lesson in turn, and ends after the last', ()
   expect([trial.press('enter').place, trial.press('>').place, trial.press('>').place]).toEqual([
     first,
     second,
-    'look-back',
+    'track-recap',
   ])
 })
 

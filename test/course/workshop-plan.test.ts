@@ -76,7 +76,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   it('are the whole track in order when there is time', () => {
     const { slots, selection } = plan(id, 600)
     expect(selection).toBeUndefined()
-    expect(slots.filter(({ kind, isExtra }) => kind !== 'break' && !isExtra)).toMatchObject(
+    expect(slots.filter(({ kind, isOptional }) => kind !== 'break' && !isOptional)).toMatchObject(
       agendaOf(resolveChosenCourse(id, bundledCourse), []).map(({ kind, number, minutes }) => ({
         kind,
         number,

@@ -56,7 +56,7 @@ export interface Convergence {
  */
 export const convergenceOf = (context: RunContext): Convergence => {
   const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
-  return { converged: differing.length === 0 && context.inFlight === 0, differing }
+  return { converged: differing.length === 0 && context.serverMessagesInFlight === 0, differing }
 }
 
 /**

@@ -119,7 +119,7 @@ const differenceOf = (
   const heldWrites = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
   // A new conflict can appear only if the writes that these copies hold have changed since the last comparison.
   if (before?.heldWrites !== heldWrites && hasConflict(copies, predecessors)) return { kind: 'diverged' }
-  const quiet = context.inFlight === 0 && !context.faulty
+  const quiet = context.serverMessagesInFlight === 0 && !context.faulty
   const quietSinceUs = quiet ? (before?.quietSinceUs ?? context.nowUs) : null
   if (quietSinceUs !== null && context.nowUs - quietSinceUs >= context.settlingUs) return { kind: 'diverged' }
   return before?.quietSinceUs === quietSinceUs && before.heldWrites === heldWrites
@@ -139,7 +139,7 @@ const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunCont
   const touched = touchedKeys(event, context)
   if (state.differing.size === 0) return touched
   const keys = new Set(touched)
-  const quiet = context.inFlight === 0 && !context.faulty
+  const quiet = context.serverMessagesInFlight === 0 && !context.faulty
   for (const [key, { kind }] of state.differing) if (kind === 'lagging' || quiet) keys.add(key)
   return keys
 }
@@ -168,7 +168,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
       if (before === undefined) continue
       // The visible copies agree, but the key stays diverged for now: a crashed node or a message in flight may still
       // carry another value.
-      if (before.kind === 'diverged' && (context.inFlight > 0 || context.faulty)) continue
+      if (before.kind === 'diverged' && (context.serverMessagesInFlight > 0 || context.faulty)) continue
       const differing = new Map(next.differing)
       differing.delete(key)
       next = { ...next, differing }

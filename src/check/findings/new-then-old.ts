@@ -47,7 +47,8 @@ interface NewThenOldState {
 // Only the latest entries of each key are remembered. These limits are heuristics that keep the state small, at the
 // cost of missing older cases.
 const MAX_SEEN_VALUES_PER_KEY = 24
-const MAX_WRITE_ENTRIES_PER_KEY = 48
+const MAX_INVOKED_WRITES_PER_KEY = 48
+const MAX_PREDECESSOR_EDGES_PER_KEY = 48
 
 /** Whether some replica applied `later` on top of `earlier`, and none did the reverse. */
 const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
@@ -155,7 +156,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
       const op = context.history.findLast(candidate => candidate.id === id)
       const value = op === undefined ? undefined : valueWrittenBy(op)
       if (value !== undefined) {
-        const writes = [...(next.invokedWrites.get(key) ?? []), { value, id }].slice(-MAX_WRITE_ENTRIES_PER_KEY)
+        const writes = [...(next.invokedWrites.get(key) ?? []), { value, id }].slice(-MAX_INVOKED_WRITES_PER_KEY)
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
@@ -166,7 +167,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
         ...next,
         predecessorEdges: new Map(next.predecessorEdges).set(
           key,
-          [...edges, { op, predecessor }].slice(-MAX_WRITE_ENTRIES_PER_KEY),
+          [...edges, { op, predecessor }].slice(-MAX_PREDECESSOR_EDGES_PER_KEY),
         ),
       }
     }

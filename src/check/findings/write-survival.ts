@@ -135,4 +135,6 @@ export const canTellSurvival = (state: WriteSurvival, key: string, invokedUs: nu
  * write back.
  */
 export const isQuiescent = (context: RunContext): boolean =>
-  context.inFlight === 0 && !context.faulty && context.servers.every(node => context.status(node) === 'up')
+  context.serverMessagesInFlight === 0 &&
+  !context.faulty &&
+  context.servers.every(node => context.status(node) === 'up')

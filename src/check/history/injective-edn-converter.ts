@@ -9,8 +9,8 @@ import { ednText } from './edn-json.ts'
  *
  * Convert every value once, call `resolveCollisions`, and convert them all again if it returns true.
  */
-export class InjectiveEdnConverter<Usual extends Json> {
-  readonly #convertPlainly: (value: Edn) => Usual
+export class InjectiveEdnConverter<PlainResult extends Json> {
+  readonly #convertPlainly: (value: Edn) => PlainResult
   /**
    * Maps each result of the plain conversion to the source texts of the EDN values that gave it. Two or more are a
    * collision.
@@ -19,7 +19,7 @@ export class InjectiveEdnConverter<Usual extends Json> {
   readonly #collidingResults = new Set<string>()
 
   // `convertPlainly` is the preferred conversion, which may give two different EDN values the same result.
-  constructor(convertPlainly: (value: Edn) => Usual) {
+  constructor(convertPlainly: (value: Edn) => PlainResult) {
     this.#convertPlainly = convertPlainly
   }
 
@@ -27,7 +27,7 @@ export class InjectiveEdnConverter<Usual extends Json> {
    * Converts a value with the plain conversion. After `resolveCollisions`, a value whose result would equal that of a
    * different value is returned as its EDN source text instead.
    */
-  convert(value: Edn): Usual | string {
+  convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const sourceText = typeof converted === 'number' && value.is === 'number' ? text : ednText(value)

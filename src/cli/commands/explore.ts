@@ -96,7 +96,7 @@ const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreComm
   ].join('; ')
 
 const formatNotFound = (
-  { finding, exploredStates, depth, complete, why }: ExploreReport,
+  { finding, exploredStates, depth, complete, incompleteReason }: ExploreReport,
   options: ExploreCommandOptions,
 ): string => {
   const runs = depth < options.maxSteps ? 'run' : `run of up to ${formatCount(depth, 'step')}`
@@ -104,7 +104,7 @@ const formatNotFound = (
   return [
     complete
       ? `No ${runs} shows ${finding}.`
-      : `Undecided: ${finding} was not found, but ${sanitizeLine(why ?? 'the search did not finish')}.`,
+      : `Undecided: ${finding} was not found, but ${sanitizeLine(incompleteReason ?? 'the search did not finish')}.`,
     `${explored}, to a depth of ${formatCount(depth, 'step')}.`,
     `Bounds: ${describeBounds(options)}.`,
     ...(complete ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),

@@ -37,7 +37,7 @@ export const learnCommand = defineCommand({
     const name = redirectRetiredLessonId(lesson, course)
     requireLessonSource('lesson', name, course)
     requireTerminal('learn', context, `read it with ${notesCommandLine(name, course, context.courseFolder)}`)
-    const target = await resolveLearnTarget({ name, from, pageName: page, inGroup: workshop || projector }, course)
+    const target = await resolveLearnTarget({ name, from, pageName: page, isWorkshop: workshop || projector }, course)
     const start: AppStart = {
       ...target.start,
       ...(fresh && { fresh }),
@@ -59,7 +59,7 @@ interface LearnRequest {
   /** The id or number of the page to start at. */
   readonly pageName?: string | undefined
   /** Whether the lessons are taken in a workshop (`--workshop` or `--projector`). */
-  readonly inGroup?: boolean | undefined
+  readonly isWorkshop?: boolean | undefined
 }
 
 /**
@@ -71,9 +71,9 @@ interface LearnRequest {
 export const resolveLearnTarget = async (
   request: LearnRequest,
   course: Course,
-): Promise<{ readonly course: Course; readonly start: AppStart; readonly follow?: CourseWatcher }> => {
-  const { name, from = name, pageName, inGroup } = request
-  if (!inGroup && from === name && allLessons(course.index).some(({ id }) => id === name))
+): Promise<{ readonly course: Course; readonly start: AppStart; readonly watcher?: CourseWatcher }> => {
+  const { name, from = name, pageName, isWorkshop } = request
+  if (!isWorkshop && from === name && allLessons(course.index).some(({ id }) => id === name))
     return {
       course,
       start: pageName === undefined ? { kind: 'lesson', lesson: name } : startAtPage(course.lesson(name), pageName),
@@ -83,11 +83,11 @@ export const resolveLearnTarget = async (
   const chosen = read()
   // Only a learner working alone gets the route's own screen. A workshop shows the route as a plain list of lessons, so
   // that the lesson and page numbers match the instructor's printed plan.
-  if (!inGroup && findRoute(course.index, name)) return { course, start: startOnRoute(chosen, request) }
+  if (!isWorkshop && findRoute(course.index, name)) return { course, start: startOnRoute(chosen, request) }
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    follow: watchLessons(contentPathOf(name), chosen, read),
+    watcher: watchLessons(contentPathOf(name), chosen, read),
   }
 }
 

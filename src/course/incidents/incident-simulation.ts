@@ -63,6 +63,9 @@ const CART_REQUESTS = [
   'read(shopper ann)',
 ]
 
+const INTERMITTENT_FAULT_PERIOD_MS = 2000
+const INTERMITTENT_FAULT_DURATION_MS = 550
+
 const recurringCommands = (
   { cartIntervalMs, paymentIntervalMs, cause, faultStartMs }: Incident,
   fromMs: number,
@@ -71,11 +74,10 @@ const recurringCommands = (
     scheduleAt(CART_REQUESTS[count % CART_REQUESTS.length] ?? '', ms),
   ),
   ...periodicCommands(fromMs, paymentIntervalMs, ms => scheduleAt('add(buyer paid 30)', ms)),
-  // An intermittent fault strikes every two seconds, and ends shortly afterwards.
-  ...periodicCommands(fromMs, 2000, ms =>
+  ...periodicCommands(fromMs, INTERMITTENT_FAULT_PERIOD_MS, ms =>
     cause.intermittentEndScript === undefined || ms < faultStartMs
       ? ''
-      : `${scheduleAt(cause.faultScript, ms)} ${scheduleAt(cause.intermittentEndScript, ms + 550)}`,
+      : `${scheduleAt(cause.faultScript, ms)} ${scheduleAt(cause.intermittentEndScript, ms + INTERMITTENT_FAULT_DURATION_MS)}`,
   ),
 ]
 

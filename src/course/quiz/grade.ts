@@ -1,15 +1,15 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { QuizItem } from './quiz-item.ts'
 
+/** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
+export type Certainty = 1 | 2 | 3
+
 /** The lowest `Certainty` on the scale from 1 to 3: the learner said that the answer was a guess. */
 export const CERTAINTY_GUESS = 1
 /** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
 export const CERTAINTY_FAIRLY_SURE: Certainty = 2
 /** The highest `Certainty`: the learner said that they were sure of the answer. */
 export const CERTAINTY_SURE = 3
-
-/** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
-export type Certainty = 1 | 2 | 3
 
 /**
  * A learner's answer to a question. `choices` holds the chosen options, and `order` the steps in the order that the

@@ -13,12 +13,12 @@ export type QuestionSource =
    * A hand-written question. `item` is its id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds
    * it.
    */
-  | { readonly kind: 'lesson'; readonly lesson: string; readonly item: string }
+  | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
   /** A question that is generated from a simulator run with this seed. */
-  | { readonly kind: 'run'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
+  | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
 /** Identifies a hand-written question, as opposed to a generated one. */
-export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'lesson' }>
+export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-written' }>
 
 /** What a quiz can be about: a track, a lesson, the whole course, or an endless supply of generated questions. */
 export interface QuizTopic {
@@ -119,7 +119,7 @@ const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readon
   shuffle(lesson.quizItems, lesson.id)
     .map(item => ({ item, mastery: askingOrderOf(progress, lesson.id, item) }))
     .sort((a, b) => a.mastery - b.mastery)
-    .map(({ item }) => ({ kind: 'lesson', lesson: lesson.id, item }))
+    .map(({ item }) => ({ kind: 'hand-written', lesson: lesson.id, item }))
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. Within a lesson,
@@ -155,5 +155,5 @@ export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Prog
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
   const { answers } = lessonProgress(progress, pseudoLessonIdFor(generatedKind))
-  return { kind: 'run', generatedKind, seed: answers.size + 1 }
+  return { kind: 'generated', generatedKind, seed: answers.size + 1 }
 }

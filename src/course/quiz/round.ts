@@ -26,7 +26,7 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
   const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestions ?? []
   return topic.handWrittenSets.flatMap(({ id, quizItems }) =>
     quizItems.map((item): Candidate => {
-      const source = { kind: 'lesson', lesson: id, item } as const
+      const source = { kind: 'hand-written', lesson: id, item } as const
       const history = answers.filter(
         answer => answer.lesson === id && answer.item === item && answer.quiz !== RETRY_QUIZ_ID,
       )

@@ -34,7 +34,7 @@ export const toScoredAnswer = ({
   right,
   certainty,
 }: AnswerEvent): ScoredAnswer & { readonly source: HandWrittenQuestionSource } => ({
-  source: { kind: 'lesson', lesson, item },
+  source: { kind: 'hand-written', lesson, item },
   right,
   certainty,
 })
@@ -57,7 +57,7 @@ export const teachingLessonOf = (
   source: QuestionSource,
 ): Pick<LessonScore, 'id' | 'title' | 'page'> => {
   const { lesson, item } =
-    source.kind === 'lesson'
+    source.kind === 'hand-written'
       ? source
       : (GENERATED_QUESTION_KINDS.find(({ name }) => name === source.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
           .taughtLike
@@ -66,7 +66,7 @@ export const teachingLessonOf = (
   const id = page?.lesson ?? lesson
   // A teacher's own course may lack the lesson that explains a generated question. Use the title of the question's kind
   // then.
-  const kind = GENERATED_QUESTION_KINDS.find(({ name }) => source.kind === 'run' && name === source.generatedKind)
+  const kind = GENERATED_QUESTION_KINDS.find(({ name }) => source.kind === 'generated' && name === source.generatedKind)
   return { id, title: sets.find(set => set.id === id)?.title ?? kind?.title ?? id, page }
 }
 

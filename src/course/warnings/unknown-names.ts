@@ -14,7 +14,9 @@ const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(eve
 ])
 
 const storyKeysOf = ({ nodes, roles, knobs }: Lab, { notes, faults }: ObservedNames): readonly string[] => {
-  const substitutes = knobs.flatMap(({ values }) => values.flatMap(({ protocols }) => Object.values(protocols)))
+  const substitutes = knobs.flatMap(({ values }) =>
+    values.flatMap(({ protocolByRole }) => Object.values(protocolByRole)),
+  )
   const narrated = [...Object.values(roles), ...substitutes].flatMap(({ protocol }) =>
     Object.keys(protocol.noteSentences ?? {}),
   )

@@ -15,10 +15,10 @@ import { formatSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /**
- * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isExtra` marks one that was
+ * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` marks one that was
  * added to fill spare time.
  */
-export type WorkshopSlot = Activity & { readonly at: number; readonly isExtra: boolean }
+export type WorkshopSlot = Activity & { readonly at: number; readonly isOptional: boolean }
 
 /** The timetable of a workshop that lasts `minutes`. */
 export interface WorkshopPlan {
@@ -145,7 +145,7 @@ const schedule = (minutes: number, { taken, leftOut }: AgendaSplit, extras: read
     (activity, index, all) => ({
       ...activity,
       at: ACTIVITY_MINUTES.welcome + totalMinutes(all.slice(0, index)),
-      isExtra: extras.includes(activity),
+      isOptional: extras.includes(activity),
     }),
   )
   return {

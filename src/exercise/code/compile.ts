@@ -27,8 +27,8 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     before.set(start, opening + (before.get(start) ?? ''))
     after.set(end, (after.get(end) ?? '') + closing)
   }
-  const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__meter.loop(${lineOf(node)});`, '}')
-  const trackExpression = (node: Node): void => wrap(node, ` __meter.ran(${lineOf(node)},(`, '))')
+  const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__hooks.loop(${lineOf(node)});`, '}')
+  const trackExpression = (node: Node): void => wrap(node, ` __hooks.afterExpression(${lineOf(node)},(`, '))')
   simple(parse(code, { ecmaVersion: ECMA_VERSION, locations: true }), {
     WhileStatement: loop,
     DoWhileStatement: loop,
@@ -36,15 +36,15 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     ForInStatement: loop,
     ForOfStatement: loop,
     Function: node => {
-      const step = `__meter.step(${lineOf(node)})`
+      const step = `__hooks.enterFunction(${lineOf(node)})`
       if (node.expression) wrap(node.body, `(${step},`, ')')
       else after.set(node.body.start + 1, `${step};`)
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CatchClause: ({ param, body }) => {
-      if (!param) wrap(body, '(__error){__meter.caught(__error);', '}')
-      else if (param.type === 'Identifier') wrap(body, `{__meter.caught(${param.name});`, '}')
-      else wrap({ ...body, start: param.start }, '__error){__meter.caught(__error);try{throw __error}catch(', '}')
+      if (!param) wrap(body, '(__error){__hooks.caught(__error);', '}')
+      else if (param.type === 'Identifier') wrap(body, `{__hooks.caught(${param.name});`, '}')
+      else wrap({ ...body, start: param.start }, '__error){__hooks.caught(__error);try{throw __error}catch(', '}')
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     TemplateLiteral: ({ start }) => {
@@ -58,7 +58,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
       if (node.init?.type === 'CallExpression' || node.init?.type === 'UpdateExpression') trackExpression(node.init)
     },
     ReturnStatement: node => {
-      if (node.argument) wrap(node.argument, ` __meter.returns(${lineOf(node)},(`, '))')
+      if (node.argument) wrap(node.argument, ` __hooks.returns(${lineOf(node)},(`, '))')
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CallExpression: ({ callee, arguments: [name] }) => {

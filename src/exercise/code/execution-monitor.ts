@@ -37,7 +37,7 @@ const CODE_BLOCKED: CodeError = { file: '', line: null, text: '' }
  */
 export interface InstrumentationHooks {
   /** Called when a function is entered. Counts one step towards the limit that stops endless loops. */
-  step(line: number): void
+  enterFunction(line: number): void
   /** Called at the start of each loop iteration, which also counts as a step. */
   loop(line: number): void
   /** Called when a `catch` block is entered, so that a bug which the block hides can be reported. */
@@ -51,7 +51,7 @@ export interface InstrumentationHooks {
    * Called after an expression that may have changed a variable, so that the change can be attributed to `line`. Such
    * an expression is a statement of its own, or a call or increment that initialises a variable. Gives back `value`.
    */
-  ran(line: number, value: unknown): unknown
+  afterExpression(line: number, value: unknown): unknown
 }
 
 /**
@@ -193,7 +193,7 @@ export class ExecutionMonitor {
         )
     }
     return {
-      step,
+      enterFunction: step,
       loop: line => {
         // Of the loops that iterate shortly before the limit, blame the one with the lowest line number. If an inner
         // loop were endless, the loop around it would not be iterating any more.
@@ -201,7 +201,7 @@ export class ExecutionMonitor {
         if (isNearLimit && line < (this.#suspectLoop?.line ?? Infinity)) this.#suspectLoop = { file, line }
         step(line)
       },
-      ran: (line, value) => {
+      afterExpression: (line, value) => {
         if (isSolution) this.onStatement?.(line)
         return value
       },

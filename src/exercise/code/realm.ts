@@ -113,7 +113,7 @@ export class Realm {
     const filename = `exercise-file-${this.#files.push(file) - 1}`
     // The wrapper redeclares every global with `const`, so that the loaded code cannot replace one by assigning to it.
     const names = this.natives.globals.join()
-    const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__meter, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
+    const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__hooks, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
     try {
       const [globals, bind] = runInContext(wrapped, this.#context, { filename })
       const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), caught: this.#onCaught }

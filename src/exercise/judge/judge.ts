@@ -55,6 +55,8 @@ const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: s
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
+const MAX_FAILURES_TO_SHRINK = 8
+
 /**
  * Shrinks a few of the smallest failures of a rule, within `SHRINKING_BUDGET_EVENTS`. Returns their replays, smallest
  * first.
@@ -69,7 +71,7 @@ const smallestReplays = async (
     .filter(({ breaches }) => breaches.has(rule))
     .sort((a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario))
   const replays: Replay[] = []
-  for (const failure of candidates.slice(0, 8))
+  for (const failure of candidates.slice(0, MAX_FAILURES_TO_SHRINK))
     if (runner.totalCostInEvents < limit) replays.push(await shrinkAndRecord(runner, failure, rule))
   return replays.sort(
     (a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario) || a.steps.length - b.steps.length,
@@ -85,17 +87,22 @@ const distinctReplays = (replays: readonly Replay[]): Replay[] =>
     (replay, index) => replays.findIndex(other => similarityKeyOf(other) === similarityKeyOf(replay)) === index,
   )
 
+const FAULTY_SCENARIOS_TO_COMPARE = 10
+
 /**
  * Finds a scenario for the learner to watch once their solution has passed. It tries a few, and picks the smallest (by
  * `scenarioSizeOf`) in which a fault strikes, or else the smallest of all.
  */
 const findSmallFaultyScenario = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
   const scenarios: ExerciseScenario[] = []
-  for (let index = 0; index < 10; index++)
+  for (let index = 0; index < FAULTY_SCENARIOS_TO_COMPARE; index++)
     scenarios.push((await runner.run(runner.generateScenario(seed, FAULT_FREE_RUN_COUNT + index))).scenario)
   scenarios.sort((a, b) => scenarioSizeOf(a) - scenarioSizeOf(b))
   return scenarios.find(({ faults }) => faults.length > 0) ?? scenarios[0]!
 }
+
+/** How many failures of each rule are kept as candidates for shrinking. */
+const MAX_FAILURES_PER_RULE = 100
 
 /**
  * Judges a solution, and yields each update of the verdict: the counts of runs as they grow, a failing run as soon as
@@ -116,8 +123,8 @@ export async function* judge(
   const countRun = (originalScenario: ExerciseScenario, outcome: RunOutcome): void => {
     runCount++
     for (const id of outcome.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
-    // Only the first 100 failures of each rule are kept as candidates for shrinking.
-    if ([...outcome.breaches.keys()].some(id => broken[id]! <= 100)) failures.push({ ...outcome, originalScenario })
+    if ([...outcome.breaches.keys()].some(id => broken[id]! <= MAX_FAILURES_PER_RULE))
+      failures.push({ ...outcome, originalScenario })
   }
   async function* runWhile(shouldContinue: () => boolean): AsyncGenerator<Partial<ExerciseVerdict>> {
     while (runCount < runs && !(CODE_ERROR_RULE in broken) && shouldContinue()) {

@@ -20,11 +20,11 @@ const effectiveRole = (
 ): { readonly protocol: ProtocolEntry; readonly config: ProtocolConfig; readonly isProtocolReplaced: boolean } => {
   const base = lab.roles[role]
   if (base === undefined) throw new Error(`no role ${role} in lab ${lab.id}`)
-  const replacement = chosen.findLast(value => value.protocols[role] !== undefined)?.protocols[role]
+  const replacement = chosen.findLast(value => value.protocolByRole[role] !== undefined)?.protocolByRole[role]
   const config: ProtocolConfig = Object.assign(
     {},
     replacement ? {} : base.config,
-    ...chosen.map(value => value.roles[role]),
+    ...chosen.map(value => value.optionsByRole[role]),
   )
   return { protocol: replacement ?? base, config, isProtocolReplaced: replacement !== undefined }
 }
@@ -51,7 +51,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   const nodeConfig: ProtocolConfig = Object.assign(
     {},
     isProtocolReplaced ? {} : node.config,
-    ...chosen.map(value => value.nodes[node.id]),
+    ...chosen.map(value => value.optionsByNode[node.id]),
   )
   return {
     id: node.id,

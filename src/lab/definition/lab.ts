@@ -88,11 +88,11 @@ export interface KnobValue {
   readonly name: string
   readonly label: string
   /** The protocols that nodes run instead of their usual ones, by the name of their `LabRole`. */
-  readonly protocols: { readonly [role: string]: ProtocolEntry }
+  readonly protocolByRole: { readonly [role: string]: ProtocolEntry }
   /** Overrides of protocol options for all nodes of a role. */
-  readonly roles: { readonly [role: string]: ProtocolConfig }
+  readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
   /** Overrides of protocol options for single nodes. */
-  readonly nodes: { readonly [node: string]: ProtocolConfig }
+  readonly optionsByNode: { readonly [node: string]: ProtocolConfig }
   readonly network: Partial<LinkSpec>
   /** The link properties that this value overrides, by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }

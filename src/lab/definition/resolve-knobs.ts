@@ -15,21 +15,21 @@ interface Context {
   readonly registry: ProtocolRegistry
 }
 
-type Changes = Pick<KnobValue, 'protocols' | 'roles' | 'nodes'>
+type Changes = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
 
 /** What a knob value overrides: the protocols of roles, the options of roles and the options of single nodes. */
 const changesOf = (definition: KnobValueDefinition, context: Context, path: DefinitionPath): Changes => {
   const roleNames = Object.keys(context.definition.roles)
-  const protocols: { [role: string]: ProtocolEntry } = {}
-  const roles: { [role: string]: ProtocolConfig } = {}
-  const nodes: { [node: string]: ProtocolConfig } = {}
+  const protocolByRole: { [role: string]: ProtocolEntry } = {}
+  const optionsByRole: { [role: string]: ProtocolConfig } = {}
+  const optionsByNode: { [node: string]: ProtocolConfig } = {}
   for (const [role, { protocol, config }] of Object.entries(definition.roles ?? {})) {
     const rolePath = [...path, 'roles', role]
     if (!roleNames.includes(role))
       throw new LabError(rolePath, `there is no role "${role}"; ${formatSuggestion(role, roleNames)}`)
     const entry = requireProtocolEntry(protocol, context.registry, [...rolePath, 'protocol'])
-    protocols[role] = entry
-    roles[role] = resolveProtocolConfig(config, [entry], [...rolePath, 'config'])
+    protocolByRole[role] = entry
+    optionsByRole[role] = resolveProtocolConfig(config, [entry], [...rolePath, 'config'])
   }
   for (const [text, value] of Object.entries(definition.set ?? {})) {
     const optionPath = [...path, 'set', text]
@@ -45,13 +45,13 @@ const changesOf = (definition: KnobValueDefinition, context: Context, path: Defi
         protocolsOfRole(target, context.definition, context.registry),
         optionPath,
       )
-      roles[target] = { ...roles[target], [option]: checked }
+      optionsByRole[target] = { ...optionsByRole[target], [option]: checked }
       continue
     }
     for (const id of parseNodes(target, context.names, optionPath)) {
       const role = context.nodes.find(node => node.id === id)?.role ?? ''
-      nodes[id] = {
-        ...nodes[id],
+      optionsByNode[id] = {
+        ...optionsByNode[id],
         [option]: resolveProtocolOption(
           option,
           value,
@@ -61,7 +61,7 @@ const changesOf = (definition: KnobValueDefinition, context: Context, path: Defi
       }
     }
   }
-  return { protocols, roles, nodes }
+  return { protocolByRole, optionsByRole, optionsByNode }
 }
 
 const resolveValue = (
@@ -103,7 +103,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
       // In a puzzle, the learner sets the knobs (by their letters) before an attempt, not during it.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
       // Removing a node or replacing a protocol requires a restart.
-      values.every(value => value.without.length === 0 && Object.keys(value.protocols).length === 0),
+      values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),
   }
 }
 

@@ -6,8 +6,7 @@
  * however it was reached.
  *
  * **Transitions.** A message arrives, a timer fires, a client makes its next request, or one of the chosen faults
- * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `prompt` (for prompt delivery) makes
- * them arrive before any timer fires.
+ * happens (state-space.ts). Messages can be delayed arbitrarily, unless the option `deliversBeforeTimers` is set.
  *
  * **Time** passes only when a timer fires. A timer set for 150 to 300 ms can fire at any time in that range, at the
  * rate of its node's clock, but never after another timer's latest time. The search takes the earliest possible time,
@@ -70,7 +69,7 @@ export interface ExploreOptions {
   readonly faults: readonly InjectableFault[]
   readonly maxFaults: number
   /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
-  readonly prompt: boolean
+  readonly deliversBeforeTimers: boolean
   readonly limits: SearchLimits
 }
 
@@ -92,8 +91,8 @@ export interface Exploration {
   readonly complete: boolean
   /** The counterexample, as the seed, knob settings and commands that reproduce it. Null if none has been found. */
   readonly found: RunInputs | null
-  /** The reason why the search is incomplete. Null if it is complete. */
-  readonly why: string | null
+  /** Null if the search is complete. */
+  readonly incompleteReason: string | null
   /** The memory that the tables of visited states take. */
   readonly bytes: number
 }
@@ -118,12 +117,12 @@ const requestsOf = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>)
 }
 
 const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceOptions => {
-  const { finding, faults, maxFaults, prompt } = request
+  const { finding, faults, maxFaults, deliversBeforeTimers } = request
   return {
     finding,
     faults,
     maxFaults,
-    prompt,
+    deliversBeforeTimers,
     requests: requests.map(({ clients: [client], kind, key, value = null }) => ({
       client: client as NodeId,
       request: { kind, key, input: value },
@@ -200,7 +199,11 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
   const space = new StateSpace(createSearchOrigin(lab, choice, atUs), boundsOf(request, requests))
   const exhaustive = new StateSpaceSearch(space, limits, 'exhaustive')
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
-  const resultOf = (why: string | null, found: RunInputs | null = null, depth = exhaustive.depth): Exploration => {
+  const resultOf = (
+    incompleteReason: string | null,
+    found: RunInputs | null = null,
+    depth = exhaustive.depth,
+  ): Exploration => {
     // Both searches start with the initial state. Do not count it twice while the delay-bounded search has yet to
     // begin.
     const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
@@ -208,9 +211,9 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
       states,
       depth,
       isReplaying: false,
-      complete: why === null,
+      complete: incompleteReason === null,
       found,
-      why,
+      incompleteReason,
       bytes: exhaustive.table.bytes + delayBounded.table.bytes,
     }
   }
@@ -220,8 +223,8 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
     yield resultOf
     if (path === null) continue
-    const found = yield* runSubtask(reproduce(request, requests, path), why => ({
-      ...resultOf(why),
+    const found = yield* runSubtask(reproduce(request, requests, path), incompleteReason => ({
+      ...resultOf(incompleteReason),
       isReplaying: true,
     }))
     if (found !== null) return resultOf(search === exhaustive ? null : 'there may be a shorter run', found, path.length)
@@ -238,12 +241,12 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
  * `found` is null if the run does not show the finding at all.
  */
 export function* shortenCounterexample(lab: Lab, choice: RunInputs, finding: FindingName): SlicedWork<Exploration> {
-  const result = (complete: boolean, why: string | null, found: RunInputs | null): Exploration => ({
+  const result = (complete: boolean, incompleteReason: string | null, found: RunInputs | null): Exploration => ({
     states: 1,
     depth: 0,
     isReplaying: false,
     complete,
-    why,
+    incompleteReason,
     found,
     bytes: 0,
   })
@@ -252,7 +255,7 @@ export function* shortenCounterexample(lab: Lab, choice: RunInputs, finding: Fin
   for (;;) {
     const { done, value: commands } = work.next()
     if (done) return result(true, null, { ...choice, commands })
-    yield why => result(false, why, { ...choice, commands })
+    yield incompleteReason => result(false, incompleteReason, { ...choice, commands })
   }
 }
 
@@ -267,7 +270,7 @@ const MAX_COUNTED_TRANSITIONS = 500_000
 export const countRequestOrders = (
   request: Pick<ExploreOptions, 'lab' | 'choice' | 'atUs' | 'finding' | 'requests'>,
 ): OrderCounts | null => {
-  const bounds = boundsOf({ ...request, faults: [], maxFaults: 0, prompt: true }, requestsOf(request))
+  const bounds = boundsOf({ ...request, faults: [], maxFaults: 0, deliversBeforeTimers: true }, requestsOf(request))
   return countOrders(
     new StateSpace(createSearchOrigin(request.lab, request.choice, request.atUs), bounds),
     MAX_COUNTED_TRANSITIONS,

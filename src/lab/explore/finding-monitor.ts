@@ -23,7 +23,7 @@ interface MonitorState {
 /** What detectors can see of the cluster after a transition. */
 export type ClusterSnapshot = Pick<
   RunContext,
-  'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'inFlight' | 'initial' | 'invariants'
+  'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'serverMessagesInFlight' | 'initial' | 'invariants'
 >
 
 /** The findings whose detectors inspect the current state of the cluster. The other detectors need only the events. */

@@ -39,7 +39,7 @@ export class StateInspector {
       status: id => (this.#codec.isDown(state, indexOf(id)) ? 'down' : 'up'),
       faulty: this.hasActiveFault(state),
       // Not an exact count: 1 stands for any number of messages between servers, other than heartbeats.
-      inFlight: this.isQuiet(state) ? 0 : 1,
+      serverMessagesInFlight: this.isQuiet(state) ? 0 : 1,
       initial: this.#lab.initial,
       invariants: this.#lab.invariants,
     }

@@ -20,7 +20,7 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayB
   if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
   const { gracePeriod } = monitor
   if (gracePeriod === undefined || (isDelayBounded && space.mayDelayForever)) return false
-  return isFoundAtEnd(space, state, gracePeriod) && persistsThroughWait(space, state, gracePeriod)
+  return isFoundAtEnd(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)
 }
 
 /**
@@ -40,7 +40,7 @@ const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }
  * has an empty state machine until a leader tells it what is committed. Only one schedule is followed, because a
  * counterexample needs only one, and the search visits the others.
  */
-const persistsThroughWait = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
+const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
   let state = start
   let leftUs = space.lab[gracePeriod.durationField]
   for (let steps = 0; steps < MAX_GRACE_PERIOD_TRANSITIONS; steps++) {

@@ -138,7 +138,8 @@ export class StateSpace {
     for (let index = firstMessage; index < state.length; index++)
       if (state[index - 1] !== state[index] || index === firstMessage)
         this.#expandMessage(state, firstMessage, index, visit)
-    if (!this.#bounds.prompt || firstMessage === state.length) this.#expandTimers(state, firstMessage, visit)
+    if (!this.#bounds.deliversBeforeTimers || firstMessage === state.length)
+      this.#expandTimers(state, firstMessage, visit)
     this.#expandRequests(state, visit)
     this.#expandFaults(state, visit)
   }

@@ -26,7 +26,7 @@ export interface StateSpaceOptions {
   /** The maximum number of faults in one run. Heals and restarts do not count. */
   readonly maxFaults: number
   /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
-  readonly prompt?: boolean
+  readonly deliversBeforeTimers?: boolean
   /**
    * Whether a delivered message stays in the network and can be delivered again, as in specifications that keep all
    * messages in a set. Only tests set it.

@@ -10,7 +10,7 @@ export const requireProtocolInLab = (
   { roles, knobs }: Pick<Lab, 'roles' | 'knobs'>,
   path: DefinitionPath,
 ): void => {
-  const variants = [roles, ...knobs.flatMap(({ values }) => values.map(({ protocols }) => protocols))]
+  const variants = [roles, ...knobs.flatMap(({ values }) => values.map(({ protocolByRole }) => protocolByRole))]
   if (!variants.some(variant => Object.values(variant).some(({ protocol }) => protocol.name === name)))
     throw new LabError([...path, 'kind'], `this panel needs a role that runs ${name}; add one, or choose another kind.`)
 }

@@ -45,7 +45,7 @@ export class RunView implements ConditionContext {
   readonly trace: readonly TraceEvent[]
   #cache: {
     messagesInFlight?: readonly InFlightMessage[]
-    inFlight?: number
+    serverMessagesInFlight?: number
     findings?: readonly Finding[]
     story?: readonly StoryLine[]
   } = {}
@@ -197,11 +197,11 @@ export class RunView implements ConditionContext {
   }
   // How many messages that could still change a replica are in flight: those between servers, other than heartbeats.
   // `messagesInFlight` lists all messages.
-  get inFlight(): number {
-    this.#cache.inFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
+  get serverMessagesInFlight(): number {
+    this.#cache.serverMessagesInFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
     })
-    return this.#cache.inFlight
+    return this.#cache.serverMessagesInFlight
   }
 
   get history(): History {
@@ -224,7 +224,7 @@ export class RunView implements ConditionContext {
     return this.#cache.findings
   }
   /** Counts of the operations' outcomes, such as how many acknowledged writes were kept and how many were lost. */
-  get scoreboard(): OperationTally {
+  get operationTally(): OperationTally {
     return tallyOperations(this.history, this.findings)
   }
   /** The story of the run, including the checkers' findings. */

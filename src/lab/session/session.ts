@@ -71,8 +71,8 @@ export class Session extends RunView {
   /**
    * The current contents of the lab's panel with this name, as data for drawing; undefined if there is no such panel.
    */
-  picture(panel: string, viewpoint: PanelPageContext): Picture | undefined {
-    return panelSourcesOf(this.lab).get(panel)?.picture(this, viewpoint, this.run.panelStates.get(panel))
+  picture(panel: string, pageContext: PanelPageContext): Picture | undefined {
+    return panelSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
 
   stepForward(): Session {

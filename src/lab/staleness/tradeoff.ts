@@ -4,7 +4,7 @@ import { clientOptions } from '../../protocols/clients/client.ts'
 import { quorumOptions } from '../../protocols/quorum/config.ts'
 import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { preferenceList } from '../../protocols/quorum/state.ts'
-import { sampleFromUniformMs } from '../../sim/distribution.ts'
+import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab, StalenessExperiment } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
@@ -29,7 +29,7 @@ const TRIALS_PER_READER = 2000
 const SEED = 1
 
 const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
-  sampleFromUniformMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
+  distributionQuantileMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
 
 /**
  * Estimates the latency and staleness when `writer` writes a value and `reader` then reads it, each through the server

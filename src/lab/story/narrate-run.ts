@@ -68,7 +68,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const key = pressedKeyOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Scripted commands were not issued by the learner, so their sentences do not start with "You".
-  const isByLearner = !run.setup.commands.some(scripted => scripted.do === command)
+  const isByLearner = ![...lab.script, ...run.setup.commands].some(scripted => scripted.do === command)
   const isRepair = command.verb === 'heal' && command.sides.length === 0
   const defaultText = isRepair
     ? 'The network is repaired'

@@ -242,20 +242,23 @@ const sameWords = (a: readonly string[] = [], b: readonly string[] = []): boolea
 const differingPlaceholders = (a: StoryEntry, b: NewEntry): readonly string[] =>
   placeholdersIn(b.template).filter(name => !sameWords(lookup(a.values, name), lookup(b.values, name)))
 
+const MAX_ARROWS_PER_LINE = 8
+/** A list in a line takes only what happens within this time of its first item. */
+const MAX_LIST_SPAN_US = 50_000
+
 /**
  * Merges an entry into the previous one with the same template, or returns null if it cannot. Identical entries become
  * a repetition. Entries about lost messages or about what nodes do can also form a list, if they differ in one
- * placeholder: `n1 cannot reach n3, n4 and n5`. The limits are heuristics: a list takes only what happens within 50 ms
- * of its first item, and a line keeps at most 8 arrows.
+ * placeholder: `n1 cannot reach n3, n4 and n5`.
  */
 const mergeEntries = (last: StoryEntry, entry: NewEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
   const different = differingPlaceholders(last, entry)
   const [name] = different
-  const next = { ...last, arrows: [...last.arrows, ...entry.arrows].slice(0, 8) }
+  const next = { ...last, arrows: [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE) }
   if (name === undefined) return { ...next, times: last.times + 1 }
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
-  if (!mergeable || event.atUs - last.atUs > 50_000) return null
+  if (!mergeable || event.atUs - last.atUs > MAX_LIST_SPAN_US) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
   return { ...next, values: { ...last.values, [name]: both } }
 }

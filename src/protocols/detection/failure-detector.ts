@@ -31,7 +31,7 @@ export const failureDetectorOptions = defineOptions({
   to: nodeListOption({ doc: 'The monitors to which it sends a heartbeat every second.' }),
   watches: nodeOption<string>({
     default: '',
-    doc: 'Makes it a monitor of this node, with the facts seems, heard, limit, silence, mistakes and phi.',
+    doc: 'The node that it monitors; empty for none. A monitor has the facts seems, heard, limit, silence, mistakes and phi.',
   }),
   detector: enumOption(['fixed', 'adaptive', 'phi'], {
     doc: 'How long a silence it tolerates: timeoutMs, the mean gap plus four times its deviation, or until phi reaches the threshold.',

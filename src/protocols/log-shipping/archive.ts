@@ -48,8 +48,10 @@ export const watchGaps = ({ disk, memory }: LogShippingState, sender: NodeId, ou
   }
 }
 
+const MAX_SEQS_PER_RESEND_REQUEST = 8
+
 export const requestMissing = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
-  const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_LISTED_SEQS)
+  const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_SEQS_PER_RESEND_REQUEST)
   delete state.memory.resendScheduled[sender]
   if (seqs.length === 0 || state.memory.config.sequence !== 'ask') return
   out.send(sender, { t: 'resend', seqs })

@@ -72,10 +72,7 @@ export const markReceived = (received: ReceivedSeqs, seq: number): void => {
   received.outOfOrder = received.outOfOrder.filter(pendingSeq => pendingSeq > received.nextExpected)
 }
 
-/**
- * The most sequence numbers or records that are listed at once: on a node's card, in a message's label, or in a request
- * to resend.
- */
+/** The most sequence numbers or records that are listed on a node's card or in a message's label. */
 export const MAX_LISTED_SEQS = 8
 
 /** Formats sequence numbers as `5 7`. A long list is cut short and ends in a count, such as `+3`. */

@@ -92,6 +92,9 @@ const isOldRootUnused = ({ quietH }: OrganisationConfig, neighbours: NeighbourRo
       presentedRoot === 'new' && (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * COMPRESSED_HOUR_US),
   )
 
+/** Ensures that a daily maintenance window has only one phase change, unless the window is longer than this. */
+const MIN_HOURS_BETWEEN_PHASES = 12
+
 /**
  * The phase in a gradual rotation of the root CA, which advances one phase at a time, in a maintenance window. With
  * `plan: dates`, each phase has an agreed date. With `plan: evidence`, the organisation:
@@ -106,9 +109,8 @@ const phaseInGradualRotation = (
   now: number,
 ): CaRotationPhase => {
   const { phase, enteredUs } = rotation
-  // Phase changes are at least 12 hours apart, so that each day's maintenance window has only one. A window of more
-  // than 12 hours may have two.
-  const hasWaitedSinceLastChange = enteredUs === null || now - enteredUs >= 12 * COMPRESSED_HOUR_US
+  const hasWaitedSinceLastChange =
+    enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * COMPRESSED_HOUR_US
   if (phase === 'new' || !hasWaitedSinceLastChange || !isInMaintenanceWindow(config, now)) return phase
   const { plan, expandH, presentH, retireH } = config
   const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]

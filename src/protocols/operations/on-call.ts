@@ -25,7 +25,7 @@ import { describeOrganisationMessage, type OrganisationMessage } from './message
 
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
-  owner: nodeOption({ default: '', doc: 'The owner whose part of the path fails; empty for nobody.' }),
+  owner: nodeOption({ default: '', doc: 'The organisation whose service is failing; empty for none.' }),
   findH: numberOption({ min: 0, default: 0, doc: 'How many hours it takes to find out who that is.' }),
   penaltyUsd: numberOption({ min: 0, default: 0, doc: 'What the contract pays for an hour of outage, in US dollars.' }),
 })

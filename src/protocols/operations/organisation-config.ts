@@ -14,26 +14,29 @@ import {
  * option says otherwise.
  */
 export const organisationOptions = defineOptions({
-  next: nodeOption({ default: '', doc: 'The next domain on the path; empty for the last one.' }),
-  zoneH: numberOption({ min: -12, max: 14, default: 0, doc: 'How many hours its office clock is ahead of UTC.' }),
+  next: nodeOption({
+    default: '',
+    doc: 'The next organisation that a request passes through; empty for the last one.',
+  }),
+  zoneH: numberOption({ min: -12, max: 14, default: 0, doc: 'How many hours its local time is ahead of UTC.' }),
   windowFromH: numberOption({
     min: 0,
     max: 24,
     default: 0,
-    doc: 'When its maintenance window opens, by its office clock.',
+    doc: 'When its maintenance window opens, in its local time.',
   }),
   windowToH: numberOption({
     min: 0,
     max: 24,
     default: 24,
-    doc: 'When its maintenance window closes, by its office clock.',
+    doc: 'When its maintenance window closes, in its local time.',
   }),
 
   plan: enumOption(['none', 'moment', 'dates', 'evidence'], {
     doc: 'How it gets from the old root to the new one: never, at an agreed moment, in steps on agreed dates, or in steps when its neighbours are seen to be ready.',
   }),
   momentH: numberOption({ min: 0, default: 24, doc: 'The hour of the agreed moment.' }),
-  localTime: booleanOption({ default: false, doc: 'It reads the agreed moment off its office clock.' }),
+  localTime: booleanOption({ default: false, doc: 'It takes the agreed moment to be in its local time.' }),
   onlyInWindow: booleanOption({ default: false, doc: 'It changes nothing outside its window, whatever was agreed.' }),
   expandH: numberOption({
     min: 0,

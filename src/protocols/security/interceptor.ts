@@ -41,7 +41,7 @@ export const interceptorOptions = defineOptions({
   passTo: nodeOption({ default: '', doc: 'The service behind it, to which it forwards messages.' }),
   impersonates: booleanOption({ default: false, doc: 'It impersonates the service when a client opens a connection.' }),
   encryption: enumOption(encryptionModes, {
-    doc: 'What the service accepts: open requests, encrypted boxes, or encrypted connections.',
+    doc: 'What the service accepts: unencrypted requests, individually encrypted requests (box), or encrypted connections.',
   }),
   signs: booleanOption({ default: false, doc: 'It signs the requests that it forges, with its own key.' }),
   victim: nodeOption({ default: '', doc: 'The user in whose name it forges requests.' }),

@@ -50,14 +50,14 @@ import {
 } from './messages.ts'
 
 export const secureClientOptions = defineOptions({
-  server: nodeOption({ default: '', doc: 'The address that it asks.' }),
+  server: nodeOption({ default: '', doc: 'The address that it sends its requests to.' }),
   name: textOption({
     default: '',
     doc: 'The service that it expects there; empty if it has the same name as the address.',
   }),
-  routes: nodePairsOption({ doc: 'Keys that it asks for at another address, as key=address.' }),
+  routes: nodePairsOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
   encryption: enumOption(encryptionModes, {
-    doc: 'How it protects its requests: not at all, in an encrypted box for each, or over an encrypted connection.',
+    doc: 'How it protects its requests: not at all, by encrypting each one (box), or by encrypting the connection.',
   }),
   verify: booleanOption({ default: true, doc: 'It accepts only the certificate of the service that it expects.' }),
   signs: booleanOption({ default: false, doc: 'It signs its requests.' }),

@@ -58,7 +58,7 @@ import {
 export const secureServerOptions = defineOptions({
   name: textOption({ default: '', doc: "The name of the service; empty for the node's own name." }),
   encryption: enumOption(encryptionModes, {
-    doc: 'The minimum protection that a request needs: none, an encrypted box of its own, or an encrypted connection.',
+    doc: 'The minimum protection that a request needs: none, encryption of the request itself (box), or an encrypted connection.',
   }),
   signatures: booleanOption({
     default: false,

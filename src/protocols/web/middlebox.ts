@@ -18,6 +18,7 @@ import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { afterUs } from '../shared/timer.ts'
 import { describePacket, type Packet, type PacketSegment, packetBytes } from './packet.ts'
+import { MIN_MTU_BYTES } from './tcp.ts'
 
 export const middleboxOptions = defineOptions({
   servers: nodeListOption({
@@ -42,7 +43,7 @@ export const middleboxOptions = defineOptions({
   }),
   linkMtu: numberOption({
     integer: true,
-    min: 100,
+    min: MIN_MTU_BYTES,
     default: 1500,
     doc: 'The largest packet that this link carries, in bytes.',
   }),

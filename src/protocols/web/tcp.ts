@@ -15,10 +15,13 @@ import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 import { PACKET_HEADER_BYTES, type Packet, type PacketSegment, type WebMessage } from './packet.ts'
 
+/** The smallest MTU that a node or a link can be given. */
+export const MIN_MTU_BYTES = 100
+
 export const tcpOptions = defineOptions({
   mtu: numberOption({
     integer: true,
-    min: 100,
+    min: MIN_MTU_BYTES,
     default: 1500,
     doc: 'The largest packet that its own link carries, in bytes.',
   }),
@@ -177,12 +180,9 @@ const receiveData = (
   return previousNext < total && receiving.next >= total ? message : null
 }
 
-/**
- * Handles an ICMP "packet too big" by lowering the path MTU and resending. An MTU below 100 bytes is ignored, because
- * the options `mtu` and `linkMtu` allow none that small.
- */
+/** Handles an ICMP "packet too big" by lowering the path MTU and resending. */
 const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void => {
-  if (mtu >= connection.pathMtu || mtu < 100) return
+  if (mtu >= connection.pathMtu || mtu < MIN_MTU_BYTES) return
   connection.pathMtu = mtu
   out.note('path takes less', { mtu })
   sendUnacked(connection, 'all', out)

@@ -11,7 +11,7 @@ import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { LabRunResults } from '../../lab/sweep/lab-runs.ts'
-import type { ExistingSolutionState } from '../earlier-file/existing-solution.ts'
+import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
 import type { LoadedQuizItem } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
@@ -98,7 +98,7 @@ export type AppMessage =
       readonly hasExplicitPath?: boolean
     }
   /** The learner has worked on this exercise in another folder, and has to choose a file. */
-  | { readonly type: 'earlier-file-found'; readonly state: ExistingSolutionState }
+  | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionState }
   /**
    * The judging of the learner's file has started, after a save, or has made progress. `assignment` is the exercise
    * together with that file.

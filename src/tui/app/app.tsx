@@ -2,8 +2,8 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { AtlasSystemScreen } from '../atlas/system-screen.tsx'
-import { ExistingSolutionScreen } from '../earlier-file/existing-solution-screen.tsx'
 import { ExerciseScreen } from '../exercise/exercise-screen.tsx'
+import { ExistingSolutionScreen } from '../existing-solution/existing-solution-screen.tsx'
 import { HelpTextScreen } from '../home/help-text-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
@@ -45,7 +45,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       return <LessonScreen context={model} state={screen.state} />
     case 'exercise':
       return <ExerciseScreen context={model} state={screen.state} />
-    case 'earlier-file':
+    case 'existing-solution':
       return <ExistingSolutionScreen context={model} state={screen.state} />
     case 'incident':
       return <IncidentScreen context={model} state={screen.state} />
@@ -53,7 +53,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       return <SandboxScreen context={model} state={screen.state} />
     case 'go-to':
       return <GoToScreen context={model} state={screen.state} />
-    case 'look-back':
+    case 'track-recap':
       return <TrackRecapScreen context={model} state={screen.state} />
     case 'overview':
       return <RouteOverviewScreen context={model} state={screen.state} />

@@ -98,10 +98,10 @@ export const onCourseChanged = (
  */
 export const onExerciseMessage = (
   model: AppModel,
-  message: AppMessageOf<'earlier-file-found' | 'exercise-opened' | 'exercise-judged' | 'exercise-replayed'>,
+  message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'exercise-judged' | 'exercise-replayed'>,
 ): UpdateResult => {
-  if (message.type === 'earlier-file-found')
-    return [pushScreen(model, { kind: 'earlier-file', state: message.state }), []]
+  if (message.type === 'existing-solution-found')
+    return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
   if (message.type === 'exercise-opened') {
     const notice = message.notice || model.notice
     const { id, continues } = message.assignment.exercise

@@ -85,7 +85,7 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
   const finished: AppModel = { ...model, lastLesson: null, screens: [HOME_SCREEN, ...others] }
   const track = trackEndedBy(model, lesson)
   if (track !== undefined)
-    return [finished, [{ type: 'look-back', track, progress: model.progress, next: next ?? null }]]
+    return [finished, [{ type: 'load-track-recap', track, progress: model.progress, next: next ?? null }]]
   return next === undefined ? [popScreen(finished), []] : [finished, [{ type: 'open-lesson', id: next.id }]]
 }
 

@@ -88,9 +88,9 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   if (kind === 'route') return openRoute(model, name)
   if (kind === 'exercise') return [model, [{ type: 'open-exercise', id: name }]]
   const track = model.course.tracks.find(({ id }) => id === name)
-  if (kind === 'look-back' && track !== undefined)
-    return [model, [{ type: 'look-back', track, progress: model.progress, next: null }]]
-  if (value === 'review') return [model, [{ type: 'schedule-review', progress: model.progress, starts: true }]]
+  if (kind === 'track-recap' && track !== undefined)
+    return [model, [{ type: 'load-track-recap', track, progress: model.progress, next: null }]]
+  if (value === 'review') return [model, [{ type: 'schedule-review', progress: model.progress, startsReview: true }]]
   if (value === 'today') return [openIncident(model, localDateOf(model.nowMs)), []]
   if (value === 'sandbox') return [pushScreen(model, { kind: 'labs', highlighted: model.labs[0]?.name ?? '' }), []]
   if (value === 'puzzles')

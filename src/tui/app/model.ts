@@ -1,9 +1,9 @@
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import type { AtlasSystemScreenState, ComparisonState } from '../atlas/atlas-state.ts'
-import type { ExistingSolutionState } from '../earlier-file/existing-solution.ts'
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExercisePlaying } from '../exercise/exercise-state.ts'
+import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
 import type { MenuState, UnderlyingScreen } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
 import type { KeyScope } from '../keymap.ts'
@@ -25,12 +25,12 @@ export interface StateByScreen {
   readonly incident: IncidentState
   readonly exercise: ExerciseState
   /** Asks whether to continue with a solution that the learner started in another folder. */
-  readonly 'earlier-file': ExistingSolutionState
+  readonly 'existing-solution': ExistingSolutionState
   /** A real system in the atlas. */
   readonly system: AtlasSystemScreenState
   readonly comparison: ComparisonState
   readonly quiz: TopicQuiz
-  readonly 'look-back': TrackRecapState
+  readonly 'track-recap': TrackRecapState
   /**
    * The overview of a route: what it covers, before its first page, or a summary of the fixes that it taught, after its
    * last.

@@ -31,8 +31,8 @@ const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
   return routeStatus(route, model.progress) === 'finished' ? [end, []] : openQuiz(end, routeTopic(route, model.course))
 }
 
-const openOverview = (model: AppModel, route: Route, shows: RouteOverviewState['shows']): UpdateResult => [
-  pushScreen(model, { kind: 'overview', state: { route, shows, scrolled: 0 } }),
+const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): UpdateResult => [
+  pushScreen(model, { kind: 'overview', state: { route, part, scrolled: 0 } }),
   [],
 ]
 
@@ -75,12 +75,12 @@ export const onRouteOverviewKey = (
   state: RouteOverviewState,
   { id, action }: PressedKey,
 ): UpdateResult => {
-  const { route, shows } = state
+  const { route, part } = state
   if (action === 'next')
-    return shows === 'introduction'
+    return part === 'introduction'
       ? openRoute(popScreen(model), route.id, routePages(route)[0])
       : openRouteEnd(model, route)
-  if (id === 'backspace' && shows === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
+  if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
   const scrolled = routeOverviewWindow(state, model).topAfter(id)
   return [replaceScreen(model, { kind: 'overview', state: { ...state, scrolled } }), []]
 }

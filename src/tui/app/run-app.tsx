@@ -64,7 +64,7 @@ const FRAMES_PER_S = 15
 const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-exercise' ||
   effect.type === 'open-lab' ||
-  (effect.type === 'schedule-review' && effect.starts) ||
+  (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
 /**
@@ -102,7 +102,7 @@ export const runApp = (
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
     // Scheduling reviews loads more code. Unless the learner is waiting for a review, draw the first frame before that.
-    if (effect.type === 'schedule-review' && !effect.starts) await gate.firstFrame.then(() => nextTurn())
+    if (effect.type === 'schedule-review' && !effect.startsReview) await gate.firstFrame.then(() => nextTurn())
     try {
       if (effect.type === 'record') {
         const { events } = effect

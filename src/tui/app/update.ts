@@ -1,7 +1,7 @@
 import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
-import { onExistingSolutionKey } from '../earlier-file/existing-solution.ts'
 import { onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
+import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
 import { helpTextScrollAfterKey } from '../home/help-text-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
@@ -98,7 +98,7 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
       return message.startsReview ? openReview(next) : [next, []]
     }
     case 'track-recap-ready':
-      return [pushScreen({ ...model, screens: [model.screens[0]] }, { kind: 'look-back', state: message.state }), []]
+      return [pushScreen({ ...model, screens: [model.screens[0]] }, { kind: 'track-recap', state: message.state }), []]
     case 'lesson-loaded':
       return onLessonLoaded(model, message)
     case 'lab-opened': {
@@ -126,7 +126,7 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
       return [onSweepProgress(model, message), []]
     case 'course-changed':
       return [onCourseChanged(model, message), []]
-    case 'earlier-file-found':
+    case 'existing-solution-found':
     case 'exercise-opened':
     case 'exercise-judged':
     case 'exercise-replayed':
@@ -198,7 +198,7 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
       )
     case 'exercise':
       return applyExerciseTransition(model, onExerciseKey(screen.state, key, model))
-    case 'earlier-file':
+    case 'existing-solution':
       return applyTransition(model, screen.kind, onExistingSolutionKey(screen.state, key))
     case 'incident':
       return applyTransition(model, screen.kind, onIncidentKey(screen.state, key, model))
@@ -206,7 +206,7 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
       return applyTransition(model, screen.kind, onSandboxKey(screen.state, key, model))
     case 'go-to':
       return applyTransition(model, screen.kind, onGoToKey(screen.state, key, model))
-    case 'look-back':
+    case 'track-recap':
       return applyTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
     case 'overview':
       return onRouteOverviewKey(model, screen.state, key)

@@ -83,7 +83,7 @@ const experimentPanels = (
   ])
   const mapRow = results.findLastIndex(({ phase }) => phase !== 'healed')
   const map: Panel = {
-    isExtra: true,
+    isOptional: true,
     heightRange: () => ({ min: MAP_ROWS, max: MAP_ROWS }),
     draw: (_, height) => drawExperimentMap(experiment, mapRow, width, height, theme),
     describe: () => [],

@@ -106,7 +106,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'restart':
       if (before.isResetting) return { state, effects: [{ type: 'reset-exercise', assignment }] }
       return { state: { ...state, isResetting: true }, notice: resetNotice(state) }
-    case 'stage':
+    case 'next-project-stage':
       return toNextProjectStage(state, context) ?? { state, movesOn: true }
   }
   if (isTextView(state)) return onTextViewKey(state, key, context)

@@ -37,7 +37,7 @@ const drawFittedMap = (view: MapView, width: number, height: number, theme: Them
 }
 
 /**
- * The map panel, with a fixed height of at most half the stage. It has a lower priority (`rank`) than the story and the
+ * The map panel, with a fixed height of at most half the stage. It has a lower priority than the story and the
  * code, so it is dropped if a long line of code needs the room.
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
@@ -48,7 +48,7 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
   const height = Math.min(isRoomy ? needed + 4 : needed, Math.ceil(rows / 2))
   return {
     ...mapPanel(view, height),
-    rank: 1,
+    allocationOrder: 1,
     heightRange: () => ({ min: height, max: height }),
     draw: (width, _, theme) => drawFittedMap(view, width, height, theme),
   }
@@ -113,8 +113,8 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : groups[viewIndexOf(state, groups.length)]!
   const statePanels = visible.map((kind): Panel => {
     if (kind === 'map') return replayMap(mapOfReplay(exercise, playback), layout, isWide && visible.length === 1)
-    if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), rank: 1 }
-    return { ...machineStatePanel(exercise, playback, Math.min(10, Math.floor(0.45 * rows))), rank: 1 }
+    if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), allocationOrder: 1 }
+    return { ...machineStatePanel(exercise, playback, Math.min(10, Math.floor(0.45 * rows))), allocationOrder: 1 }
   })
   const rowsForStoryAndCode = rows - stackHeightRange(statePanels, width).min
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line

@@ -93,7 +93,7 @@ const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Tra
   return {
     value: `track ${id}`,
     label,
-    mark: hasRoom ? `${duration} ${marks}` : isStarted ? marks : duration,
+    suffix: hasRoom ? `${duration} ${marks}` : isStarted ? marks : duration,
     about: [
       ...(about ? [sanitizeLine(about), ''] : []),
       `About ${formatCount(minutes, 'minute')} in all:`,

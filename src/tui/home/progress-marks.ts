@@ -4,12 +4,12 @@ import type { Theme } from '../theme.ts'
 
 /**
  * The glyph for each state of a lesson. A finished lesson whose puzzle is solved has two more states: `solved` if the
- * learner did it unaided, and `shown` if they watched the solution first.
+ * learner did it unaided, and `solvedAfterWatching` if they watched the solution first.
  */
-type ProgressGlyphs = Record<LessonStatus | 'solved' | 'shown', string>
+type ProgressGlyphs = Record<LessonStatus | 'solved' | 'solvedAfterWatching', string>
 
 /** The glyphs for a theme without Unicode, whose usual ASCII stand-ins are not all distinct. */
-const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', shown: '+' }
+const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', solvedAfterWatching: '+' }
 
 /**
  * The glyph for each state of progress in a lesson. An ASCII theme draws the half-filled circle (`half`) and the empty
@@ -18,13 +18,19 @@ const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', so
 export const progressGlyphsOf = ({ glyph }: Theme): ProgressGlyphs =>
   glyph.half === glyph.open
     ? ASCII_GLYPHS
-    : { new: glyph.open, started: glyph.half, finished: glyph.event, solved: glyph.star, shown: glyph.hollowStar }
+    : {
+        new: glyph.open,
+        started: glyph.half,
+        finished: glyph.event,
+        solved: glyph.star,
+        solvedAfterWatching: glyph.hollowStar,
+      }
 
 /** The glyph that shows the learner's progress in a lesson and its puzzle. */
 export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {
   const { status, puzzleMoves, solvedUnaided } = lessonProgress(progress, lesson.id)
   return progressGlyphsOf(theme)[
-    status === 'finished' && puzzleMoves !== null ? (solvedUnaided ? 'solved' : 'shown') : status
+    status === 'finished' && puzzleMoves !== null ? (solvedUnaided ? 'solved' : 'solvedAfterWatching') : status
   ]
 }
 
@@ -34,7 +40,7 @@ export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, t
  */
 export const progressLegend = (theme: Theme): string => {
   const glyphs = progressGlyphsOf(theme)
-  return `${glyphs.new} new  ${glyphs.started} begun  ${glyphs.finished} done  ${glyphs.solved} puzzle solved  ${glyphs.shown} shown`
+  return `${glyphs.new} new  ${glyphs.started} begun  ${glyphs.finished} done  ${glyphs.solved} puzzle solved  ${glyphs.solvedAfterWatching} shown`
 }
 
 /** Rounds a duration up to a multiple of 5 minutes, because it is an estimate and readers tend to need longer. */

@@ -146,7 +146,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   const overview = [dashboard, rowsPanel(drawShopArchitecture(outage.incident.dbs))]
   const evidence = EVIDENCE_SOURCES[evidenceIndex]?.build(state.outageForEvidence, repeatCount)
   if (evidence === undefined) return overview
-  const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isExtra: true })) : []
+  const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
 

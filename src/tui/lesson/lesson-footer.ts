@@ -62,15 +62,18 @@ const mentionsSpace = ({ blocks }: Page): boolean =>
   blocks.flatMap(blockTexts).some(spans => spans.some(({ text, style }) => style === 'strong' && text === 'space'))
 
 /**
- * Two alternative lists of hints for the keys that leave a page. `back` includes backspace, if there is a previous
- * page. `leave` is for a half-answered question, where backspace does not turn the page.
+ * The hints for the keys that leave a page, with and without backspace. Backspace does not turn the page while a
+ * question is half answered.
  */
-const exitKeyHints = (state: LessonState, { course }: ScreenContext): Record<'back' | 'leave', readonly KeyHint[]> => {
+const exitKeyHints = (
+  state: LessonState,
+  { course }: ScreenContext,
+): Record<'withPreviousPage' | 'withoutPreviousPage', readonly KeyHint[]> => {
   const route = findRoute(course, state.lesson.route)
   const esc: KeyHint = { key: 'esc', label: route ? 'leave route' : 'leave lesson', short: 'leave' }
   const leave = [{ ...esc, priority: 2 }, SEARCH_KEY]
   const isAtStart = isFirstPage(state) && (route === undefined || route.stops[0]?.lesson === state.lesson.id)
-  return { leave, back: isAtStart ? leave : [PREVIOUS_PAGE_KEY, esc, SEARCH_KEY] }
+  return { withoutPreviousPage: leave, withPreviousPage: isAtStart ? leave : [PREVIOUS_PAGE_KEY, esc, SEARCH_KEY] }
 }
 
 const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPlaying: boolean): readonly KeyHint[] => {
@@ -120,12 +123,16 @@ export const lessonCommonKeyHints = (
     short: 'more',
     label: page.more.length > 0 && hasRoomForLongLabel ? 'more about this' : 'more',
   }
-  const { back, leave } = exitKeyHints(state, context)
+  const { withPreviousPage, withoutPreviousPage } = exitKeyHints(state, context)
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
-    return [...submitKeyHints(task.quiz), ...(isQuestionUntouched(task.quiz.question) ? back : leave), more]
-  if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...back, more]
-  if (task.kind === 'puzzle') return [...puzzleKeyHints(task, running.playing), ...tab, ...back, more]
-  if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: next }, ...back, more]
+    return [
+      ...submitKeyHints(task.quiz),
+      ...(isQuestionUntouched(task.quiz.question) ? withPreviousPage : withoutPreviousPage),
+      more,
+    ]
+  if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...withPreviousPage, more]
+  if (task.kind === 'puzzle') return [...puzzleKeyHints(task, running.playing), ...tab, ...withPreviousPage, more]
+  if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: next }, ...withPreviousPage, more]
   return [
     {
       key: 'enter',
@@ -144,7 +151,7 @@ export const lessonCommonKeyHints = (
     ...(canRestart ? [{ key: '!', label: 'again' }] : []),
     ...(task.kind === 'goal' ? [{ key: 't', priority: 3, label: 'tip' }] : []),
     ...tab,
-    ...back,
+    ...withPreviousPage,
     more,
   ]
 }

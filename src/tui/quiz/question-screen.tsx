@@ -176,7 +176,7 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
   const subject = [...figure, ...panelOf(codeOf(item).map(text => line(sanitizeLine(text))))]
   const room = { columns: layout.stageColumns, rows: layout.rows }
   const reasons = layout.isSideBySide && needsStage(item) ? drawOptionReasons(quiz, room, theme) : []
-  return [...subject.map(panel => ({ ...panel, rank: 1 })), ...panelOf(reasons)]
+  return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(reasons)]
 }
 
 /**

@@ -198,7 +198,7 @@ export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz =
  * for their kind.
  */
 export const lessonIdForAnswer = (source: QuestionSource): string =>
-  source.kind === 'lesson' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
+  source.kind === 'hand-written' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
 
 /** The results of the first try, on which the score is based. A retry does not change them. */
 export const firstTryResults = ({ firstTry, results }: TopicQuiz): readonly TopicResult[] => firstTry ?? results

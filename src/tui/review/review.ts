@@ -25,7 +25,7 @@ const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
  * The effect that recomputes the review schedule. Empty if the learner has never got an answer wrong or guessed one.
  */
 export const rescheduleReview = (context: ScreenContext): readonly AppEffect[] =>
-  hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, starts: false }] : []
+  hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
 /**
  * The "Review" entry on the home screen, shown from the learner's first mistake or guess on. The spaced-repetition
@@ -38,7 +38,7 @@ export const reviewEntries = (context: ScreenContext): MenuEntries => {
   if (schedule.length === 0) return [entry]
   const due = dueQuestions(schedule, nowMs).length
   const about = `${describeReviewStatus(schedule, nowMs)} ${REVIEW_TOPIC.about}`
-  if (due === 0) return [{ ...entry, mark: '(nothing due)', about }]
+  if (due === 0) return [{ ...entry, suffix: '(nothing due)', about }]
   const count = due > QUESTIONS_PER_REVIEW ? `${QUESTIONS_PER_REVIEW} of ${due}` : due
   return [{ ...entry, label: `Review ${count} ${due === 1 ? 'question' : 'questions'}`, about }]
 }

@@ -40,7 +40,7 @@ export const trackRecapEntries = (context: ScreenContext, track: Track): MenuEnt
   hasAnswers(context, track)
     ? [
         {
-          value: `look-back ${track.id}`,
+          value: `track-recap ${track.id}`,
           label: `  ${TRACK_RECAP_TITLE}`,
           about: 'What you first believed in these lessons, and what you know now.',
         },

@@ -45,7 +45,7 @@ export const routeEntries = (context: ScreenContext): MenuEntries => {
     return {
       value: `route ${route.id}`,
       label: sanitizeLine(route.title).padEnd(Math.max(...course.routes.map(({ title }) => title.length))),
-      mark: `${formatShortDuration(route.minutes)}${status === 'new' ? '' : ` ${progressGlyphsOf(theme)[status]}`}`,
+      suffix: `${formatShortDuration(route.minutes)}${status === 'new' ? '' : ` ${progressGlyphsOf(theme)[status]}`}`,
       about: describeRoute(route, context),
     }
   })

@@ -10,10 +10,10 @@ import { type RouteOverviewState, routeOverviewWindow } from './route-overview.t
  * sums up the fixes that they teach.
  */
 export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewState>): ReactNode => {
-  const { route, shows } = state
+  const { route, part } = state
   const { lines, keys } = routeOverviewWindow(state, context)
   const navigationKeys =
-    shows === 'introduction'
+    part === 'introduction'
       ? [{ key: 'enter', label: 'begin' }]
       : [
           { key: 'enter', label: `next: ${labelAfterRoute(route, context)}` },

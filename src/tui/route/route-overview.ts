@@ -14,7 +14,7 @@ import { wrapHanging, wrapText } from '../wrap-text.ts'
  */
 export interface RouteOverviewState {
   readonly route: Route
-  readonly shows: 'introduction' | 'summary'
+  readonly part: 'introduction' | 'summary'
   /** How many rows the text is scrolled down. */
   readonly scrolled: number
 }
@@ -59,10 +59,10 @@ const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
 
 /** The part of a route's overview that is visible at its scroll position. */
 export const routeOverviewWindow = (
-  { route, shows, scrolled }: RouteOverviewState,
+  { route, part, scrolled }: RouteOverviewState,
   context: ScreenContext,
 ): ScrollWindow => {
   const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
-  const lines = shows === 'introduction' ? drawIntroduction(route, columns, context) : drawSummary(route, columns)
+  const lines = part === 'introduction' ? drawIntroduction(route, columns, context) : drawSummary(route, columns)
   return scrollWindow(lines, context, scrolled)
 }

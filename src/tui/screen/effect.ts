@@ -28,14 +28,14 @@ export type AppEffect =
   | { readonly type: 'open-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
   | { readonly type: 'load-question'; readonly source: QuestionSource }
-  /** Computes the review schedule. If `starts` is true, the review then starts. */
-  | { readonly type: 'schedule-review'; readonly progress: Progress; readonly starts: boolean }
+  /** Computes the review schedule. If `startsReview` is true, the review then starts. */
+  | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
    * Loads the recap of a track: the questions that the learner first answered wrongly. `next` is the lesson that
    * follows the recap.
    */
   | {
-      readonly type: 'look-back'
+      readonly type: 'load-track-recap'
       readonly track: Track
       readonly progress: Progress
       readonly next: LessonSummary | null
@@ -58,10 +58,10 @@ export type AppEffect =
 
 export type ExerciseEffect =
   /**
-   * `folder` is where the learner chose to open the exercise. `earlier` is the path of their file there, if they chose
-   * to continue it.
+   * `folder` is where the learner chose to open the exercise. `existingPath` is the path of their file there, if they
+   * chose to continue it.
    */
-  | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly earlier?: string }
+  | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly existingPath?: string }
   | { readonly type: 'edit-exercise'; readonly assignment: JudgingSetup }
   | { readonly type: 'reset-exercise'; readonly assignment: JudgingSetup }
   /**

@@ -8,7 +8,7 @@ export interface MenuEntry {
   readonly value: string
   readonly label: string
   /** Dimmed text after the label, such as the progress in a track. */
-  readonly mark?: string
+  readonly suffix?: string
   /** Whether this is the last entry of its group, so that a blank row follows. */
   readonly endsGroup?: boolean
 }
@@ -44,11 +44,11 @@ const Pointer = ({ isSelected = false }: { readonly isSelected?: boolean }): Rea
 
 const Entry = (props: { readonly isSelected?: boolean; readonly label: string }): ReactNode => {
   // ink-select-input passes every field of an item as a prop.
-  const { isSelected = false, label, mark, endsGroup } = props as typeof props & MenuEntry
+  const { isSelected = false, label, suffix, endsGroup } = props as typeof props & MenuEntry
   return (
     <Box columnGap={1} height={endsGroup ? 2 : 1} flexShrink={0} overflow="hidden">
       <StyledText style={isSelected ? 'strong' : 'plain'}>{label}</StyledText>
-      {mark === undefined ? null : <StyledText style="dim">{mark}</StyledText>}
+      {suffix === undefined ? null : <StyledText style="dim">{suffix}</StyledText>}
     </Box>
   )
 }

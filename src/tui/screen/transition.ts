@@ -3,10 +3,10 @@ import type { AppEffect } from './effect.ts'
 import type { Pane } from './layout.ts'
 
 /**
- * What a screen returns for a key press or a timer tick: its next state, and what it wants the app to do. `Other` is
- * the type of the screens that it can open.
+ * What a screen returns for a key press or a timer tick: its next state, and what it wants the app to do.
+ * `OpenedScreen` is the type of the screens that it can open.
  */
-export interface Transition<State, Other = never> {
+export interface Transition<State, OpenedScreen = never> {
   readonly state: State
   /** A message to show above the key hints, until the next key. */
   readonly notice?: string | null
@@ -16,7 +16,7 @@ export interface Transition<State, Other = never> {
   /** A run code to copy to the clipboard and to show on the share screen. */
   readonly runCodeToShare?: string
   /** A screen to open on top of this one. */
-  readonly opens?: Other
+  readonly opens?: OpenedScreen
   /** Closes this screen, and returns to the previous screen on the stack or to the home screen. */
   readonly leaves?: 'back' | 'home'
 }

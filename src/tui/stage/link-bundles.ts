@@ -167,7 +167,7 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   const uncut = new Set(links.filter(link => !isCut(link)).map(pairKey))
   // The groups of machines that can still reach one another, ignoring a partition that is drawn as a wall. Each group
   // gets a shared line (a bus) of its own.
-  const islands = connectedGroupsOf(ids, (from, to) => !uncut.has(pairKey({ from, to })))
+  const islands = connectedGroupsOf(ids, (from, to) => uncut.has(pairKey({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
     const [clique, island] = [cliques, islands].map(groups =>

@@ -15,11 +15,9 @@ export interface DrawnMessage {
   readonly head: Point
 }
 
-/**
- * The most messages that get a label. With more in flight the map counts as crowded, and an arrowhead whose cell is
- * occupied is left out instead of moved.
- */
 const MAX_LABELLED_MESSAGES = 24
+/** With more messages than this in flight, an arrowhead whose cell is occupied is left out instead of moved. */
+const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 
 const styleOf = ({ state, selected, letter }: MapMessage): Style =>
   state === 'lost' ? 'bad' : selected || letter !== null ? 'accent' : 'strong'
@@ -35,7 +33,7 @@ const drawHead = (context: MapDrawContext, message: MapMessage, drawnLink: Drawn
   const wallIndex =
     wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(cellBox(point), wall.box)) : -1
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
-  const indexes = view.messages.length > MAX_LABELLED_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
+  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(cellBox(path[at]!)))
   // A message that the learner can select has to show even if its link has no free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined

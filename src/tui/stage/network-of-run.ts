@@ -35,7 +35,7 @@ const configurableNeighboursOf = memoizeLast((lab: Session['lab'], spec: Session
   const changes = lab.knobs.flatMap(knob => knob.values)
   return new Map(
     lab.nodes.map(({ id, role }) => {
-      const configs = changes.flatMap(change => [change.roles[role], change.nodes[id]])
+      const configs = changes.flatMap(change => [change.optionsByRole[role], change.optionsByNode[id]])
       return [id, new Set([spec.nodes.find(node => node.id === id)?.config, ...configs].flatMap(neighbourCandidatesIn))]
     }),
   )

@@ -81,7 +81,7 @@ const reservedMapRows = (context: StageContext): number | undefined =>
     ? undefined
     : context.layout.rows - MIN_STORY_ROWS
 
-const viewpointOf = ({
+const pageContextOf = ({
   running: { fromUs: setupEndUs, session },
   highlightedNames,
 }: StageContext): PanelPageContext => ({
@@ -104,7 +104,7 @@ const PANELS: { readonly [name in PanelKind]: (context: StageContext) => readonl
   },
   panel: context =>
     labViewNames(context.views, 'panel')
-      .flatMap(name => context.running.session.picture(name, viewpointOf(context)) ?? [])
+      .flatMap(name => context.running.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, picturePanel(picture))),
   lanes: ({ running }) => [spaceTimePanel(spaceTimeViewOfRun(running))],
   tradeoff: ({ running }) => [tradeoffPanel(tradeoffOfRun(running.session))],
@@ -144,7 +144,7 @@ const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly P
  * (`panel=NAME`) comes before the map. Charts shrink more gracefully than the map, so they come before it only on a
  * small screen.
  */
-const rankOf = (context: StageContext, kind: PanelKind): number => {
+const allocationOrderOf = (context: StageContext, kind: PanelKind): number => {
   if (kind === 'story') return 2
   return kind === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
 }
@@ -160,8 +160,8 @@ export const createStagePanels = (context: StageContext, screenReader: boolean):
     PANELS[kind](context).map(panel => ({
       ...panel,
       kind,
-      rank: rankOf(context, kind),
-      isExtra: !required.includes(kind),
+      allocationOrder: allocationOrderOf(context, kind),
+      isOptional: !required.includes(kind),
     })),
   )
 }

@@ -17,9 +17,9 @@ export interface HeightRange {
 /** Anything that can be shown on the stage. */
 export interface Panel {
   /** Marks an optional panel, which appears only if the required panels can have their ideal height. */
-  readonly isExtra?: boolean
+  readonly isOptional?: boolean
   /** The order in which panels are given rows: lower ranks first (default 0). On a tie, the upper panel goes first. */
-  readonly rank?: number
+  readonly allocationOrder?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */
   draw(width: number, height: number, theme: Theme): readonly Line[]

@@ -36,11 +36,11 @@ const heightRequestOf = <P extends Panel>(panel: P, width: number): HeightReques
 }
 
 const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequest<Panel>): number =>
-  Number(a.isExtra ?? false) - Number(b.isExtra ?? false) || (a.rank ?? 0) - (b.rank ?? 0)
+  Number(a.isOptional ?? false) - Number(b.isOptional ?? false) || (a.allocationOrder ?? 0) - (b.allocationOrder ?? 0)
 
 /**
  * Chooses the panels that fit, most important first. The first always gets a place, even if it has to be cropped. An
- * optional panel (`isExtra`) must also leave room for the required panels' ideal heights, and for a blank row after
+ * optional panel (`isOptional`) must also leave room for the required panels' ideal heights, and for a blank row after
  * each panel.
  */
 const selectFittingPanels = <P extends Panel>(
@@ -50,7 +50,7 @@ const selectFittingPanels = <P extends Panel>(
   const admitted: HeightRequest<P>[] = []
   for (const request of requests.toSorted(byPriority)) {
     const taken = admitted.map(({ panel, min, ideal }) =>
-      request.panel.isExtra ? (panel.isExtra ? min : ideal) + 1 : min,
+      request.panel.isOptional ? (panel.isOptional ? min : ideal) + 1 : min,
     )
     if (admitted.length === 0 || sum(taken) + request.min <= rows) admitted.push(request)
   }
@@ -61,8 +61,8 @@ const selectFittingPanels = <P extends Panel>(
  * Shares out the rows among panels that stand one below the other: first each panel's minimum, then a blank row between
  * panels, then each panel's ideal, then its maximum.
  *
- * Required panels are served before optional ones, and lower `Panel.rank` values first. Even a required panel is left
- * out if its minimum no longer fits. The slots keep the order of `panels`.
+ * Required panels are served before optional ones, and lower `Panel.allocationOrder` values first. Even a required
+ * panel is left out if its minimum no longer fits. The slots keep the order of `panels`.
  */
 export const layOutStack = <P extends Panel>(
   panels: readonly P[],

@@ -13,17 +13,17 @@ export interface PartitionWall {
 }
 
 /**
- * The connected components of a set of machines. Two machines are directly connected unless `isApart` holds for them.
+ * The connected components of a set of machines. `isConnected` says whether two of them are directly connected.
  */
 export const connectedGroupsOf = (
   ids: readonly string[],
-  isApart: (a: string, b: string) => boolean,
+  isConnected: (a: string, b: string) => boolean,
 ): readonly (readonly string[])[] => {
   const group = new Map(ids.map(id => [id, id]))
   for (const [index, a] of ids.entries()) {
     for (const b of ids.slice(index + 1)) {
       const [from, to] = [group.get(a), group.get(b)]
-      if (isApart(a, b) || from === to || from === undefined) continue
+      if (!isConnected(a, b) || from === to || from === undefined) continue
       for (const [id, groupId] of group) if (groupId === to) group.set(id, from)
     }
   }
@@ -47,7 +47,7 @@ const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' |
 export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null => {
   if (cuts.length === 0) return null
   const isCut = (from: string, to: string): boolean => cuts.some(cut => cut.from === from && cut.to === to)
-  const serverGroups = connectedGroupsOf([...placement.cards.keys()], (a, b) => isCut(a, b) && isCut(b, a))
+  const serverGroups = connectedGroupsOf([...placement.cards.keys()], (a, b) => !isCut(a, b) || !isCut(b, a))
   if (serverGroups.length !== 2) return null
   const groupsWithClients = serverGroups.map(ids => [
     ...ids,

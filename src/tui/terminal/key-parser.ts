@@ -221,7 +221,7 @@ export class KeyParser {
     this.#state = 'ground'
     this.#keepPasted(rest)
     const text = this.#pasted.replace(/\r\n?/g, '\n')
-    this.#inputs.push({ kind: 'paste', text, cut: this.#isPasteTruncated })
+    this.#inputs.push({ kind: 'paste', text, isTruncated: this.#isPasteTruncated })
     this.#pasted = ''
     this.#pasteTail = ''
   }

@@ -16,10 +16,10 @@ export type TerminalInput =
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
   /**
-   * Pasted text with `\n` line endings, which must never be treated as keys. `cut` is true if the text was truncated at
-   * the length limit.
+   * Pasted text with `\n` line endings, which must never be treated as keys. `isTruncated` is true if the text was
+   * truncated at the length limit.
    */
-  | { readonly kind: 'paste'; readonly text: string; readonly cut: boolean }
+  | { readonly kind: 'paste'; readonly text: string; readonly isTruncated: boolean }
 
 const SHIFT = 1
 const ALT = 2

@@ -117,7 +117,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
   })
   const reader = new KeyReader(input => {
     if (closed) return
-    if (input.kind === 'paste') options.onPaste(input.text, input.cut)
+    if (input.kind === 'paste') options.onPaste(input.text, input.isTruncated)
     else if (input.kind === 'click') options.onClick?.(input.column, input.row)
     else if (input.key.id === 'ctrl+z') screen.suspend()
     else options.onKey(input.key)

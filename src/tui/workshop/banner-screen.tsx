@@ -38,11 +38,11 @@ const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): Banne
     }
   if (banner === 'help') return { largeText: 'HELP', tone: 'bad', caption: 'I need help.', keys: [BACK_HINT] }
   if (banner !== null) {
-    const { digit, say } = banner
+    const { digit, optionText } = banner
     return {
       largeText: `${digit}${VOTE_SHAPES[digit - 1] ?? ''}`,
       tone: VOTE_TONES[digit - 1] ?? 'plain',
-      caption: `I vote ${digit}: ${say}`,
+      caption: `I vote ${digit}: ${optionText}`,
       keys:
         task.kind === 'predict' && !task.hasRunStarted
           ? [{ key: `1-${task.order.length}`, label: 'vote again' }, BACK_HINT]

@@ -48,7 +48,10 @@ const showVoteBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
-  const banner = { digit: task.order.indexOf(task.chosen) + 1, say: task.prediction.options[task.chosen]?.say ?? '' }
+  const banner = {
+    digit: task.order.indexOf(task.chosen) + 1,
+    optionText: task.prediction.options[task.chosen]?.say ?? '',
+  }
   // The next digit cannot be an accidental double tap on the first vote, so it need not wait for `DOUBLE_TAP_MS`.
   return { state, workshop: { banner, firstVoteAtMs: 0 } }
 }

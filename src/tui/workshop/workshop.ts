@@ -10,9 +10,10 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
 
 /**
  * A message in large letters that fills a participant's screen, so that the instructor can read it from across the
- * room: "DONE", "HELP", or their vote on a prediction. `digit` is the key of the chosen option, and `say` is its text.
+ * room: "DONE", "HELP", or their vote on a prediction. `digit` is the key of the chosen option, and `optionText` is its
+ * text.
  */
-export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly say: string }
+export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
 /** The state of the features for teaching a group in one room. */
 export interface WorkshopState {

@@ -52,7 +52,7 @@ export class Play {
       status: node => status.get(node) ?? 'up',
       history,
       faulty: this.#faulty,
-      inFlight: this.#inFlight,
+      serverMessagesInFlight: this.#inFlight,
       ended: this.#ended,
       settlingUs: 1_000_000,
       initial: this.initial,

@@ -138,18 +138,20 @@ describe('the page that teaches a question', () => {
     }
     for (const { id: lesson, quizItems } of questionSets(index.tracks))
       for (const item of quizItems) {
-        const { page } = teachingLessonOf(index, { kind: 'lesson', lesson, item })
+        const { page } = teachingLessonOf(index, { kind: 'hand-written', lesson, item })
         const found = bundledCourse.lesson(page!.lesson).pages[page!.position - 1]
         expect(found).toMatchObject({ id: page!.id, task: { kind: expect.stringMatching(/^(read|goal|predict)$/) } })
       }
   })
 
   test('is in the lesson of the fallacy that answers it', () => {
-    const which = standalone.filter(({ id }) => asksWhichFallacy({ kind: 'lesson', lesson: 'fallacies', item: id }))
+    const which = standalone.filter(({ id }) =>
+      asksWhichFallacy({ kind: 'hand-written', lesson: 'fallacies', item: id }),
+    )
     expect(index.tracks.find(({ id }) => id === 'fallacies')?.whichLessonQuestions).toEqual(which.map(({ id }) => id))
   })
 
   test.each(GENERATED_QUESTION_KINDS)('exists for fresh runs of the kind $name', ({ name }) => {
-    expect(teachingLessonOf(index, { kind: 'run', generatedKind: name, seed: 1 }).page).toBeDefined()
+    expect(teachingLessonOf(index, { kind: 'generated', generatedKind: name, seed: 1 }).page).toBeDefined()
   })
 })

@@ -23,7 +23,7 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
       requests: searchRequestsOf(lab, parseScript(asks, lab.names)) ?? [],
       faults: [],
       maxFaults: 1,
-      prompt: false,
+      deliversBeforeTimers: false,
       limits: { depth: 100, states: 3_000_000 },
       ...request,
     }),
@@ -141,8 +141,8 @@ describe('a search finds by itself', () => {
     const finding = 'split-brain'
     const [slow, right] = [leases(-500_000), leases(0)]
     const asks = 'add(alice x 1) add(bob x 1)'
-    expect(commandsOf(slow, search(slow, asks, { finding, prompt: true }), finding)).toContain('add(bob')
-    expect(search(right, asks, { finding, prompt: true })).toMatchObject({ found: null, complete: true })
+    expect(commandsOf(slow, search(slow, asks, { finding, deliversBeforeTimers: true }), finding)).toContain('add(bob')
+    expect(search(right, asks, { finding, deliversBeforeTimers: true })).toMatchObject({ found: null, complete: true })
   })
 })
 

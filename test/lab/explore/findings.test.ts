@@ -44,7 +44,7 @@ const search = (
       requests: searchRequestsOf(lab, parseScript(asks, lab.names)) ?? [],
       faults,
       maxFaults: 1,
-      prompt: true,
+      deliversBeforeTimers: true,
       limits: { depth: 14, states: 100_000 },
       ...more,
     }),
@@ -71,7 +71,7 @@ describe('a search does not suspect what the cluster repairs by itself', () => {
     ['a copy that anti-entropy brings up to date', quorum(200), WRITE, 'diverged', ['drop']],
   ])('%s', (_, lab, asks, finding, faults) => {
     const result = search(lab, asks, finding, faults)
-    expect(result).toMatchObject({ found: null, complete: true, why: null })
+    expect(result).toMatchObject({ found: null, complete: true, incompleteReason: null })
     expect(result.depth).toBeGreaterThan(2)
   })
 })

@@ -59,12 +59,12 @@ test('two clients that read and write back do so in 6 orders, 4 of which lose an
     ask('bob', 'read', null),
     ask('bob', 'write', 2),
   ]
-  const bounds = { finding: 'lost-update', requests, faults: [], maxFaults: 0, prompt: true } as const
+  const bounds = { finding: 'lost-update', requests, faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
   const runs = new StateSpace(createSearchOrigin(quietLab, {}, 0), bounds)
   expect(countOrders(runs, 1000)).toEqual({ orders: 6, showing: 4 })
 })
 
 test('orders are not counted where timers go off without end', () => {
-  const bounds = { finding: 'stale-read', requests: [], faults: [], maxFaults: 0, prompt: true } as const
+  const bounds = { finding: 'stale-read', requests: [], faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
   expect(countOrders(new StateSpace(createSearchOrigin(raftLab, {}, 0), bounds), 1e6)).toBeNull()
 })

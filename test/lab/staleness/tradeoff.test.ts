@@ -96,6 +96,28 @@ describe('the picture of waiting against old reads', () => {
     expect(half?.staleFraction).toBe(0)
   })
 
+  it.each([
+    { empirical: [500, 900, 1] },
+    {
+      mixture: [
+        { weight: 2, of: 500 },
+        { weight: 1, of: 1 },
+        { weight: 2, of: 900 },
+      ],
+    },
+  ])('takes the median of a latency whose values are not in order: %j', latencyMs => {
+    const values = {
+      constant: { links: { 'bob>n2': { latencyMs: 500 } } },
+      varying: { links: { 'bob>n2': { latencyMs } } },
+    }
+    const tradeoff = { knob: 'link', writer: 'alice', readers: ['bob'] }
+    const [constant, varying] = tradeoffPoints(
+      resolveLab({ ...definition, knobs: { link: { values } }, tradeoff }, protocolsByName),
+      {},
+    )
+    expect(varying?.writePlusReadMs).toBeCloseTo(constant?.writePlusReadMs ?? 0)
+  })
+
   it('names a knob that is not there', () => {
     const wrong = { ...definition, tradeoff: { knob: 'writes', writer: 'alice', readers: ['bob'] } }
     expect(() => resolveLab(wrong, protocolsByName)).toThrow('there is no knob "writes"; did you mean "write"?')

@@ -3,10 +3,12 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
+import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import type { StoryLine } from '../../../src/lab/story/story.ts'
+import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 /** The story of a run of a lesson's lab. */
 const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine[] => {
@@ -125,4 +127,19 @@ test('a client can have sentences of its own, and a request for votes points at 
   ])
   const { arrows } = story.find(({ text }) => text.includes('for votes'))
   expect(arrows.filter(({ from }) => from === arrows[0].from)).toHaveLength(2)
+})
+
+test("a command of the lab's own script is not attributed to the learner", () => {
+  const lab = resolveLab(
+    {
+      id: 'test/script',
+      title: 'A script',
+      nodes: { n1: { role: 'server' } },
+      roles: { server: { protocol: 'server' } },
+      script: 'crash(n1)@10',
+      untilMs: 100,
+    },
+    protocolsByName,
+  )
+  expect(runLab(lab, {}, { narrating: true }).story.map(({ text }) => text)).toEqual(['Crash n1'])
 })

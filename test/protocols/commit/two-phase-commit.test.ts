@@ -100,7 +100,7 @@ describe('two-phase commit', () => {
         requests: searchRequestsOf(lab, parseScript('write(alice x)', lab.names)) ?? [],
         faults: ['crash'],
         maxFaults: 1,
-        prompt: false,
+        deliversBeforeTimers: false,
         limits: { depth: 100, states: 500_000 },
       }),
     )

@@ -187,10 +187,10 @@ export class Trial {
         this.send({
           type: 'review-scheduled',
           schedule: reviewScheduleOf(this.course.index, effect.progress),
-          startsReview: effect.starts,
+          startsReview: effect.startsReview,
         })
         return
-      case 'look-back':
+      case 'load-track-recap':
         this.send(loadTrackRecap(this.course, effect))
         return
       case 'open-atlas':

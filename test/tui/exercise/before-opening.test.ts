@@ -20,9 +20,9 @@ it.each(SIZES)('at %i x %i, every offer of an exercise says where it writes', (c
 it.each(SIZES)('at %i x %i, the question shows a long path whole, and esc leaves it', (columns, rows) => {
   const existingPath = `/${'a folder/'.repeat(12)}${'long'.repeat(20)}/pay-once.ts`
   const state = { id: 'pay-once', title: 'Pay once', existingPath, freshPath: 'netsplit-exercises/pay-once.ts' }
-  const trial = new Trial(course, { columns, rows }).send({ type: 'earlier-file-found', state })
+  const trial = new Trial(course, { columns, rows }).send({ type: 'existing-solution-found', state })
   const shown = trial.rows.join('').replaceAll(' ', '')
   for (const path of [existingPath, state.freshPath]) expect(shown).toContain(path.replaceAll(' ', ''))
-  expect(trial.press('3').screen.kind).toBe('earlier-file')
+  expect(trial.press('3').screen.kind).toBe('existing-solution')
   expect(trial.press('escape').screen.kind).toBe('home')
 })

@@ -12,7 +12,7 @@ it.each([
   ['concurrent', /│ +│/],
 ])('a %s question shows its whole figure at 80x24, before and after any answer', (generatedKind, figure) => {
   for (let seed = 1; seed <= 12; seed++) {
-    const source = { kind: 'run', generatedKind, seed }
+    const source = { kind: 'generated', generatedKind, seed }
     const item = generateQuizItem(generatedKind, seed)
     const trial = new Trial(bundledCourse)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]

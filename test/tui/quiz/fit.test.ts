@@ -17,7 +17,7 @@ test.each(course.index.tracks)('the questions of $id that are on no page fit at 
     ),
   ]
   const cutOff = questions.filter(question => {
-    const source = { kind: 'lesson', ...question } as const
+    const source = { kind: 'hand-written', ...question } as const
     const item = resolveQuestion(course, source)
     const trial = new Trial(course)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]

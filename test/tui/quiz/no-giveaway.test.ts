@@ -33,7 +33,7 @@ const ask = (
 describe.each(course.index.tracks)('the questions of $id', track => {
   const questions = questionSets([track]).flatMap(({ id: lesson, quizItems }) =>
     quizItems.map(id => {
-      const source = { kind: 'lesson', lesson, item: id } as const
+      const source = { kind: 'hand-written', lesson, item: id } as const
       return { source, item: resolveQuestion(course, source) }
     }),
   )

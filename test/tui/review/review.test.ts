@@ -114,7 +114,7 @@ test('a track ends with what the learner first believed, and then the next track
   expect(believed).toContain(said.slice(0, 20))
   expect(known).toMatch(/once/i)
   expect(trial.press('enter').lesson.lesson.id).toBe('cap/consistency')
-  expect(textOf(trial.press('escape').choose('look-back start'))).toContain('You first believed')
+  expect(textOf(trial.press('escape').choose('track-recap start'))).toContain('You first believed')
 })
 
 test.each([

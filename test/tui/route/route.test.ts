@@ -96,7 +96,7 @@ it('is opened by its name, alone and in a group', async () => {
   expect(await start({ from: '2' })).toEqual({ kind: 'route', id: 'essentials', from: pages[3] })
   expect(await start({ from: '2', pageName: 'the-wrong-gate' })).toMatchObject({ from: pages[4] })
   await expect(start({ pageName: 'far-away' })).rejects.toThrow('has no page far-away')
-  expect(await start({ inGroup: true })).toEqual({ kind: 'lesson', lesson: 'start/why-distribute' })
+  expect(await start({ isWorkshop: true })).toEqual({ kind: 'lesson', lesson: 'start/why-distribute' })
   const trial = new Trial(resolveChosenCourse('essentials', course))
     .openLesson('start/why-distribute')
     .press('enter enter')

@@ -4,9 +4,9 @@ import type { HeightRange, Panel } from '../../../src/tui/stage/panel.ts'
 import { drawStack, layOutStack } from '../../../src/tui/stage/stack.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
-const panelOf = (name: string, rank: number, room: HeightRange): Panel & { name: string } => ({
+const panelOf = (name: string, allocationOrder: number, room: HeightRange): Panel & { name: string } => ({
   name,
-  rank,
+  allocationOrder,
   heightRange: () => room,
   draw: () => [line(name)],
   describe: () => [line(`the ${name}`)],
@@ -35,7 +35,7 @@ test.each([
   [19, 'map 6, picture 12'],
   [24, 'map 6, picture 12, story 4'],
 ])('in %i rows, extras take nothing from the picture', (rows, expected) => {
-  expect(heights([{ ...map, isExtra: true }, picture, { ...story, isExtra: true }], rows)).toBe(expected)
+  expect(heights([{ ...map, isOptional: true }, picture, { ...story, isOptional: true }], rows)).toBe(expected)
 })
 
 test('a panel starts at its own row, however little the one above it draws', () => {

@@ -1,3 +1,8 @@
+/**
+ * The files from `netsplit progress export` are untrusted, so a report never quotes them. Every title, question and
+ * answer in a report comes from the course itself.
+ */
+
 import { allLessons } from '../../../course/catalogue/course.ts'
 import { type LessonProgress, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
@@ -13,9 +18,6 @@ import type { GroupMember } from '../../workshop/group.ts'
 import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionsIn } from './answers.ts'
 import type { CountPeople } from './headcount.ts'
 import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
-
-// The files from `netsplit progress export` are untrusted, so a report never quotes them. Every title, question and
-// answer in a report comes from the course itself.
 
 type PersonWithAnswers = GroupMember & { readonly answers: readonly GradedAnswer[] }
 

@@ -63,7 +63,7 @@ export interface ExploreReport {
    */
   readonly orderCounts: { readonly orders: number; readonly showing: number } | null
   /** Why the search is incomplete. */
-  readonly why: string | null
+  readonly incompleteReason: string | null
   /**
    * Why the clients' requests can never produce the finding, such as "nobody reads". If set, the search was skipped.
    */
@@ -119,7 +119,7 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
   const { lab, choice, requests } = explorationInputOf(resolvedRun, options.isRunCode)
   const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
   const toReport = (exploration: Exploration): ExploreReport => {
-    const { states: exploredStates, depth, complete, found, why } = exploration
+    const { states: exploredStates, depth, complete, found, incompleteReason } = exploration
     const wasOnlyShrunk = requests === null
     const result = {
       lab: lab.id,
@@ -128,7 +128,7 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
       exploredStates,
       depth,
       complete,
-      why,
+      incompleteReason,
       orderCounts: null,
       whyImpossible: null,
     }
@@ -156,7 +156,7 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
     requests,
     faults,
     maxFaults: options.maxFaults,
-    prompt: options.deliversBeforeTimers,
+    deliversBeforeTimers: options.deliversBeforeTimers,
     limits: { depth: options.maxSteps, states: MAX_STATES },
   }
   const orderCounts = options.countOrders ? countRequestOrders(search) : null
@@ -166,7 +166,15 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
 }
 
 function* noSearch(): SlicedWork<Exploration> {
-  const result = { states: 0, depth: 0, isReplaying: false, complete: true, found: null, why: null, bytes: 0 }
+  const result = {
+    states: 0,
+    depth: 0,
+    isReplaying: false,
+    complete: true,
+    found: null,
+    incompleteReason: null,
+    bytes: 0,
+  }
   yield () => result
   return result
 }
@@ -175,6 +183,6 @@ function* mapSlicedWork<From, To>(work: SlicedWork<From>, transform: (value: Fro
   for (;;) {
     const { done, value } = work.next()
     if (done) return transform(value)
-    yield why => transform(value(why))
+    yield reason => transform(value(reason))
   }
 }

@@ -19,8 +19,8 @@ import {
 } from './format-sweep.ts'
 import { requireClientActivity } from './require-activity.ts'
 
-/** A report in every format, or undefined if ctrl+c came before the first result. */
-type FormattedReportOrUndefined = Record<'text' | 'json' | 'csv', string> | undefined
+/** A report in every format. A sweep has none if ctrl+c came before its first result. */
+type FormattedReport = Record<'text' | 'json' | 'csv', string>
 
 /** Runs a sweep with a progress bar, and returns its final result, or the latest one if the user presses ctrl+c. */
 const runWithProgress = async <Result extends { readonly count: number }>(
@@ -55,7 +55,7 @@ export const sweepStaleness = async (
   seed: number,
   trials: number,
   io: Io,
-): Promise<FormattedReportOrUndefined> => {
+): Promise<FormattedReport | undefined> => {
   const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
   const last = await runWithProgress(signal => sweepTrials(store, { seed, count: trials }, signal), trials, io)
   if (last === undefined) return undefined
@@ -75,7 +75,7 @@ export const sweepLab = async (
   args: RunArguments,
   trials: number,
   context: CommandContext,
-): Promise<FormattedReportOrUndefined> => {
+): Promise<FormattedReport | undefined> => {
   const { lab, seed, settings, commands, endUs } = await resolveRunArguments(args, context)
   if (!Number.isSafeInteger(seed + (trials - 1)))
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')

@@ -6,7 +6,7 @@ import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../work
 import { activityTitle, goToInputFor, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
 
 const remarksOn = (slot: WorkshopSlot): readonly string[] => {
-  if (!('pages' in slot)) return slot.isExtra ? ['extra'] : []
+  if (!('pages' in slot)) return slot.isOptional ? ['extra'] : []
   const { pages } = slot
   const votes = pages.filter(({ page }) => page.task.kind === 'predict').length
   const measured = pages.filter(({ isMeasured }) => isMeasured).length
@@ -95,7 +95,7 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
     row(closing, ACTIVITY_MINUTES.closing, 'Closing'),
   ]
   const incidents = slots.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
-  const extras = slots.some(({ isExtra }) => isExtra)
+  const extras = slots.some(({ isOptional }) => isOptional)
     ? ' An extra is an added problem that nothing else builds on.'
     : ''
   return [

@@ -42,7 +42,7 @@ const COMPARISONS = Object.entries({ atLeast: '>=', atMost: '<=', is: '=' })
  * One shape of a condition in the legacy object syntax, such as `{ node: n1, is: leader }`: the field that identifies
  * the shape, the other fields that it may have, and a function that writes it as text.
  */
-type ConditionShape = readonly [member: string, others: readonly string[], text: (fields: JsonObject) => string]
+type ConditionShape = readonly [mainField: string, otherFields: readonly string[], text: (fields: JsonObject) => string]
 
 const CONDITION_SHAPES: readonly ConditionShape[] = [
   ['all', [], m => joinConditions(m.all, 'and')],

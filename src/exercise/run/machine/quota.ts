@@ -29,11 +29,11 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
 /** Limits the combined resource usage of all machines that run the solution. */
 export class Quota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
-  readonly #meter: ExecutionMonitor
+  readonly #monitor: ExecutionMonitor
   readonly #simulation: Simulation
 
-  constructor(meter: ExecutionMonitor, simulation: Simulation) {
-    this.#meter = meter
+  constructor(monitor: ExecutionMonitor, simulation: Simulation) {
+    this.#monitor = monitor
     this.#simulation = simulation
   }
 
@@ -42,7 +42,7 @@ export class Quota {
     this.used[resource] += amount
     // Send the watchdog a heartbeat. Recording thousands of messages or log lines is slow, and should end in a quota
     // error rather than be mistaken for a hang.
-    if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#meter.heartbeat()
+    if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limit, message] = LIMITS[resource]
     const max = limit * this.#simulation.limitMultiplier
     return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null

@@ -31,7 +31,7 @@ const cellOf = (label: Label | undefined, { colourOf }: PanelPageContext): GridC
   }
 }
 
-const resolveRow = (
+const compileRow = (
   row: Definition['rows'][number],
   lab: Lab,
   path: DefinitionPath,
@@ -90,7 +90,7 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
         `a row needs one cell for each column, here ${columns.length}; write "" for an empty cell.`,
       )
     const nodes = row.for === undefined ? [undefined] : parseNodes(row.for, lab.names, [...rowPath, 'for'])
-    return nodes.map(node => resolveRow(row, lab, rowPath, node))
+    return nodes.map(node => compileRow(row, lab, rowPath, node))
   })
   return {
     picture: (run, pageContext) => {

@@ -68,7 +68,10 @@ const gaugeReading = (
 }
 
 const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): readonly Row[] => {
-  const roleAssignments = [lab.roles, ...lab.knobs.flatMap(({ values }) => values.map(({ protocols }) => protocols))]
+  const roleAssignments = [
+    lab.roles,
+    ...lab.knobs.flatMap(({ values }) => values.map(({ protocolByRole }) => protocolByRole)),
+  ]
   const holders = lab.nodes
     .filter(({ role }) => roleAssignments.some(roles => roles[role]?.protocol.details))
     .map(({ id }) => id)

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
-import { blockchain } from '../../../src/protocols/chain/blockchain.ts'
+import { blockchain } from '../../../src/protocols/blockchain/blockchain.ts'
 import {
   type Blockchain,
   confirmationsOf,
   createBlock,
   hasValidDigest,
   moveTip,
-} from '../../../src/protocols/chain/blocks.ts'
+} from '../../../src/protocols/blockchain/blocks.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 // Three honest miners, a fourth that may mine in secret, and a merchant. Times are scaled down: a block every 100 ms.

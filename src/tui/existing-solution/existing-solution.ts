@@ -22,6 +22,6 @@ export const onExistingSolutionKey = (
 ): Transition<ExistingSolutionState> => {
   const file = [state.existingPath, state.freshPath][Number(id) - 1]
   if (file === undefined) return { state, notice: id === 'enter' ? 'Press 1 or 2 to choose.' : null }
-  const location = { folder: dirname(file), ...(file === state.existingPath && { earlier: file }) }
+  const location = { folder: dirname(file), ...(file === state.existingPath && { existingPath: file }) }
   return { state, leaves: 'back', effects: [{ type: 'open-exercise', id: state.id, ...location }] }
 }
