@@ -124,7 +124,7 @@ test('syncs that are under way when a search begins finish in order, at their ti
     runs.expand(row, (_, next, length) => rows.push(next.slice(0, length)))
     return rows
   }
-  expect(after(runs.initialStateId).flatMap(after)).toHaveLength(1)
+  expect(after(runs.start).flatMap(after)).toHaveLength(1)
   const { durable, state } = runs.localTransitions.localState(0, 2)
   expect(durable).toEqual({ written: 2 })
   expect(state.memory.log.slice(1)).toEqual([6000, 7000].map(now => ({ now, what: 'synced' })))

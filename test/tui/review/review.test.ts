@@ -76,7 +76,7 @@ test('after a month away a review still has five questions, from five tracks, an
 })
 
 /** A learner who got the first prediction of the course wrong, and went home. */
-const surprised = (): { experiments: Trial; said: string } => {
+const surprised = (): { trial: Trial; said: string } => {
   const trial = new Trial(course).openLesson(LESSON)
   while (trial.lesson.task.kind !== 'predict') trial.press('enter')
   const { order, prediction } = trial.lesson.task

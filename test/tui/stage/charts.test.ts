@@ -9,7 +9,7 @@ describe('a chart that is a table', () => {
       title: 'the day so far',
       bars: [],
       table: [
-        ['', 'slowest', 'dim'],
+        ['', 'slowest', 'old'],
         ['see the likes', '109 ms', '0'],
         ['pay', '1 ms', '12'],
       ],
