@@ -107,8 +107,8 @@ it.each(bundledCourse.index.gallery)(
 )
 
 it("a picture shows the lab's first panel as text, unless the page shows something else", () => {
-  const picture = () => ({ title: '<script>\x1b[31m', shapes: [] })
-  const withPanel = { ...lab, panels: new Map([['idea', { picture }]]) }
+  const panel = { kind: 'requests', title: '<script>\x1b[31m' } as const
+  const withPanel = { ...lab, panels: new Map([['idea', panel]]) }
   expect(exportRun(withPanel, run, 'svg')).toContain('&lt;script&gt;')
   expect(exportRun(withPanel, run, 'cast', ['story'])).not.toContain('script')
 })
