@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { findLab } from '../src/course/labs/labs.ts'
-import { labViewNames } from '../src/course/lesson/lab-view.ts'
+import { shownNames } from '../src/course/lesson/lab-view.ts'
 import type { Page } from '../src/course/lesson/page.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
@@ -161,7 +161,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       .pages.toSorted((a, b) => a.number - b.number)
       .find(({ id, number, task, views }) =>
         wanted === undefined
-          ? task.kind === 'goal' && labViewNames(views, 'panel').length > 0
+          ? task.kind === 'goal' && shownNames(views, 'panel').length > 0
           : [id, `${number}`].includes(wanted),
       )
     if (page === undefined) {

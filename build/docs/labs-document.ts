@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { findingDetectors } from '../../src/check/findings/detectors.ts'
+import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
@@ -133,7 +133,7 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
   const lab = labOf(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabRunner()))
-  const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { narrating: true })
+  const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
 }
 
@@ -155,7 +155,7 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
       Object.values(PAGE_SETTINGS).map(({ example, means }) => [code(example), means]),
     ),
   commands: () => exampleList(Object.values(COMMAND_SYNTAX).map(({ examples }) => examples)),
-  purposes: () => either(MESSAGE_PURPOSES),
+  messagesByPurpose: () => either(MESSAGE_PURPOSES),
   'link properties': () => optionTable(linkProperties),
   lies: () => genericStrategies.map(({ name, description }) => `- ${code(name)}: ${description}`).join('\n'),
   conditions: () =>
@@ -173,7 +173,7 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
       ]),
     ),
   findings: () =>
-    findingDetectors
+    allDetectors
       .map(({ name, definition }) => `- ${code(name)}: ${definition} *${FINDING_SENTENCES[name]}.*`)
       .join('\n'),
   sentences: () =>

@@ -117,7 +117,8 @@ groups:
 model: register
 migration:
   unsupportedInputs:
-    removedFeatureByInput: { paging=page: the option screenful of api-client, limit=on: the option limitBytesPerS of api }
+    removedFeatureByInput:
+      { paging=page: the option screenful of api-client, limit=on: the option limitBytesPerS of api }
     originalKnobs:
       - { name: paging, key: o, initial: whole, values: [whole, page] }
       - { name: limit, key: e, initial: off, values: [off, on] }

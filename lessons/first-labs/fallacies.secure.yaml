@@ -132,7 +132,8 @@ keys:
   E: { do: read(guest stock) read(guest payroll) read(guest vault), label: guest tries all }
 migration:
   unsupportedInputs:
-    removedFeatureByInput: { input=checked: the option validate of secure-server, alarm=on: the option alarmAfter of secure-server }
+    removedFeatureByInput:
+      { input=checked: the option validate of secure-server, alarm=on: the option alarmAfter of secure-server }
     originalKnobs:
       - { name: input, key: g, initial: any, values: [any, checked] }
       - { name: alarm, key: a, initial: off, values: [off, on] }

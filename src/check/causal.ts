@@ -4,20 +4,20 @@ import { explainAbortedRead } from './aborted-read.ts'
 import { type Access, accessesOf } from './causality/accesses.ts'
 import {
   type BadPattern,
+  type BadPatternSearch,
   type Causality,
   causalityOf,
-  findCausalPattern,
-  findConvergencePattern,
-  findMemoryPattern,
-  type PatternSearch,
+  findCausalMemoryViolation,
+  findCausalViolation,
+  findConvergenceViolation,
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { formatValue, toDisplayName, toShortText } from './format.ts'
+import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
-import type { Consistency, Verdict, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyModel, Verdict, ViolationEvidence } from './verdict.ts'
 
-/** Causal consistency, causal convergence, causal memory. CCv and CM each imply CC; neither implies the other. */
+/** Causal consistency (CC), and two incomparable stronger variants: causal convergence (CCv) and causal memory (CM). */
 export type CausalVariant = 'CC' | 'CCv' | 'CM'
 
 export interface CausalOptions {
@@ -26,12 +26,9 @@ export interface CausalOptions {
   readonly variant?: CausalVariant
 }
 
-/**
- * The causal order, a transitive closure, takes one bit for each pair of accesses (reads and writes), which is 50 MB at
- * this limit.
- */
+/** The causal order takes one bit for each pair of accesses (reads and writes), which is 50 MB at this limit. */
 const MAX_ACCESSES = 20_000
-/** The limit for causal memory is lower, because its check computes the transitive closure again and again. */
+/** The limit for causal memory (CM) is lower, because its check recomputes the transitive closure many times. */
 const MAX_ACCESSES_FOR_CM = 2_000
 
 /** Why the causal order cannot be determined. `thinAirRead` is a read of a value that nobody wrote, if there is one. */
@@ -96,8 +93,8 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
   }
 }
 
-/** Turns a bad pattern (accesses that together violate causal consistency) into the evidence of a verdict. */
-export const patternEvidence = (
+/** Presents the accesses that violate causal consistency as a counterexample, in which all of them conflict. */
+export const badPatternEvidence = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
 ): ViolationEvidence => {
@@ -106,20 +103,23 @@ export const patternEvidence = (
 }
 
 /**
- * The evidence for a bad pattern in a history. If a thin-air read got its value from a failed write, the explanation
- * names that write.
+ * The counterexample for a causal violation. A read of a value that only a failed write tried to store counts as a
+ * thin-air read, and the explanation then names that write.
  */
 const evidenceInHistory = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses
   const abortedRead =
     pattern.name === 'ThinAirRead' && read !== undefined ? explainAbortedRead(read.op, history) : undefined
-  return patternEvidence(pattern, abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`)
+  return badPatternEvidence(
+    pattern,
+    abortedRead === undefined ? undefined : `${explainPattern(pattern)} ${abortedRead}`,
+  )
 }
 
-function* findBadPattern(variant: CausalVariant, causality: Causality): PatternSearch {
-  const found = yield* findCausalPattern(causality)
+function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatternSearch {
+  const found = yield* findCausalViolation(causality)
   if (found !== undefined || variant === 'CC') return found
-  return yield* variant === 'CCv' ? findConvergencePattern(causality) : findMemoryPattern(causality)
+  return yield* variant === 'CCv' ? findConvergenceViolation(causality) : findCausalMemoryViolation(causality)
 }
 
 /**
@@ -127,12 +127,12 @@ function* findBadPattern(variant: CausalVariant, causality: Causality): PatternS
  * et al., POPL 2017, theorems 3 to 5). The default variant is CC, the weakest: a history that violates it violates the
  * others too.
  */
-export function* checkCausalInSlices(
+export function* checkCausalInterruptibly(
   history: History,
   model: ObjectModel,
   options: CausalOptions = {},
-): SlicedWork<Verdict> {
-  const consistency: Consistency = 'causal'
+): InterruptibleWork<Verdict> {
+  const consistency: ConsistencyModel = 'causal'
   const causality = deriveCausality(history, model, options.initial)
   if ('why' in causality) {
     if (causality.thinAirRead === undefined) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
@@ -155,6 +155,5 @@ export function* checkCausalInSlices(
   return { answer: 'violated', consistency, steps, evidence: evidenceInHistory(history, pattern) }
 }
 
-/** Runs `checkCausalInSlices` to completion. */
 export const checkCausal = (history: History, model: ObjectModel, options?: CausalOptions): Verdict =>
-  runToCompletion(checkCausalInSlices(history, model, options))
+  runToCompletion(checkCausalInterruptibly(history, model, options))

@@ -1,19 +1,19 @@
 import type { Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
-import { type CausalVariant, checkCausalInSlices } from './causal.ts'
+import { type CausalVariant, checkCausalInterruptibly } from './causal.ts'
 import { formatValue } from './format.ts'
 import { BadHistory } from './history/bad-history.ts'
 import type { ParsedHistory, ReadHistoryOptions } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
 import { countIgnored } from './ignored-counts.ts'
-import { checkLinearizableInSlices } from './linearizable.ts'
+import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
+import { checkLinearizableInterruptibly } from './linearizable.ts'
 import { type ModelName, mutexStepOf, type ObjectModel, objectModels } from './model.ts'
 import { type CheckReport, HISTORY_TIME_FORMATS, type RequestedConsistency } from './report.ts'
-import { checkSequentialInSlices } from './sequential.ts'
-import { checkSessionInSlices, sessionGuarantees } from './sessions.ts'
-import { runToCompletion, type SlicedWork } from './sliced-work.ts'
+import { checkSequentialInterruptibly } from './sequential.ts'
+import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './sessions.ts'
 import { inferModel } from './subhistory.ts'
-import type { Consistency, Verdict } from './verdict.ts'
+import type { ConsistencyModel, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
 export interface CheckRequest extends ReadHistoryOptions {
@@ -24,8 +24,8 @@ export interface CheckRequest extends ReadHistoryOptions {
   readonly model?: ModelName
   readonly consistency?: RequestedConsistency
   /**
-   * How many steps to search before the verdict is `unknown`. With Infinity, the caller decides when to stop, at any
-   * point where `checkHistoryInSlices` yields. The causal and session checks ignore the budget.
+   * How many steps to search before the verdict is `unknown`. With Infinity, the search goes on until the caller stops
+   * it. The causal and session checks ignore the budget.
    */
   readonly budget?: number
   /** How many search steps to take between two yields, at which the caller can check its deadline. */
@@ -82,7 +82,7 @@ const hasNonNumericValue = ({ kind, input, output, outcome }: Operation): boolea
   return value !== null && typeof value !== 'number'
 }
 
-/** For the models that restrict the initial value: a hint for the user, and the test. */
+/** For each kind of object that restricts its initial value: a hint for the user, and the test of a valid value. */
 const INITIAL_VALUE_RULES: { readonly [model in ModelName]?: readonly [string, (value: Json) => boolean] } = {
   counter: ['a number, as in --initial 5', value => typeof value === 'number'],
   set: ['a list, as in --initial "[1,2]"', value => Array.isArray(value)],
@@ -103,8 +103,8 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 const MIN_OPS_FOR_DIRECT_CHECK = 100
 
 interface Subcheck {
-  readonly consistency: Consistency
-  readonly work: SlicedWork<Verdict>
+  readonly consistency: ConsistencyModel
+  readonly work: InterruptibleWork<Verdict>
 }
 
 /** The checks that the requested consistency model calls for, in the order in which they run. */
@@ -123,18 +123,18 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRe
   }
   switch (request.consistency ?? 'linearizable') {
     case 'linearizable':
-      return [{ consistency: 'linearizable', work: checkLinearizableInSlices(history, model, options) }]
+      return [{ consistency: 'linearizable', work: checkLinearizableInterruptibly(history, model, options) }]
     case 'sequential':
-      return [{ consistency: 'sequential', work: checkSequentialInSlices(history, model, options) }]
+      return [{ consistency: 'sequential', work: checkSequentialInterruptibly(history, model, options) }]
     case 'causal':
       return (['CC', 'CCv', 'CM'] satisfies CausalVariant[]).map(variant => ({
         consistency: 'causal',
-        work: checkCausalInSlices(history, model, { ...initial, variant }),
+        work: checkCausalInterruptibly(history, model, { ...initial, variant }),
       }))
     case 'sessions':
       return sessionGuarantees.map(guarantee => ({
         consistency: guarantee,
-        work: checkSessionInSlices(history, model, guarantee, start),
+        work: checkSessionGuaranteeInterruptibly(history, model, guarantee, start),
       }))
   }
 }
@@ -167,8 +167,8 @@ const createReport = (
   }
 }
 
-/** Parses a history file in one go, then checks it in slices. @throws BadHistory if the file is not a valid history. */
-export function* checkHistoryInSlices(request: CheckRequest): SlicedWork<CheckReport> {
+/** Parses a history file in one go, then checks it. @throws BadHistory if the file is not a valid history. */
+export function* checkHistoryInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
   const parsed = readHistory(request.text, request.file, request)
   const model = chooseModel(parsed, request.model, request.file)
   validateInitialValue(model, request)
@@ -190,4 +190,4 @@ export function* checkHistoryInSlices(request: CheckRequest): SlicedWork<CheckRe
   return createReport(parsed, model, request, verdicts)
 }
 
-export const checkHistory = (request: CheckRequest): CheckReport => runToCompletion(checkHistoryInSlices(request))
+export const checkHistory = (request: CheckRequest): CheckReport => runToCompletion(checkHistoryInterruptibly(request))

@@ -1,9 +1,7 @@
 import type { History, Operation } from '../kernel/operation.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 
-/**
- * Heuristic limits that keep `findExampleOrder` quick enough for a panel. It may give up although a valid order exists.
- */
+/** Heuristic limits that keep `findExampleOrder` quick enough for a panel, at the cost of missing some orders. */
 const MAX_OPERATIONS = 100
 const MAX_STEPS = 500
 
@@ -18,11 +16,11 @@ const PRECEDES = {
 }
 
 /**
- * Finds an order of a short history's operations in which every response is legal, for a panel to show. The checkers
- * decide whether such an order exists, but do not keep it, to save memory.
+ * Finds a witness that a short history is consistent, for a panel to show: an order of its operations in which every
+ * response is legal. The checkers decide whether such an order exists, but do not keep it, to save memory.
  *
- * Null proves nothing. The history may be too long, have transactions or operations that the model lacks, or need more
- * than `MAX_STEPS`.
+ * Null proves nothing. The history may be too long, have transactions or kinds of operation that `model` does not
+ * support, or need more than `MAX_STEPS`.
  */
 export const findExampleOrder = (
   history: History,

@@ -2,10 +2,7 @@ import type { NodeId, RequestId } from '../kernel/ids.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import type { RunContext } from './run-context.ts'
 
-/**
- * The kinds of finding: anomalies and other notable things that can happen in a run. Each has a detector, which defines
- * it.
- */
+/** The kinds of finding: anomalies and other notable things in a run. Each is defined by its detector. */
 export type FindingName =
   | 'stale-read'
   | 'new-then-old'
@@ -27,22 +24,18 @@ export type FindingName =
 /** An anomaly or other notable thing that a detector found in a run, with its evidence. */
 export interface Finding {
   readonly name: FindingName
-  /** When it occurred. */
   readonly atUs: number
-  /** The index of the event that caused it. */
+  /** The `TraceEvent.index` of the event at which the finding occurred. */
   readonly atIndex: number
-  /** The client that experienced it, if any, such as the reader of a stale value. */
+  /** The affected client, if any, such as the reader of a stale value. */
   readonly by?: NodeId
-  /** The nodes involved, such as the two rival leaders. */
+  /** The nodes involved, such as both leaders in a split brain. */
   readonly nodes: readonly NodeId[]
   readonly key?: string
   readonly ops: readonly RequestId[]
   /** False while later events could still retract it, as when a lost write may yet turn up. */
   readonly final: boolean
-  /**
-   * One or two sentences with names, values and times: `Bob read 1 at 1.42 s. Alice's write of 2 had finished at 1.10
-   * s.`
-   */
+  /** One or two sentences with names, values and times, such as `Bob read 1 at 1.42 s.` */
   readonly evidence: string
 }
 

@@ -3,17 +3,14 @@ import type { Operation } from '../kernel/operation.ts'
 import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
-/**
- * How an explanation formats a point in time. A history file without timestamps uses line or record numbers as its
- * times.
- */
+/** How an explanation formats a time. A history file without timestamps uses line or record numbers as times. */
 export interface TimeFormat {
   /** Formats a time as a phrase: `at 1.42 s`, or `at line 17`. */
   at(time: number): string
 }
 
-/** Formats a time in microseconds as seconds, with two decimals, or three if two are not exact: `at 1.42 s`. */
-export const timeInSeconds: TimeFormat = {
+/** For times in microseconds. It shows seconds, with two decimals, or three if two are not exact: `at 1.42 s`. */
+export const secondsFormat: TimeFormat = {
   at: us => {
     const seconds = us / 1e6
     const short = seconds.toFixed(2)
@@ -21,11 +18,11 @@ export const timeInSeconds: TimeFormat = {
   },
 }
 
-/** Formats a time as a line number, for histories whose only clock is the order of a file's lines. */
-export const timeInLines: TimeFormat = { at: line => `at line ${line}` }
+/** For histories whose only clock is the order of a file's lines. */
+export const lineNumberFormat: TimeFormat = { at: line => `at line ${line}` }
 
-/** Formats a time as a record number, for history files that have no timestamps and put several records on one line. */
-export const timeInRecords: TimeFormat = { at: record => `at record ${record}` }
+/** For history files without timestamps in which records share a line, so that line numbers cannot order them. */
+export const recordNumberFormat: TimeFormat = { at: record => `at record ${record}` }
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
@@ -57,7 +54,7 @@ export const formatValue = (value: Json | undefined): string => {
 export const toDisplayName = (client: string): string => {
   if (/^\d+$/.test(client)) return `Process ${client}`
   const safe = toShortText(client)
-  // A name like alice is capitalised, but a label like n4 must match the screen.
+  // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
 

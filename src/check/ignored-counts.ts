@@ -3,26 +3,23 @@ import { formatCount } from '../kernel/plural.ts'
 import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
-/** How many entries of a history file the parser ignored, by reason. The parsed history no longer shows this. */
+/** How many entries of a history file the parser ignored, by reason. The parsed history has no trace of why. */
 export interface IgnoredByParserCounts {
-  /**
-   * Reads that returned nil, which in Knossos's histories means "result unknown". The parser turns them into reads
-   * without a response.
-   */
+  /** Reads that returned nil, Knossos's "result unknown". The parser turns them into reads without a response. */
   readonly nilReads: number
-  /** Reads inside transactions that returned nil for "result unknown". The parser removes them from the transaction. */
+  /** Reads among a transaction's micro-operations that returned nil for "result unknown". The parser removes them. */
   readonly nilSteps: number
   /** Entries logged by Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
-  /** Jepsen's `:info` entries (outcome unknown) that have no matching invocation. */
+  /** Jepsen's `:info` entries (outcome unknown) that match no call, that is, no `:invoke` entry. */
   readonly withoutCall: number
 }
 
-/** How much of a history file the parser or the checker ignored, by reason. None of it affects the verdict. */
+/** How many entries of a history file the parser or the checker ignored, because they tell the check nothing. */
 export interface IgnoredCounts extends IgnoredByParserCounts {
-  /** Operations that failed, and from which the checker learns nothing. */
+  /** Operations that failed. A cas whose comparison failed is not counted if the checker makes use of it. */
   readonly failed: number
-  /** Reads and read-only transactions without a response. Reads that returned nil are counted in `nilReads` instead. */
+  /** Reads and read-only transactions without a response, other than those already counted in `nilReads`. */
   readonly unansweredReads: number
 }
 
@@ -31,10 +28,7 @@ const NOTHING_IGNORED: IgnoredByParserCounts = { nilReads: 0, nilSteps: 0, nemes
 const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
 
-/**
- * Counts the operations that the checker ignores, and adds the parser's own counts. Only some checkers learn anything
- * from a cas whose comparison failed.
- */
+/** Counts the operations that a checker ignores, and merges the result with the counts from parsing the file. */
 export const countIgnored = (
   history: History,
   checkerUsesCasMismatches: boolean,

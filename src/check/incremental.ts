@@ -10,8 +10,9 @@ import type { RunContext } from './run-context.ts'
 import type { Verdict } from './verdict.ts'
 
 /**
- * A `PartialLinearization` that names operations by id. Its bit masks and counts cannot be kept as they are, because
- * they are valid for only one `IndexedHistory`.
+ * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
+ * anew, so its masks would mean nothing to the next. `skippableIds` are the writes in progress that may be assumed to
+ * have been overwritten unseen.
  */
 interface SavedLinearization {
   readonly state: ObjectState
@@ -21,17 +22,14 @@ interface SavedLinearization {
 }
 
 /**
- * The incremental linearizability check of one object. To stay small, it keeps a checkpoint: a time before which all
- * completed operations have been replaced with their possible outcomes. The checkpoint advances as far as the oldest
- * pending invocation.
+ * The incremental linearizability check of one key. To stay small, it forgets the operations that completed before a
+ * moving point in time, the checkpoint, and keeps only the states to which they can lead. The checkpoint advances as
+ * far as the oldest pending invocation.
  */
 interface ObjectCheck {
-  /** The ways in which the history before the checkpoint can be linearized. Each later search starts from these. */
-  readonly checkpoint: readonly SavedLinearization[]
-  /**
-   * The operations that the checkpoint does not cover, in order of invocation: those that were in progress then or
-   * began later, and those that will never get a response.
-   */
+  /** The possible results of linearizing the forgotten start of the history. Every search starts from these. */
+  readonly prefixLinearizations: readonly SavedLinearization[]
+  /** The rest of the history, in order of invocation. It includes old operations that will never get a response. */
   readonly operations: readonly Operation[]
   readonly answer: Verdict['answer']
   /**
@@ -40,8 +38,8 @@ interface ObjectCheck {
    */
   readonly violatedUs: number | null
   /**
-   * Whether operations were dropped to stay within `MAX_INDETERMINATE_OPS`. A dropped write may have taken effect, so a
-   * failed search then no longer proves a violation.
+   * Whether the check has forgotten operations without a response, to stay within `MAX_INDETERMINATE_OPS`. A forgotten
+   * write may have taken effect, so a failed search then no longer proves a violation.
    */
   readonly hasDroppedOps: boolean
 }
@@ -58,21 +56,21 @@ export interface IncrementalCheckState {
 
 export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), steps: 0 }
 
-/** The budget of each search that follows a response. When a search exceeds it, the object's verdict is `unknown`. */
+/** Every response starts a linearizability search. If it takes more steps, the key's verdict is `unknown`. */
 const MAX_STEPS_PER_RESPONSE = 3_000
 /**
- * If an object's past can be linearized in more ways than this, its check gives up and stays `unknown`. A higher limit
- * would give up less often, but slow down every later search.
+ * The limit on `ObjectCheck.prefixLinearizations`, beyond which a key's check gives up and stays `unknown`. A higher
+ * limit would give up less often, but slow down every later search.
  */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
- * How many operations that will never get a response an object's check keeps. Beyond that, it forgets the oldest, and
- * reports `unknown` where it would have reported a violation.
+ * The limit on a key's abandoned operations, which will never get a response. Beyond it, the check forgets the oldest,
+ * and reports `unknown` where it would have reported a violation.
  */
 const MAX_INDETERMINATE_OPS = 200
 
 const createObjectCheck = (model: ObjectModel): ObjectCheck => ({
-  checkpoint: [{ state: model.init(), linearizedIds: [], skippableIds: [], linearizedIndeterminateIds: [] }],
+  prefixLinearizations: [{ state: model.init(), linearizedIds: [], skippableIds: [], linearizedIndeterminateIds: [] }],
   operations: [],
   answer: 'holds',
   violatedUs: null,
@@ -116,34 +114,40 @@ const saveLinearizations = (
 }
 
 /**
- * Moves an object's checkpoint forward to the oldest pending invocation, or to `nowUs` if nothing is pending.
- * Operations that completed before then are dropped, and only the ways in which they can be linearized are kept.
+ * Replaces the start of a key's history with the possible results of linearizing it. The start consists of the
+ * operations that completed before the checkpoint: the oldest pending invocation, or `nowUs` if nothing is pending.
  */
 const advanceCheckpoint = (
   check: ObjectCheck,
   model: ObjectModel,
   nowUs: number,
 ): { readonly object: ObjectCheck; readonly steps: number } => {
-  // Only responses strictly before the checkpoint are settled. An invocation may still arrive at exactly that time, and
-  // would be concurrent with a response at the same time.
+  // A response at exactly the checkpoint is kept, because an operation may yet be invoked at that time, and the two
+  // would be concurrent.
   const checkpointUs = check.operations.reduce(
     (earliestUs, op) => (isOpen(op) ? Math.min(earliestUs, op.invokedUs) : earliestUs),
     nowUs,
   )
-  const isSettled = (op: Operation) => hasResponse(op) && (op.returnedUs ?? Number.POSITIVE_INFINITY) < checkpointUs
-  if (!check.operations.some(isSettled)) return { object: check, steps: 0 }
+  const isBeforeCheckpoint = (op: Operation) =>
+    hasResponse(op) && (op.returnedUs ?? Number.POSITIVE_INFINITY) < checkpointUs
+  if (!check.operations.some(isBeforeCheckpoint)) return { object: check, steps: 0 }
   const invokedBeforeCheckpoint = check.operations.filter(op => op.invokedUs < checkpointUs)
   const history = indexHistory(rankOperations(invokedBeforeCheckpoint, model))
-  const settledCount = history.completed.filter(operation => isSettled(operation.op)).length
-  const search = new WingGongSearch(history, restoreLinearizations(check.checkpoint, history), undefined, settledCount)
+  const prefixLength = history.completed.filter(operation => isBeforeCheckpoint(operation.op)).length
+  const search = new WingGongSearch(
+    history,
+    restoreLinearizations(check.prefixLinearizations, history),
+    undefined,
+    prefixLength,
+  )
   const linearizations = search.findAll(MAX_STEPS_PER_RESPONSE)
   const { steps } = search
   if (linearizations === undefined || linearizations.length > MAX_SAVED_LINEARIZATIONS) {
-    return { object: { ...check, checkpoint: [], operations: [], answer: 'unknown' }, steps }
+    return { object: { ...check, prefixLinearizations: [], operations: [], answer: 'unknown' }, steps }
   }
   if (linearizations.length === 0) return { object: check, steps }
   const kept = check.operations.filter(
-    op => !isSettled(op) && !(op.outcome === 'fail' && model.transitionOf(op) === undefined),
+    op => !isBeforeCheckpoint(op) && !(op.outcome === 'fail' && model.transitionOf(op) === undefined),
   )
   const abandoned = kept.filter(op => op.outcome === 'unknown' && !isOpen(op))
   const dropped = new Set(abandoned.slice(0, Math.max(0, abandoned.length - MAX_INDETERMINATE_OPS)))
@@ -152,7 +156,7 @@ const advanceCheckpoint = (
     object: {
       ...check,
       operations,
-      checkpoint: saveLinearizations(settledCount, linearizations, history),
+      prefixLinearizations: saveLinearizations(prefixLength, linearizations, history),
       hasDroppedOps: check.hasDroppedOps || dropped.size > 0,
     },
     steps,
@@ -169,7 +173,7 @@ const checkObject = (
   nowUs: number,
 ): { readonly object: ObjectCheck; readonly steps: number } => {
   const history = indexHistory(rankOperations(check.operations, model))
-  const search = new WingGongSearch(history, restoreLinearizations(check.checkpoint, history), undefined)
+  const search = new WingGongSearch(history, restoreLinearizations(check.prefixLinearizations, history), undefined)
   const result = search.run(MAX_STEPS_PER_RESPONSE)
   const { steps } = search
   if (result === 'none') {
@@ -181,12 +185,13 @@ const checkObject = (
 }
 
 /**
- * Whether no later operation can change an object's verdict. A violation is final once time has moved on (see
- * `violatedUs`). A check that has given up for good has discarded its checkpoint and its operations.
+ * Whether no later operation can change a key's verdict. A violation must lie in the past, because an operation invoked
+ * at the same instant could still make the response legal. An `unknown` is final if the check has discarded its whole
+ * history, which it does at a transaction or when a limit is exceeded.
  */
-const isFinal = ({ answer, violatedUs, operations, checkpoint }: ObjectCheck, nowUs: number): boolean =>
+const isFinal = ({ answer, violatedUs, operations, prefixLinearizations }: ObjectCheck, nowUs: number): boolean =>
   (violatedUs !== null && violatedUs < nowUs) ||
-  (answer === 'unknown' && checkpoint.length === 0 && operations.length === 0)
+  (answer === 'unknown' && prefixLinearizations.length === 0 && operations.length === 0)
 
 const withOperation = (
   state: IncrementalCheckState,
@@ -201,7 +206,7 @@ const withOperation = (
   const changed = { ...check, operations }
   const result =
     op.kind === 'txn'
-      ? { object: { ...createObjectCheck(model), checkpoint: [], answer: 'unknown' as const }, steps: 0 }
+      ? { object: { ...createObjectCheck(model), prefixLinearizations: [], answer: 'unknown' as const }, steps: 0 }
       : hasResponse(op) || check.violatedUs === nowUs
         ? checkObject(changed, model, nowUs)
         : { object: changed, steps: 0 }
@@ -237,24 +242,21 @@ export const updateIncrementalCheck = (
 }
 
 /**
- * Whether the run is linearizable so far: `violated` if any object is, otherwise `unknown` if any is, and otherwise
- * `holds`. Unlike `incrementalVerdict`, it does not search for a counterexample.
+ * Whether the run is linearizable so far: the worst result of any key, where `violated` is worse than `unknown`. Unlike
+ * `incrementalVerdict`, it does not search for a counterexample.
  */
 export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Verdict['answer'] => {
   const answers = new Set([...checksByKey.values()].map(check => check.answer))
   return answers.has('violated') ? 'violated' : answers.has('unknown') ? 'unknown' : 'holds'
 }
 
-/**
- * The verdict for each object that is not linearizable. Finding its counterexample takes a search, and the screen asks
- * for the verdict on every frame.
- */
+/** Caches the verdicts of violations, because each takes a search and the screen asks for it on every frame. */
 const verdictCache = new WeakMap<ObjectCheck, Verdict>()
 
 /**
- * The verdict of the incremental linearizability check. The check keeps too little to show a counterexample, so after a
- * violation `history`, the operations seen so far, is searched again. A `violated` verdict must carry a counterexample,
- * so the verdict is `unknown` if that search gives up.
+ * The verdict of the incremental linearizability check. The check keeps too little to explain a violation, so this
+ * function searches the run's full `history` for a counterexample. If that search gives up, the verdict is `unknown`,
+ * because a `violated` verdict must carry a counterexample.
  */
 export const incrementalVerdict = (state: IncrementalCheckState, history: History, model: ObjectModel): Verdict => {
   const { steps } = state

@@ -1,12 +1,12 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { type TimeFormat, toShortText } from './format.ts'
+import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
 import { findConflictByReplay } from './linearization/replay.ts'
 import { findSetConflict } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
 import { type Subhistory, splitByObject } from './subhistory.ts'
 import type { UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
 
@@ -21,8 +21,7 @@ export interface LinearizableOptions {
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
   /**
-   * Set to false to skip the search for a counterexample, which is quicker. The evidence of a violation that the search
-   * finds is then empty.
+   * If false, a violation found by search is reported with empty evidence, which saves working out a counterexample.
    */
   readonly evidence?: boolean
   /**
@@ -33,13 +32,10 @@ export interface LinearizableOptions {
   readonly minOpsForDirectCheck?: number
 }
 
-/** The default search budget in steps, which is many times what the hardest public histories need. */
+/** The default limit on search steps: many times what the hardest published histories need to be checked. */
 export const defaultBudgetFor = (history: History): number => 600_000 + 4 * history.length
-/**
- * The objects are searched in turns. Each gets this many steps in the first round, and twice as many in each further
- * one.
- */
-const FIRST_ROUND_STEPS = 2_000
+/** The objects are searched in turns. Each gets this many steps in its first turn, and twice as many in each next. */
+const FIRST_TURN_STEPS = 2_000
 /** A few milliseconds of work, in search steps. */
 const DEFAULT_STEPS_PER_YIELD = 250
 const BYTES_PER_MEGABYTE = 1024 * 1024
@@ -58,11 +54,11 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * Checks the linearizability of a set object, or of registers with transactions, without a search. The search copies
- * the state at every step, and so takes quadratic time when the state grows with the history.
+ * A shortcut for two kinds of object: sets, and registers with transactions. Their state grows with the history, so the
+ * general linearizability search, which copies the state at every step, would take quadratic time.
  *
- * Returns the conflicting operations, an empty list if the object is linearizable, or undefined if only the search can
- * tell.
+ * Returns the conflicting operations, an empty list if the object is linearizable, or undefined if only the general
+ * search can tell.
  */
 const findConflictDirectly = (
   subhistory: Subhistory,
@@ -76,16 +72,13 @@ const findConflictDirectly = (
     : undefined
 }
 
-/**
- * The verdict on an object that is not linearizable. It is `violated` even if the search for a counterexample is
- * stopped early.
- */
+/** Explains a violation that `checker` has already proved. If interrupted, the verdict is still `violated`. */
 function* violationVerdict(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   steps: number,
   { evidence, timeFormat }: LinearizableOptions,
-): SlicedWork<Verdict> {
+): InterruptibleWork<Verdict> {
   const { key } = subhistory
   const verdict = (found: ViolationEvidence): Verdict => ({
     answer: 'violated',
@@ -107,11 +100,11 @@ function* violationVerdict(
  * response, so that every response is legal. The objects are searched in turns, so that one intractable key cannot hide
  * a violation on another.
  */
-export function* checkLinearizableInSlices(
+export function* checkLinearizableInterruptibly(
   history: History,
   model: ObjectModel,
   options: LinearizableOptions = {},
-): SlicedWork<Verdict> {
+): InterruptibleWork<Verdict> {
   const consistency = 'linearizable'
   const budget = options.budget ?? defaultBudgetFor(history)
   const maxBytes = options.maxBytes ?? MAX_SEARCH_BYTES
@@ -147,12 +140,12 @@ export function* checkLinearizableInSlices(
     undecided.delete(subhistory)
     yield unknown
   }
-  for (let round = FIRST_ROUND_STEPS; undecided.size > undecidable.size; round *= 2) {
+  for (let stepsPerTurn = FIRST_TURN_STEPS; undecided.size > undecidable.size; stepsPerTurn *= 2) {
     for (const [subhistory, started] of undecided) {
       if (undecidable.has(subhistory)) continue
       const checker = started ?? new SubhistoryChecker(subhistory)
       undecided.set(subhistory, checker)
-      const end = checker.steps + round
+      const end = checker.steps + stepsPerTurn
       let result: ReturnType<SubhistoryChecker['run']> = 'unfinished'
       while (result === 'unfinished' && checker.steps < end) {
         if (steps >= budget) return unknown(`${steps} steps were not enough to decide it`)
@@ -176,4 +169,4 @@ export function* checkLinearizableInSlices(
 }
 
 export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizableOptions): Verdict =>
-  runToCompletion(checkLinearizableInSlices(history, model, options))
+  runToCompletion(checkLinearizableInterruptibly(history, model, options))

@@ -3,18 +3,16 @@ import { canonicalJson, type Json, kvText } from '../kernel/json.ts'
 import type { Operation, OperationKind } from '../kernel/operation.ts'
 
 /**
- * The kinds of object whose histories can be checked. A `register` has read, write and cas, and transactions act on
- * several registers. A `mutex` is a register that is "free" or "held", so acquiring it is a cas.
+ * The kinds of object whose histories can be checked, with one object for each key. A `register` has read, write, cas
+ * and transactions. A `kv` is a string with get, put and append. A `counter` and a `set` have add and read. A `mutex`
+ * is a register that is "free" or "held", so acquiring it is a cas.
  */
 export type ModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
 
-/**
- * The state of one object, as text. Equal states have equal text, so comparing the text serves as the `Equal` of
- * porcupine, the linearizability checker in Go.
- */
+/** The state of one object, as text. Equal states have equal text, so they can be compared with `===`. */
 export type ObjectState = string
 
-/** What one operation does to the state of its object. */
+/** What one operation does to the state of its object: `apply`, and hints with which the search saves work. */
 export interface StateTransition {
   /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
@@ -22,8 +20,9 @@ export interface StateTransition {
   /** For a blind write (a write or a put, which replaces any state): the new state. */
   readonly overwritesWith?: ObjectState
   /**
-   * Set for a blind write or an append, which is possible in every state and tells its client nothing. The search can
-   * assume that such an operation took effect unobserved, just before a blind write.
+   * Set for a blind write or an append, which is legal in every state and returns nothing. If such an operation is
+   * concurrent with a blind write, it may have gone just before that write and been overwritten unseen. The search may
+   * then skip it.
    */
   readonly isWriteOnly?: true
   /** For a cas whose comparison failed: the state that it expected and did not find. */
@@ -32,10 +31,7 @@ export interface StateTransition {
   readonly swap?: { readonly from: ObjectState; readonly to: ObjectState }
   /** Transitions with the same id are interchangeable, because they do the same to every state. */
   readonly effectId: string
-  /**
-   * For a read: the state that it returned. A cas that swaps a value for itself changes nothing, and so counts as a
-   * read.
-   */
+  /** For a read: the state that it returned. A cas that swaps a value for itself counts as a read. */
   readonly observedState?: ObjectState
   readonly addedElement?: string
 }
@@ -55,8 +51,8 @@ export interface ObjectModel {
    */
   transitionOf(op: Operation): StateTransition | undefined
   /**
-   * Whether no appends or adds can turn `state` into `target`. For example, "ab" can grow into "abc" but not into "ac".
-   * Only objects that grow (`kv` and `set`) have this test.
+   * Whether `target` is out of reach of `state` by appends or adds alone, as "ac" is from "ab". Only objects that grow
+   * (`kv` and `set`) have this test.
    */
   readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
@@ -209,17 +205,15 @@ const setTransition = (op: Operation): StateTransition | undefined => {
   return { apply, isReadOnly: false, effectId: `+${addedElement}`, addedElement }
 }
 
-/** Whether `inner` has an element that `outer` lacks. */
-const hasExtraElement = (inner: ObjectState, outer: ObjectState): boolean => {
-  if (inner === '' || inner === outer) return false
-  const held = new Set(outer === '' ? [] : outer.split('\n'))
-  return inner.split('\n').some(element => !held.has(element))
+const hasElementMissingFrom = (state: ObjectState, target: ObjectState): boolean => {
+  if (state === '' || state === target) return false
+  const targetElements = new Set(target === '' ? [] : target.split('\n'))
+  return state.split('\n').some(element => !targetElements.has(element))
 }
 
 /**
- * The sequential specification of each kind of object, by name. `register` lists `txn` among its kinds, so that a
- * history with transactions counts as a history of registers. The checkers then switch to `multiRegisterModel`, which
- * knows what a transaction does.
+ * The sequential specification of each kind of object, by name. Transactions act on registers, so `register` accepts
+ * `txn` operations, but it cannot apply them: the checkers switch to `multiRegisterModel` for that.
  */
 export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
   register: {
@@ -253,6 +247,6 @@ export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
     kinds: ['add', 'read'],
     init: (initial = []) => setState(initial),
     transitionOf: setTransition,
-    cannotGrowInto: hasExtraElement,
+    cannotGrowInto: hasElementMissingFrom,
   },
 }

@@ -2,24 +2,23 @@ import type { History, Operation } from '../kernel/operation.ts'
 
 /**
  * One client's completed operations in program order. A client may invoke an operation before an earlier one has
- * returned, so the program is a list of groups of overlapping operations. Each group finished before the next started,
- * and most hold a single operation.
+ * returned, so the list is divided into overlap groups: runs of operations that are chained together by overlaps in
+ * time. Each group finished before the next started, and most hold a single operation.
  */
 export type ClientProgram = readonly (readonly Operation[])[]
 
 /** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
   readonly op: Operation
-  /** The index of its client in `ProgramOrder.programs`. */
+  /** The index of the client's operations in `ProgramOrder.programs`. */
   readonly client: number
-  /** How many of the client's groups of overlapping operations (see `ClientProgram`) had finished at the invocation. */
-  readonly precedingGroups: number
+  /** How many entries of the client's `ClientProgram` had finished when this operation was invoked. */
+  readonly precedingOverlapGroups: number
 }
 
 /**
- * A history arranged by client. `programs` has the operations with a response, and `indeterminate` those without.
- * Operations that constrain nothing, such as rejected writes and reads without a response, are included, and each
- * checker drops them itself.
+ * A history arranged by client. `programs` has each client's operations with a response, and `indeterminate` has all
+ * the others. Nothing is filtered out: each checker must drop the operations that constrain nothing.
  */
 export interface ProgramOrder {
   readonly programs: readonly ClientProgram[]
@@ -45,7 +44,11 @@ export const programOrderOf = (history: History): ProgramOrder => {
     for (const op of [...operations].sort((a, b) => a.invokedUs - b.invokedUs)) {
       const isIdle = op.invokedUs >= finishedUs
       if (op.outcome === 'unknown') {
-        indeterminate.push({ op, client, precedingGroups: isIdle ? overlapGroups.length : overlapGroups.length - 1 })
+        indeterminate.push({
+          op,
+          client,
+          precedingOverlapGroups: isIdle ? overlapGroups.length : overlapGroups.length - 1,
+        })
         continue
       }
       if (isIdle) overlapGroups.push([op])

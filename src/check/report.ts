@@ -1,7 +1,14 @@
 import type { Json } from '../kernel/json.ts'
 import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
-import { type TimeFormat, timeInLines, timeInRecords, timeInSeconds, toPrintable, toShortText } from './format.ts'
+import {
+  lineNumberFormat,
+  recordNumberFormat,
+  secondsFormat,
+  type TimeFormat,
+  toPrintable,
+  toShortText,
+} from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
 import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
 import type { ModelName } from './model.ts'
@@ -12,39 +19,35 @@ import type { LinearizabilityProgress, UndecidedObject, Verdict, ViolationEviden
 export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
 
 /**
- * The report of `netsplit check` on a history file. `exit` is the exit code: 0 if all verdicts hold, 1 if any is
- * violated, and otherwise 3 if any is unknown.
+ * The report of `netsplit check` on a history file, and its JSON output. `exit` is the exit code: 0 if all verdicts
+ * hold, 1 if any is violated, and otherwise 3 if any is unknown.
  */
 export interface CheckReport {
   readonly exit: 0 | 1 | 3
   readonly file: string
   readonly format: ParsedHistory['format']
+  /** Whether times are microseconds, line numbers or record numbers. */
   readonly times: ParsedHistory['times']
   /** The kind of object, such as a register. */
   readonly model: ModelName
-  /** The consistency model that was checked. */
+  /** What the user asked with `--consistency`: the consistency model to check. */
   readonly question: RequestedConsistency
   readonly operations: number
   readonly keys: number
-  /** One verdict, or one for each session guarantee if `question` is `sessions`. */
+  /** One verdict, or one for each session guarantee with `--consistency sessions`. */
   readonly verdicts: readonly Verdict[]
-  /**
-   * When causal consistency is checked: the answers for its stronger variants, causal convergence and causal memory.
-   */
+  /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /**
-   * How many operations the file records as ok. This includes reads that the check ignores because they returned nil
-   * for "result unknown" (`leftOut.nilReads`).
-   */
+  /** How many operations the file records as ok, even reads whose nil is Knossos's "result unknown". */
   readonly succeeded: number
   readonly leftOut: IgnoredCounts
 }
 
 /** How to format the times of a history file. A file without timestamps uses its line or record numbers as times. */
 export const HISTORY_TIME_FORMATS: { readonly [times in ParsedHistory['times']]: TimeFormat } = {
-  microseconds: timeInSeconds,
-  lines: timeInLines,
-  records: timeInRecords,
+  microseconds: secondsFormat,
+  lines: lineNumberFormat,
+  records: recordNumberFormat,
 }
 
 const MAX_LISTED_ITEMS = 12
@@ -81,9 +84,9 @@ const isWrite = (op: Operation): boolean =>
   op.kind === 'txn' ? transactionAccessesOf(op).some(({ f }) => f === 'w') : !isRead(op)
 
 /**
- * Suggests `--initial` if the counterexample is a single read of a value that nobody wrote. Such a value is often the
- * initial value, which a history does not record. The read must have been invoked before any write finished, and the
- * value must be one word, so that it can be typed as an argument.
+ * Suggests `--initial` if the only conflicting operation is a read of a value that nobody wrote. That is often the
+ * initial value, which a history does not record, unless a write had already replaced it when the read began. The value
+ * must be one word, so that it can be typed as an argument.
  */
 const initialValueHint = ({ ops, clash: conflict }: ViolationEvidence): readonly string[] => {
   const read = conflict.length === 1 ? ops.find(op => op.id === conflict[0]) : undefined

@@ -24,13 +24,13 @@ export interface RunContext {
    * messages or Byzantine, or whose clock was changed.
    */
   readonly faulty: boolean
-  /** How many messages between servers are in flight or stopped by a `hold` action, not counting heartbeats. */
+  /** How many messages between servers have yet to arrive, even if held. Heartbeats never cease, so are left out. */
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
   /** The lab's settling time: after this long without faults, whatever is going to be repaired has been repaired. */
   readonly settlingUs: number
-  /** The value that all keys start with. */
+  /** The initial value of every key. */
   readonly initial: Json
   readonly invariants: readonly MinimumSumInvariant[]
 }

@@ -1,40 +1,43 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { explainAbortedRead } from './aborted-read.ts'
-import { checkCausalInSlices } from './causal.ts'
+import { checkCausalInterruptibly } from './causal.ts'
 import { describeOperation, toDisplayName, toShortText } from './format.ts'
-import { checkLinearizableInSlices, defaultBudgetFor, MAX_SEARCH_BYTES, outOfMemoryReason } from './linearizable.ts'
+import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
+import {
+  checkLinearizableInterruptibly,
+  defaultBudgetFor,
+  MAX_SEARCH_BYTES,
+  outOfMemoryReason,
+} from './linearizable.ts'
 import { type ObjectModel, type ObjectState, type StateTransition, withoutResponse } from './model.ts'
 import { type ProgramOrder, programOrderOf } from './program-order.ts'
-import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { Verdict, ViolationEvidence } from './verdict.ts'
 
-export interface SequentialOptions {
+export interface SequentialConsistencyOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
   /** How many steps to search for an order before giving up. */
   readonly budget?: number
   /** How many search states to generate between two yields, at which the caller can check its deadline. */
   readonly yieldEvery?: number
-  /**
-   * An option for the linearizability check, which runs first because linearizability implies sequential consistency.
-   * From this many operations on, it checks sets and transactions without a search.
-   */
+  /** See `LinearizableOptions`. Linearizability implies sequential consistency, so it is checked first. */
   readonly minOpsForDirectCheck?: number
 }
 
 /**
- * A state of the search for a sequential order: which operations are in the order so far, and the state in which they
- * leave each key.
+ * A state of the search for a sequential order: which operations have been placed in the order so far, and the state in
+ * which they leave each key. A client need not wait for a response before its next operation, so each client advances
+ * through groups of operations that overlap in time (see `ClientProgram`).
  */
 interface SearchState {
-  /** For each client, the index of the group of overlapping operations (see `ClientProgram`) that it has reached. */
-  readonly groupIndexes: readonly number[]
-  /** For each client, a bit mask of the operations of its current group that are already in the order. */
+  /** For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed. */
+  readonly overlapGroupIndexes: readonly number[]
+  /** For each client, a bit mask of the placed operations in the group at `overlapGroupIndexes[client]`. */
   readonly placedMasks: readonly number[]
   readonly objectStates: ReadonlyMap<string, ObjectState>
-  /** A bit mask of the operations without a response that are already in the order. */
+  /** A bit mask of the operations without a response that have been placed in the sequential order. */
   readonly placedIndeterminateMask: bigint
 }
 
@@ -45,10 +48,8 @@ const DEFAULT_STATES_PER_YIELD = 100
 const BYTES_PER_SEARCH_STATE = 500
 const BYTES_PER_CLIENT = 16
 
-/**
- * Searches for an order of all operations that respects every client's program order and makes every response legal.
- */
-class OrderSearch {
+/** Searches for an order of all operations that respects each client's program order and makes every response legal. */
+class SequentialOrderSearch {
   steps = 0
   /** The approximate memory use of the visited search states. */
   #bytes = 0
@@ -60,11 +61,11 @@ class OrderSearch {
   readonly #model: ObjectModel
   readonly #initial: ObjectState
   readonly #programs: readonly (readonly (readonly Placeable[])[])[]
-  readonly #indeterminate: readonly (Placeable & { readonly client: number; readonly precedingGroups: number })[]
+  readonly #indeterminate: readonly (Placeable & { readonly client: number; readonly precedingOverlapGroups: number })[]
   readonly #stack: SearchState[] = []
   readonly #visited = new Map<string, bigint[]>()
 
-  // With `isOneObject`, all keys share one state, as the model for transactions requires.
+  // With `isOneObject`, all keys share one state. `multiRegisterModel` needs that, because a transaction spans keys.
   constructor(
     { programs, indeterminate }: ProgramOrder,
     model: ObjectModel,
@@ -78,11 +79,13 @@ class OrderSearch {
       return transition === undefined ? [] : [{ op, transition, key: isOneObject ? '' : op.key }]
     }
     this.#programs = programs.map(program => program.map(group => group.flatMap(placeable)))
-    this.#indeterminate = indeterminate.flatMap(({ op, client, precedingGroups }) =>
-      placeable(op).flatMap(entry => (entry.transition.isReadOnly ? [] : [{ ...entry, client, precedingGroups }])),
+    this.#indeterminate = indeterminate.flatMap(({ op, client, precedingOverlapGroups }) =>
+      placeable(op).flatMap(entry =>
+        entry.transition.isReadOnly ? [] : [{ ...entry, client, precedingOverlapGroups }],
+      ),
     )
     const zeros = programs.map(() => 0)
-    this.#push({ groupIndexes: zeros, placedMasks: zeros, objectStates: new Map(), placedIndeterminateMask: 0n })
+    this.#push({ overlapGroupIndexes: zeros, placedMasks: zeros, objectStates: new Map(), placedIndeterminateMask: 0n })
   }
 
   /**
@@ -101,7 +104,7 @@ class OrderSearch {
       }
       const current = this.#stack.pop()
       if (current === undefined) return 'none'
-      if (this.#programs.every((program, client) => (current.groupIndexes[client] as number) >= program.length))
+      if (this.#programs.every((program, client) => (current.overlapGroupIndexes[client] as number) >= program.length))
         return 'found'
       this.#expand(current)
     }
@@ -117,12 +120,12 @@ class OrderSearch {
   }
 
   /**
-   * Appends an operation to the order: the one at index `at` in the client's current group of overlapping operations.
-   * Returns undefined if its response would be illegal there, or if it must wait for an operation of the group that
-   * finished before it was invoked.
+   * Appends the operation at index `at` of the client's current overlap group (see `ClientProgram`) to the order.
+   * Returns undefined if its response would be illegal there, or if an operation that precedes it in program order is
+   * not placed yet. Not all operations of a group overlap: a long one may span two consecutive short ones.
    */
   #place(current: SearchState, client: number, at: number): SearchState | undefined {
-    const group = this.#programs[client]?.[current.groupIndexes[client] as number] as readonly Placeable[]
+    const group = this.#programs[client]?.[current.overlapGroupIndexes[client] as number] as readonly Placeable[]
     const mask = current.placedMasks[client] as number
     const { op, transition, key } = group[at] as Placeable
     const mustWait = group.some(
@@ -141,22 +144,21 @@ class OrderSearch {
   }
 
   /**
-   * Appends to the order every read-only operation whose response is legal now, because it changes nothing and can only
-   * gain by going first. A client whose current group of overlapping operations is all in the order moves on to its
-   * next group.
+   * Appends every read-only operation that can come next and whose response is legal now. A read changes no state, so
+   * placing it at once rules out no order. Also advances each client past the operations that are all placed.
    */
   #placeReads(start: SearchState): SearchState {
     let current = start
     for (let moved = true; moved; ) {
       moved = false
       for (const [client, program] of this.#programs.entries()) {
-        const groupIndex = current.groupIndexes[client] as number
+        const groupIndex = current.overlapGroupIndexes[client] as number
         const group = program[groupIndex]
         if (group === undefined) continue
         if (current.placedMasks[client] === (1 << group.length) - 1) {
           current = {
             ...current,
-            groupIndexes: current.groupIndexes.with(client, groupIndex + 1),
+            overlapGroupIndexes: current.overlapGroupIndexes.with(client, groupIndex + 1),
             placedMasks: current.placedMasks.with(client, 0),
           }
           moved = true
@@ -178,20 +180,20 @@ class OrderSearch {
     this.#generatedSinceYield += 1
     const settled = this.#placeReads(current)
     const states = JSON.stringify([...settled.objectStates].sort(([a], [b]) => (a < b ? -1 : 1)))
-    const key = `${settled.groupIndexes.join()} ${settled.placedMasks.join()} ${states}`
+    const key = `${settled.overlapGroupIndexes.join()} ${settled.placedMasks.join()} ${states}`
     const known = this.#visited.get(key)
     if (known === undefined) this.#visited.set(key, [settled.placedIndeterminateMask])
     else if (known.some(used => (used & ~settled.placedIndeterminateMask) === 0n)) return
     else known.push(settled.placedIndeterminateMask)
-    this.#bytes += BYTES_PER_SEARCH_STATE + key.length + BYTES_PER_CLIENT * settled.groupIndexes.length
+    this.#bytes += BYTES_PER_SEARCH_STATE + key.length + BYTES_PER_CLIENT * settled.overlapGroupIndexes.length
     this.#stack.push(settled)
   }
 
   #expand(current: SearchState): void {
-    for (const [at, { transition, client, precedingGroups, key }] of this.#indeterminate.entries()) {
+    for (const [at, { transition, client, precedingOverlapGroups, key }] of this.#indeterminate.entries()) {
       if (
         (current.placedIndeterminateMask & (1n << BigInt(at))) !== 0n ||
-        (current.groupIndexes[client] as number) < precedingGroups
+        (current.overlapGroupIndexes[client] as number) < precedingOverlapGroups
       )
         continue
       const before = this.#state(current, key)
@@ -205,7 +207,7 @@ class OrderSearch {
     }
     const choices: (readonly [number, SearchState])[] = []
     for (const [client, program] of this.#programs.entries()) {
-      for (const [at, { transition, op }] of (program[current.groupIndexes[client] as number] ?? []).entries()) {
+      for (const [at, { transition, op }] of (program[current.overlapGroupIndexes[client] as number] ?? []).entries()) {
         if (transition.isReadOnly || ((current.placedMasks[client] as number) & (1 << at)) !== 0) continue
         const next = this.#place(current, client, at)
         if (next !== undefined) choices.push([op.invokedUs, next])
@@ -226,20 +228,20 @@ const MAX_OVERLAP_GROUP_SIZE = 30
 type ViolationTest = (operations: History) => Generator<void, boolean, void>
 
 /**
- * Shrinks a counterexample, as far as the budget allows. It makes the outcomes of operations unknown, in ever smaller
- * groups, wherever the history still violates sequential consistency. Returns the operations whose responses the
- * violation needs.
+ * Shrinks a counterexample by delta debugging, as far as the budget allows. It tries erasing the responses of ever
+ * smaller batches of operations, and keeps each change after which the history still violates sequential consistency.
+ * Returns the operations whose responses are left.
  */
 function* shrink(history: History, isViolation: ViolationTest): Generator<void, History, void> {
   let current = history
   let needed = history.filter(op => op.outcome !== 'unknown')
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = 0; from < needed.length; ) {
-      const group = new Set(needed.slice(from, from + size).map(op => op.id))
-      const attempt = current.map(op => (group.has(op.id) ? withoutResponse(op) : op))
+      const batch = new Set(needed.slice(from, from + size).map(op => op.id))
+      const attempt = current.map(op => (batch.has(op.id) ? withoutResponse(op) : op))
       if (yield* isViolation(attempt)) {
         current = attempt
-        needed = needed.filter(op => !group.has(op.id))
+        needed = needed.filter(op => !batch.has(op.id))
       } else from += size
     }
   }
@@ -278,17 +280,17 @@ function* findCounterexample(history: History, isViolation: ViolationTest): Gene
   }
 }
 
-/**
- * The step limit of a single attempt at shrinking, so that a hard attempt leaves some of the shared budget for the
- * others.
- */
+/** The limit on search steps for one attempt at shrinking a counterexample, so that later attempts get some budget. */
 const MAX_STEPS_PER_ATTEMPT = 20_000
 
 /**
  * Creates the test of whether a shrunk history still violates sequential consistency. All its calls share one budget of
  * `steps`.
  */
-const createViolationTest = (searchFor: (operations: History) => OrderSearch, steps: number): ViolationTest => {
+const createViolationTest = (
+  searchFor: (operations: History) => SequentialOrderSearch,
+  steps: number,
+): ViolationTest => {
   let stepsLeft = steps
   return function* (operations) {
     if (stepsLeft <= 0) return false
@@ -300,8 +302,9 @@ const createViolationTest = (searchFor: (operations: History) => OrderSearch, st
 }
 
 /**
- * Moves every response slightly before the invocations of the same moment. Program order puts a client's invocation
- * after a response that it got at that moment, but linearizability would treat the two as concurrent.
+ * Makes every response slightly earlier, so that it precedes invocations with the same timestamp. Program order breaks
+ * such ties that way, but linearizability treats them as concurrent. Without the shift, a linearizable history might
+ * therefore not be sequentially consistent.
  */
 const withResponsesFirst = (history: History): History =>
   history.map(op =>
@@ -328,17 +331,17 @@ const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
  * A prefix without such an order proves nothing, because a later write may explain an earlier read. So the
  * counterexample is a set of operations, shrunk as far as the budget allows.
  */
-export function* checkSequentialInSlices(
+export function* checkSequentialInterruptibly(
   history: History,
   model: ObjectModel,
-  { budget = DEFAULT_BUDGET, yieldEvery, ...options }: SequentialOptions = {},
-): SlicedWork<Verdict> {
+  { budget = DEFAULT_BUDGET, yieldEvery, ...options }: SequentialConsistencyOptions = {},
+): InterruptibleWork<Verdict> {
   const consistency = 'sequential'
   let steps = 0
   const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
   const quickOptions = { ...options, budget: Math.min(budget, defaultBudgetFor(history)), evidence: false }
   const linearizable = yield* runSubtask(
-    checkLinearizableInSlices(withResponsesFirst(history), model, quickOptions),
+    checkLinearizableInterruptibly(withResponsesFirst(history), model, quickOptions),
     unknown,
   )
   steps = linearizable.steps
@@ -346,14 +349,19 @@ export function* checkSequentialInSlices(
   const hasTransactions = history.some(op => op.kind === 'txn')
   const searchModel = hasTransactions ? multiRegisterModel(options.initial) : model
   const searchFor = (operations: History) =>
-    new OrderSearch(programOrderOf(operations), searchModel, searchModel.init(options.initial), hasTransactions)
+    new SequentialOrderSearch(
+      programOrderOf(operations),
+      searchModel,
+      searchModel.init(options.initial),
+      hasTransactions,
+    )
   if (programOrderOf(history).programs.some(program => program.some(group => group.length > MAX_OVERLAP_GROUP_SIZE)))
     return unknown(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
   const search = searchFor(history)
   let result = yield* runSubtask(search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery), unknown)
   if (result === 'unfinished') {
     // A history that is not even causally consistent cannot be sequentially consistent, and that is quick to check.
-    const causal = yield* runSubtask(checkCausalInSlices(history, model, { ...options, variant: 'CM' }), unknown)
+    const causal = yield* runSubtask(checkCausalInterruptibly(history, model, { ...options, variant: 'CM' }), unknown)
     if (causal.answer === 'violated') return { ...causal, consistency, steps: steps + search.steps }
     result = yield* runSubtask(search.runUntil(budget, yieldEvery), unknown)
   }
@@ -381,6 +389,8 @@ export function* checkSequentialInSlices(
   )
 }
 
-/** Runs `checkSequentialInSlices` to completion. */
-export const checkSequential = (history: History, model: ObjectModel, options?: SequentialOptions): Verdict =>
-  runToCompletion(checkSequentialInSlices(history, model, options))
+export const checkSequential = (
+  history: History,
+  model: ObjectModel,
+  options?: SequentialConsistencyOptions,
+): Verdict => runToCompletion(checkSequentialInterruptibly(history, model, options))

@@ -1,16 +1,16 @@
 import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
 import type { History } from '../kernel/operation.ts'
-import { deriveCausality, patternEvidence } from './causal.ts'
+import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
 import { formatValue, toDisplayName, toShortText } from './format.ts'
+import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
-import { runSubtask, runToCompletion, type SlicedWork } from './sliced-work.ts'
-import type { Consistency, Verdict } from './verdict.ts'
+import type { ConsistencyModel, Verdict } from './verdict.ts'
 
 /** The four guarantees of Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994). */
-export type SessionGuarantee = Exclude<Consistency, 'linearizable' | 'sequential' | 'causal'>
+export type SessionGuarantee = Exclude<ConsistencyModel, 'linearizable' | 'sequential' | 'causal'>
 
 export const sessionGuarantees: readonly SessionGuarantee[] = [
   'read-your-writes',
@@ -23,7 +23,7 @@ interface Violation {
   readonly read: Access
   /** The write that `read` should have seen, but did not. */
   readonly missedWrite: Access
-  /** The read or write because of which the guarantee requires `read` to see `missedWrite`. */
+  /** Why `read` had to see `missedWrite`. For monotonic reads, say, this is the earlier read that saw the write. */
   readonly requiredBy: Access
 }
 
@@ -49,18 +49,17 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requ
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
 /**
- * The writes that a guarantee requires the read at index `at` to see. Each is paired with the read or write that
- * creates the requirement: for monotonic reads, say, the earlier read that saw the write. All are indexes into
- * `accesses`.
+ * Yields the writes that a guarantee requires the read at index `at` to see, each paired with the access that creates
+ * the requirement (`Violation.requiredBy`). All are indexes into `accesses`.
  */
 function* requiredWrites(
   guarantee: SessionGuarantee,
   at: number,
   { accesses, sources }: Causality,
-  programs: AccessesByClient,
+  accessesByClient: AccessesByClient,
   precedesInProgram: (a: number, b: number) => boolean,
 ): Generator<readonly [number, number]> {
-  const programOf = (access: number) => programs.get((accesses[access] as Access).client) ?? []
+  const programOf = (access: number) => accessesByClient.get((accesses[access] as Access).client) ?? []
   const known = new Set<number>()
   for (const earlier of programOf(at)) {
     if (!precedesInProgram(earlier, at)) continue
@@ -84,14 +83,20 @@ function* findViolation(
   causality: Causality,
 ): Generator<void, Violation | undefined, void> {
   const { accesses, sources, causalOrder } = causality
-  const programs = groupBy(accesses.keys(), at => accesses[at]!.client)
+  const accessesByClient = groupBy(accesses.keys(), at => accesses[at]!.client)
   const precedesInProgram = (a: number, b: number) =>
     accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && causalOrder.before(a, b)
   for (const [at, read] of accesses.entries()) {
     const source = sources[at]
     if (source === undefined || source === 'nowhere') continue
     yield
-    for (const [missedWrite, requiredBy] of requiredWrites(guarantee, at, causality, programs, precedesInProgram)) {
+    for (const [missedWrite, requiredBy] of requiredWrites(
+      guarantee,
+      at,
+      causality,
+      accessesByClient,
+      precedesInProgram,
+    )) {
       // The read violates the guarantee only if its value is certainly older than the required write: it is the initial
       // value, or its write causally precedes the required one. Any other value might be newer.
       const isOlder = source === 'initial' || causalOrder.before(source, missedWrite)
@@ -110,12 +115,12 @@ const MAX_ACCESSES = 3_000
  * Checks one session guarantee, with each client as a session. A read violates it by returning a value that is known to
  * be older than a write that it must reflect. The order of writes comes from causality alone, so it is never guessed.
  */
-export function* checkSessionInSlices(
+export function* checkSessionGuaranteeInterruptibly(
   history: History,
   model: ObjectModel,
   guarantee: SessionGuarantee,
   initial?: Json,
-): SlicedWork<Verdict> {
+): InterruptibleWork<Verdict> {
   const consistency = guarantee
   const causality = deriveCausality(history, model, initial)
   if ('why' in causality) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
@@ -128,7 +133,7 @@ export function* checkSessionInSlices(
       why: `there are ${steps} reads and writes, but at most ${MAX_ACCESSES} can be checked; use a shorter history`,
     }
   }
-  if (causality.causalOrder.cyclic !== undefined) {
+  if (causality.causalOrder.vertexOnCycle !== undefined) {
     return {
       answer: 'unknown',
       consistency,
@@ -140,17 +145,16 @@ export function* checkSessionInSlices(
   const violation = yield* runSubtask(findViolation(guarantee, causality), partialVerdict)
   if (violation === undefined) return { answer: 'holds', consistency, steps }
   const { read, missedWrite, requiredBy } = violation
-  const evidence = patternEvidence(
+  const evidence = badPatternEvidence(
     { name: 'WriteCORead', accesses: [read, missedWrite, requiredBy] },
     explainViolation(guarantee, violation),
   )
   return { answer: 'violated', consistency, steps, evidence }
 }
 
-/** Runs `checkSessionInSlices` to completion. */
-export const checkSession = (
+export const checkSessionGuarantee = (
   history: History,
   model: ObjectModel,
   guarantee: SessionGuarantee,
   initial?: Json,
-): Verdict => runToCompletion(checkSessionInSlices(history, model, guarantee, initial))
+): Verdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initial))

@@ -3,12 +3,9 @@ import type { History, Operation } from '../kernel/operation.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import { keysTouchedBy, multiRegisterModel } from './transaction.ts'
 
-/**
- * The part of a history that concerns one object. The object is one key, or several keys that transactions tie
- * together.
- */
+/** The part of a history that concerns one object: one key, or several keys that transactions tie together. */
 export interface Subhistory {
-  /** The object's key. If transactions tie several keys together, they are separated by commas. */
+  /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   readonly model: ObjectModel
   /** The object's state before its first operation, as an `ObjectState`. */
@@ -55,8 +52,8 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
 }
 
 /**
- * A model that supports every kind of operation in the history, or undefined if none does. Of several, it takes `set`
- * if the values look like those of a set, and otherwise the first in `objectModels`.
+ * Guesses the kind of object from a history's operations. Undefined if no object supports them all. Of several that do,
+ * it takes `set` if the values look like those of a set, and otherwise the first in `objectModels`.
  */
 export const inferModel = (history: History): ObjectModel | undefined => {
   const kinds = new Set(history.map(op => op.kind))

@@ -2,22 +2,23 @@ import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
 
-/** One read or write of a transaction. */
+/** One read or write of a transaction. An increment (`add`) is expressed in these terms too. */
 export interface TransactionAccess {
-  /** Read or write. The field is named as in Jepsen. */
+  /** Read or write. The field is named as in Jepsen, where `f` stands for function. */
   readonly f: 'r' | 'w'
   readonly key: string
   readonly value: Json
   /**
-   * Set only for an `add` without a response: the amount that it adds to an unknown value. `value` is then null and
-   * means nothing.
+   * For an increment without a response: the amount added. Only the response would tell the sum, so `value` is then
+   * null and means nothing.
    */
   readonly adds?: number
 }
 
 /**
- * The reads and writes of a `txn`, from its input and its response. An `add` with a response is a read followed by a
- * write. An `add` without a response is a single write with `adds`.
+ * The reads and writes of a `txn`, from its input and its response. An increment (`add`) becomes a read of the old
+ * value and a write of the sum. Without a response, both are unknown, so it becomes one write with the amount in
+ * `adds`.
  */
 export const transactionAccessesOf = (op: Operation): readonly TransactionAccess[] => {
   const steps = Array.isArray(op.input) ? (op.input as readonly Json[]) : []

@@ -12,7 +12,7 @@ export const CONSISTENCIES = {
   'writes-follow-reads': 'nobody sees a write without the value that its client had read before',
 } as const
 
-export type Consistency = keyof typeof CONSISTENCIES
+export type ConsistencyModel = keyof typeof CONSISTENCIES
 
 /** The counterexample for a violation, with an explanation that a learner can follow. */
 export interface ViolationEvidence {
@@ -30,17 +30,14 @@ export interface ViolationEvidence {
 }
 
 /**
- * How far the linearizability search got on a key that it had not decided when it stopped. Keys that transactions tie
- * together count as one object.
+ * How far the linearizability search got on an object that it had not decided when it stopped. An object is one key, or
+ * several keys that transactions tie together.
  */
 export interface UndecidedObject {
   readonly key: string
-  /** How many operations there are on the key. */
+  /** How many operations there are on the object. */
   readonly operations: number
-  /**
-   * How many operations are in the prefix that is known to be linearizable, which means that they completed by
-   * `untilUs`.
-   */
+  /** How many operations completed by `untilUs`, so that a known linearization explains their responses. */
   readonly explained: number
   /** The history is known to be linearizable up to this time. Null if no prefix is known to be linearizable yet. */
   readonly untilUs: number | null
@@ -48,7 +45,7 @@ export interface UndecidedObject {
 
 /** What the linearizability check has established when it stops early. */
 export interface LinearizabilityProgress {
-  /** The keys on which linearizability holds. */
+  /** The keys of the objects that have been proved linearizable. */
   readonly holds: readonly string[]
   readonly undecided: readonly UndecidedObject[]
 }
@@ -58,16 +55,16 @@ export interface LinearizabilityProgress {
  * not apply to the history. `steps` is the work done, in the checker's own unit.
  */
 export type Verdict =
-  | { readonly answer: 'holds'; readonly consistency: Consistency; readonly steps: number }
+  | { readonly answer: 'holds'; readonly consistency: ConsistencyModel; readonly steps: number }
   | {
       readonly answer: 'violated'
-      readonly consistency: Consistency
+      readonly consistency: ConsistencyModel
       readonly steps: number
       readonly evidence: ViolationEvidence
     }
   | {
       readonly answer: 'unknown'
-      readonly consistency: Consistency
+      readonly consistency: ConsistencyModel
       readonly steps: number
       readonly why: string
       readonly known?: LinearizabilityProgress

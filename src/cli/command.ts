@@ -13,12 +13,12 @@ interface CommandDefinition<Positionals extends OptionSpecs, Flags extends Optio
   readonly details?: string
   readonly positionals?: Positionals
   readonly options?: Flags
-  /** Each line has to fit into 76 columns, because a wrapped command cannot be pasted. */
+  /** A wrapped command cannot be pasted, so each line must fit into 76 columns: 80 less yargs's padding. */
   readonly examples: readonly [line: string, about: string][]
   /** The tab completions for the first positional. */
   complete?(course: Course): readonly string[] | Promise<readonly string[]>
-  /** Returns a more helpful error message for unexpected extra arguments, or undefined to use the default one. */
-  explainSurplus?(argv: readonly string[]): string | undefined
+  /** Returns a more helpful error message than the default one, or undefined to keep the default. */
+  explainExtraArguments?(argv: readonly string[]): string | undefined
   /**
    * Runs the command. Every command's module is loaded whichever one runs, so a handler uses `import()` for whatever is
    * slow to load.

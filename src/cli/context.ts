@@ -15,15 +15,15 @@ import { quotedPath, UsageError } from './usage-error.ts'
 /** The dependencies that `main.ts` injects into the CLI, and that tests replace. */
 export interface CliDependencies {
   readonly version: string
-  /** Takes over the terminal until the user quits. */
+  /** Shows the full-screen UI until the user quits. */
   readonly openTutor: typeof openTutor
 }
 
 /** What a command handler gets: I/O, the course, and a way to open the tutor. */
 export interface CommandContext extends Io {
   /**
-   * 0 unless the handler sets it: 1 for a negative answer, 3 for undecided. For 2 (wrong usage or input), throw a
-   * UsageError.
+   * 0 unless the handler sets it: 1 for a negative result, such as a violation or a failing solution, and 3 for
+   * undecided. For 2 (wrong usage or input), throw a UsageError.
    */
   exitCode: number
   /** The folder given with `--lessons`, or null for the bundled course. */
@@ -72,10 +72,7 @@ export const createCommandContext = (
   }
 }
 
-/**
- * Throws UsageError if there is no terminal on which this command could draw. `alternative` says what works without
- * one.
- */
+/** Throws UsageError if there is no terminal to draw on. `alternative` says what works without one. */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)
 }
@@ -103,10 +100,7 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
   return readUserCourse(folder, bundled, onProgress)
 }
 
-/**
- * Watches the `--lessons` folder, so that authors see what they save. The bundled course never changes, so it is not
- * watched.
- */
+/** Reloads the course whenever its author saves a file in the `--lessons` folder. Undefined without that option. */
 const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
   const [{ readUserCourse }, { watchLessons }] = await Promise.all([

@@ -31,22 +31,19 @@ export const requireKnownName = (
   throw new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
 }
 
-/**
- * If `name` refers to a route whose file failed to load, throws that file's error, unless a track or a working route
- * has the same id.
- */
-export const rejectBrokenRoute = (name: string | null, { index }: Course): void => {
+/** Throws the load error of the route `name`, if it has one. A track or working route with that id takes priority. */
+export const throwIfBrokenRoute = (name: string | null, { index }: Course): void => {
   const broken = index.brokenRoutes?.find(({ id }) => id === name)
   if (broken && ![...index.tracks, ...index.routes].some(({ id }) => id === name)) throw broken.error
 }
 
 /**
- * Throws unless the argument is a track, a lesson, a route or an existing path. A selection of pages after a colon, as
- * in `fallacies:1c.3`, is not checked. `noun` says in the error what was expected, such as "track or lesson".
+ * Throws unless the argument is a track, a lesson, a route or an existing path. A selection of lessons after a colon,
+ * as in `fallacies:1-3`, is not checked. `noun` says in the error what was expected, such as "track or lesson".
  */
-export const requireLessonSource = (noun: string, argument: string, course: Course): void => {
+export const requireLearnTarget = (noun: string, argument: string, course: Course): void => {
   const { base: name } = splitSelection(argument)
-  rejectBrokenRoute(name, course)
+  throwIfBrokenRoute(name, course)
   if (existsSync(name)) return
   if (/\.(md|ya?ml)$/i.test(name)) throw new UsageError(`there is no file ${quotedPath(name)}; check the path`)
   const known = course.index.tracks.flatMap(track => [...track.lessons.map(({ id }) => id), track.id])
@@ -64,9 +61,8 @@ export const loadLabNames = async (course: Course): Promise<readonly string[]> =
 }
 
 /**
- * Throws UsageError unless the argument looks like a run code or a lab file, or is the name of a known lab. Codes and
- * files are not read here. The unlisted lab of a removed lesson (`RETIRED_LESSON`) is accepted too, because users'
- * scripts may still name it.
+ * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file (neither is read
+ * here). `RETIRED_LESSON` has left the course, but its lab is accepted because users' scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (isRunCode(argument) || isLabFile(argument)) return

@@ -53,9 +53,7 @@ export const globalOptions = {
 /** The names of `globalOptions`, and of the two options that yargs adds. */
 export const globalOptionNames = [...Object.keys(globalOptions), 'help', 'version']
 
-/**
- * Parses `--seed`, if it was given. Throws UsageError unless it is a whole number from 0 to `Number.MAX_SAFE_INTEGER`.
- */
+/** Parses `--seed`, if it was given. Throws UsageError unless it is a non-negative safe integer. */
 export const parseSeed = (text: string | undefined): number | undefined => {
   if (text === undefined) return undefined
   const seed = /^\d+$/.test(text) ? Number(text) : Number.NaN

@@ -54,9 +54,7 @@ const readStdin = async (limit: number): Promise<Buffer> => {
   return Buffer.concat(chunks)
 }
 
-/**
- * Asks a yes-or-no question on standard error. Anything but "y" or "yes" counts as no, including end of input (ctrl+d).
- */
+/** Asks on standard error. Anything but "y" or "yes" counts as no, including end of input (ctrl+d). */
 const confirm = (question: string): Promise<boolean> =>
   new Promise(resolve => {
     const terminal = createInterface({ input: process.stdin, output: process.stderr })

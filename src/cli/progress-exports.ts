@@ -11,8 +11,8 @@ export interface ProgressExport {
   readonly file: string
   /** Never empty. */
   readonly events: readonly StoredEvent[]
-  /** The number of lines that could not be read as progress, and were skipped. */
-  readonly damaged: number
+  /** These lines could not be read as progress, and were skipped. */
+  readonly damagedLineCount: number
 }
 
 const EXPORT_HINT = 'use a file written by "netsplit progress export"'
@@ -44,14 +44,14 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readInput(file, maxBytes, io)
-      const { records, damaged } = parseProgressFile(text)
+      const { records, damaged: damagedLineCount } = parseProgressFile(text)
       const events = liveEvents(records)
-      if (events.length > 0) found.push({ file, events, damaged })
-      else if (damaged === 0)
+      if (events.length > 0) found.push({ file, events, damagedLineCount })
+      else if (damagedLineCount === 0)
         skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)
       else throw new UsageError(`${describeInput(file)} contains no progress; ${EXPORT_HINT}`)
     } catch (error) {
-      // `find` and some shells also pass the `._*` files that macOS puts beside the real ones.
+      // macOS's `._*` metadata files are skipped even if named, because `find` and some shells pass them unasked.
       const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
       if (wasNamed || !(error instanceof UsageError)) throw error
       skipReasons.push(error.message)

@@ -11,14 +11,11 @@ import { parseSeed } from './options.ts'
 import { UsageError } from './usage-error.ts'
 
 /**
- * The command-line arguments that describe a run. `set` has knob settings (`policy=AP`), and `do` has keys or commands
- * with their times (`p@500` presses p at 500 ms).
+ * The command-line arguments that describe a run. `set` has knob settings (`policy=AP`), and `do` has key presses or
+ * commands with their times (`p@500` presses p at 500 ms).
  */
 export interface RunArguments {
-  /**
-   * What to run: a run code, a lab's name, or the path of a lab file. The field is named after the commands' positional
-   * argument.
-   */
+  /** A run code, a lab's name, or the path of a lab file. */
   readonly what: string
   readonly seed?: string | undefined
   readonly set?: string | undefined

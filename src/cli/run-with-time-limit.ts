@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import type { SlicedWork } from '../check/sliced-work.ts'
+import type { InterruptibleWork } from '../check/interruptible-work.ts'
 import type { Io } from './io.ts'
 import { createStatusLine } from './status-line.ts'
 
@@ -9,14 +9,13 @@ const TIME_SLICE_MS = 20
 const STATUS_DELAY_MS = 1000
 
 /**
- * Runs sliced work (a generator that can be stopped between slices) until it finishes, `seconds` have passed or the
- * user presses ctrl+c. In the last two cases, returns the partial result.
+ * Runs `work` until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
+ * partial result. The status line shows `initialStatus` from the start, and later the elapsed time.
  *
- * The first slice does not count towards the limit, because `netsplit check` parses its history in it. The status line
- * shows `initialStatus` from the start, and later the elapsed time.
+ * The time until `work` first yields does not count, because `netsplit check` spends it parsing the history.
  */
 export const runWithTimeLimit = async <Result>(
-  work: SlicedWork<Result>,
+  work: InterruptibleWork<Result>,
   seconds: number,
   io: Io,
   initialStatus = '',

@@ -5,8 +5,8 @@ const NEEDS_NO_QUOTES = /^(?!~)[\p{L}\p{M}\p{N}_./:~+-]+$/u
 
 /** What PowerShell interprets within double quotes. It also takes typographic quotation marks for quotes. */
 const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
-/** What sh interprets within double quotes, besides the characters of `SPECIAL_IN_POWERSHELL`. */
-const SPECIAL_IN_SH = /!|\\(?:\\|$)/
+/** Within double quotes, sh also interprets `!`, a double backslash, and a backslash before the closing quote. */
+const ALSO_SPECIAL_IN_SH = /!|\\(?:\\|$)/
 
 /**
  * Quotes a path as one argument of a command for the user to paste.
@@ -19,7 +19,7 @@ export const shellQuote = (path: string, platform: NodeJS.Platform = process.pla
   const safe = sanitizeLine(path)
   if (NEEDS_NO_QUOTES.test(safe)) return safe
   if (platform !== 'win32')
-    return SPECIAL_IN_POWERSHELL.test(safe) || SPECIAL_IN_SH.test(safe)
+    return SPECIAL_IN_POWERSHELL.test(safe) || ALSO_SPECIAL_IN_SH.test(safe)
       ? `'${safe.replaceAll("'", `'\\''`)}'`
       : `"${safe}"`
   // When Windows splits a command line, a final backslash would escape the closing quote.

@@ -9,7 +9,7 @@ export interface LessonRow {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** How many goals, quiz items, predictions and claims the lesson has. */
+  /** This and the next three fields are counts. A claim is a statement in the lesson that a simulation verifies. */
   readonly goals: number
   readonly quizItems: number
   readonly predictions: number

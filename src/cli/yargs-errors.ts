@@ -3,10 +3,7 @@ import { cliCommands, findCommand } from './command-list.ts'
 import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
-/**
- * Separates the fields that yargs fills into `YARGS_ERROR_TEMPLATES`. The user's input never contains this separator,
- * because an argument cannot contain NUL.
- */
+/** Separates the `%s` values in `YARGS_ERROR_TEMPLATES`. No command-line argument can contain its NUL. */
 const SEPARATOR = '\0|'
 
 const template = (kind: string, fieldCount: number): string => kind + `${SEPARATOR}%s`.repeat(fieldCount)
@@ -14,7 +11,7 @@ const singularAndPlural = (text: string) => ({ one: text, other: text })
 
 /**
  * Replacements for yargs's error messages, to pass to `updateStrings`. With these, yargs reports the kind of error and
- * its fields instead of a sentence, and `describeYargsError` parses the result.
+ * the values for its `%s` placeholders instead of a sentence. `describeYargsError` parses the result.
  */
 export const YARGS_ERROR_TEMPLATES = {
   'Unknown argument: %s': singularAndPlural(template('unknown', 1)),
@@ -70,7 +67,8 @@ const describeUnknownArgument = (unknownNames: string, argv: readonly string[]):
     argv.find(candidate => unknownNames === candidate || unknownNames.startsWith(`${candidate}, `)) ?? unknownNames
   if (definition)
     return (
-      definition.explainSurplus?.(argv) ?? `${command} takes no ${quoted(word)}; use "netsplit ${definition.command}"`
+      definition.explainExtraArguments?.(argv) ??
+      `${command} takes no ${quoted(word)}; use "netsplit ${definition.command}"`
     )
   return `netsplit has no command ${quoted(word)}; ${hint(
     word,

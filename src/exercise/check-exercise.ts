@@ -5,11 +5,10 @@ import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
 /**
- * Checks the exercise in a folder for its author, and returns one message per problem. This executes the exercise's
- * code.
+ * Checks the exercise in a folder for its author, and returns one message per problem.
  *
- * The judge is run on the starter, the reference solution and the author's further samples (see `validateJudge`). A
- * sample that is wrong on purpose declares which rule it breaks, and must break it in at least `minFailingRuns` runs.
+ * This executes the exercise's code: the starter code, the reference solution and any sample solutions. A solution that
+ * is wrong on purpose declares which rule it breaks, and must break it in at least `minFailingRuns` runs.
  */
 export const checkExercise = async (
   folder: string,

@@ -4,7 +4,7 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import { isUntouchedStarter } from './task-comment.ts'
 import { solutionFile, tryReadSolutionText } from './workspace.ts'
 
-/** A solution file that the learner has changed from the starter. */
+/** A solution file in which the learner has changed the starter code. */
 export interface EditedSolution {
   readonly file: string
   /** In ms since the Unix epoch. */
@@ -29,12 +29,12 @@ const statFile = (file: string): { readonly mtimeMs: number } | null => {
   }
 }
 
-/** The learner's solution to an exercise in this folder. Null if the file is missing, empty or an untouched starter. */
+/** The learner's solution in this folder. Null if the file is missing, empty or still the unedited starter code. */
 export const findEditedSolution = (exercise: Exercise, folder: string): EditedSolution | null => {
   const file = solutionFile(exercise, folder)
   const stats = statFile(file)
   if (stats === null) return null
-  // An unreadable file (in a wrong encoding, for example) cannot be our starter, so it counts as edited.
+  // An unreadable file (in a wrong encoding, for example) cannot be our starter code, so it counts as edited.
   const text = tryReadSolutionText(file)
   return text !== null && (text.trim() === '' || isUntouchedStarter(exercise, text))
     ? null
@@ -51,7 +51,7 @@ export const findNewerSolutionElsewhere = (
   folders: readonly string[],
 ): string | null => {
   const currentFolder = canonicalFolderPath(here)
-  // The sort is stable, so `here` wins a tie.
+  // The sort is stable, so `currentFolder` wins a tie.
   const [latest] = [currentFolder, ...folders.map(canonicalFolderPath)]
     .flatMap(folder => findEditedSolution(exercise, folder) ?? [])
     .sort((a, b) => b.modifiedAtMs - a.modifiedAtMs)

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type CodeError, UnusableCode } from './code/code-error.ts'
-import { type ExerciseVerdict, NO_VERDICT } from './judge/verdict.ts'
+import { type ExerciseVerdict, PENDING_VERDICT } from './judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from './judging-setup.ts'
 import { runJudgeJob } from './process/run-job.ts'
 import type { ExerciseScenario } from './run/scenario.ts'
@@ -67,7 +67,7 @@ export const judgeOnSave = async (
       onAttempt({ ...saved, verdict })
     }
     if (typeof content !== 'string') {
-      onChange({ ...NO_VERDICT, status: 'unusable', codeError: content })
+      onChange({ ...PENDING_VERDICT, status: 'unusable', codeError: content })
       continue
     }
     const job = {
@@ -80,6 +80,6 @@ export const judgeOnSave = async (
       maxReplays: MAX_REPLAYS,
     } as const
     void runJudgeJob(job, { signal: judging.signal, onChange })
-    onChange(NO_VERDICT)
+    onChange(PENDING_VERDICT)
   }
 }

@@ -16,7 +16,7 @@ export interface JudgingSetup {
 
 /** A saved version of the learner's file, with the judge's verdict so far. */
 export interface ExerciseAttempt {
-  /** How many versions of the learner's file have been seen since the exercise was opened, including this one. */
+  /** Counts from 1 when the exercise is opened, and grows whenever the file's content changes. */
   readonly version: number
   readonly text: string
   /** Whether the file is still the unedited code that the learner was given. */

@@ -4,25 +4,21 @@ import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
-// A learner's solution file starts with a comment that states the task. The comment's first line ends with a version
-// mark, `(version TASK.CODE)`, which holds hashes of the task and of the starter code as netsplit wrote them. A part
-// that still matches its hash has not been edited by the learner.
+// A learner's solution file has two parts: a header comment that states the task, and the code. Its first line ends
+// with a mark such as `(version ad6544.b3ca13)`, which holds a hash of each part as netsplit wrote it. If a part still
+// matches its hash, the learner has not edited it.
 
 const VERSION_MARK = /^\/\/ .*\(version (\w{6}\.\w{6})\)/
 
-/**
- * Wraps a paragraph into line comments, with up to 75 characters of text in each. It never breaks inside a code span.
- */
-const commentOf = (paragraph: string): string =>
+/** Wraps a paragraph into line comments of up to 75 characters of text, never breaking inside a code span. */
+const wrapAsComment = (paragraph: string): string =>
   (protectCodeSpaces(paragraph).match(/\S.{0,74}(?=\s|$)|\S+/g) ?? [''])
     .map((line, index) =>
       `// ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${restoreCodeSpaces(line)}`.trimEnd(),
     )
     .join('\n')
 
-/**
- * The last sentence of the comment at the top of the learner's file. `hasOutdatedTask` recognises the comment by it.
- */
+/** The sentence that ends the header comment. `hasOutdatedTask` uses it to tell that netsplit wrote the header. */
 const lastSentenceOf = (exercise: Exercise): string =>
   `The other machines are in ${exerciseFileName(exercise)}.machines.ts.`
 
@@ -36,8 +32,8 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 ]
 
 /**
- * The task as a separate Markdown file if the exercise is a project stage (one part of a multi-part exercise);
- * otherwise null. All parts share one solution file, so its header comment cannot hold their tasks.
+ * The task as a Markdown file, or null if the task goes in the header comment. The parts of a multi-part exercise share
+ * one solution file (`exercise.file`), so its header cannot hold their tasks.
  */
 export const taskFileOf = (exercise: Exercise): TextFile | null =>
   exercise.file === undefined
@@ -68,20 +64,20 @@ const splitTaskAndCode = (text: string): readonly [task: string, code: string] =
 }
 
 /**
- * The version (hashes of the task and the code) of the starter that this file was created from. It is in the file's
- * first line, except in old starters, whose versions are looked up by the exercise's id.
+ * The hashes of the task and the starter code from which the learner's file was created. They are in the first line of
+ * `text`. For a legacy file without that line, they are looked up by the exercise's id.
  */
 const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
   VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
 
-/** Puts a header comment with the title, the starter's version and the task in front of the code. */
+/** Puts a header comment in front of the starter code: the title, hashes of the task and the code, and the task. */
 export const withTaskComment = (exercise: Exercise, code: string): string => {
   const lines = commentLines(exercise)
   const title = `${exercise.title} (version ${versionOf(lines.join('\n'), code)})`
-  return `${[title, '', ...lines].map(commentOf).join('\n')}\n\n${code}`
+  return `${[title, '', ...lines].map(wrapAsComment).join('\n')}\n\n${code}`
 }
 
-/** Whether the file is still an unedited starter, from this release or an earlier one. */
+/** Whether the learner's file is exactly the task and starter code that this or an earlier release wrote. */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
@@ -90,14 +86,13 @@ export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
  * edited or deleted the comment. Also false for a part of a multi-part exercise, whose task is in a separate file.
  */
 export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
-  const [task] = splitTaskAndCode(text)
-  const [words, lines] = [normalizeText(task), taskLines(exercise)]
-  if (exercise.file !== undefined || !words.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
+  const [headerTask] = splitTaskAndCode(text)
+  const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
+  if (exercise.file !== undefined || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
   const starterVersion = starterVersionOf(exercise, text)
-  // An old file for a teacher's own exercise records no hash of its task, so edits cannot be detected. Check only that
-  // every line of the current task is present, which tolerates text that the learner has added.
-  if (starterVersion === undefined) return lines.some(line => !words.includes(normalizeText(line)))
-  // The comment is unedited if it still matches the hash in the file. It is outdated if it also differs from the
-  // current task.
-  return starterVersion.startsWith(taskDigest(task)) && words !== normalizeText(lines.join('\n'))
+  // Without a hash, the learner's edits cannot be detected. (The file predates version marks, and its exercise is not
+  // built in.) So check only that the header contains every line of the current task.
+  if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
+  // Outdated means that the learner has not edited the header, and yet it differs from the current task.
+  return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))
 }

@@ -19,7 +19,7 @@ const COMMON_OPTIONS = {
   moduleResolution: 'bundler',
   strict: true,
   noImplicitAny: false,
-  // Without noImplicitAny, strict null checks would give `const calls = []` the type never[].
+  // Off because, with `noImplicitAny` off, it would give `const calls = []` the type never[].
   strictNullChecks: false,
   useUnknownInCatchVariables: false,
   noEmit: true,
@@ -71,7 +71,7 @@ export const adaptForWorkspace = (fileName: string, { text }: TextFile): string 
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
 /**
- * The source code of the machines that the exercise supplies, such as clients and peers, for the learner to read. Type
+ * The source of the simulated machines that do not run the solution, such as clients, for the learner to read. Type
  * checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
 export const otherMachinesSource = (exercise: Exercise): string =>

@@ -14,7 +14,7 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const GENERATED_NOTICE = 'Written by netsplit for you to read. Changes have no effect, and will be replaced.'
 
-/** The file that a learner starts from: the task as a comment, and the code. */
+/** The initial text of the learner's file: the task as a comment, followed by the starter code. */
 export const starterText = (exercise: Exercise): string =>
   withTaskComment(exercise, adaptForWorkspace(exerciseFileName(exercise), exercise.files.starter))
 
@@ -34,9 +34,7 @@ const jsSiblingOf = (file: string): string | null => {
   return sibling !== file && existsSync(sibling) ? basename(sibling) : null
 }
 
-/**
- * A warning if a `.js` file lies beside the `.ts` file being judged, because the learner may be editing the wrong one.
- */
+/** A warning if a `.js` file lies beside the judged `.ts` file, as the learner may be editing the wrong one. */
 export const ignoredJsFileNotice = (file: string): string | null => {
   const sibling = jsSiblingOf(file)
   return sibling && `${sibling} is not judged while ${basename(file)} is beside it.`
@@ -77,10 +75,7 @@ const createIfMissing = (file: string, text: string): void => {
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
 }
 
-/**
- * Writes a file that begins with `GENERATED_NOTICE`. An existing file without that first line is not ours, and is left
- * alone.
- */
+/** Writes a file that begins with `GENERATED_NOTICE`. An existing file without that line is left alone. */
 const updateGeneratedFile = (file: string, text: string): void => {
   const bytes = readUserFile(file, MAX_FILE_BYTES)
   const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `// ${GENERATED_NOTICE}\n`
@@ -88,8 +83,8 @@ const updateGeneratedFile = (file: string, text: string): void => {
   if (old.startsWith(mark) && old !== mark + text) writeFileSync(file, mark + text)
 }
 
-/** Runs `write`, and turns any error into a ContentError that suggests another folder. */
-const writingTo = <Result>(file: string, write: () => Result): Result => {
+/** Runs `write`, and turns any error into a ContentError that suggests another folder for the exercises. */
+const explainingWriteErrors = <Result>(file: string, write: () => Result): Result => {
   try {
     return write()
   } catch (error) {
@@ -102,15 +97,14 @@ const writingTo = <Result>(file: string, write: () => Result): Result => {
 }
 
 /**
- * Readies a folder for an exercise, and returns the path of the learner's file. It writes the starter if that file is
- * missing. It also updates the files beside it: typings, tsconfig.json, the other machines' code and, for a multi-part
- * exercise, the Markdown file with the task. Throws ContentError.
+ * Readies a folder for an exercise, and returns the path of the learner's file, which is created if it is missing. Also
+ * updates the supporting files, such as typings and tsconfig.json. Throws ContentError if it cannot write.
  */
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
   const { files } = exercise
   const name = exerciseFileName(exercise)
   const file = solutionFile(exercise, folder)
-  return writingTo(folder, () => {
+  return explainingWriteErrors(folder, () => {
     mkdirSync(folder, { recursive: true })
     createIfMissing(file, starterText(exercise))
     writeTsconfig(folder)
@@ -123,11 +117,11 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
 }
 
 /**
- * Restores the starter, and returns the path of a backup of the learner's version; null if the file was missing. Throws
- * ContentError.
+ * Resets the learner's file to the starter code, and returns the path of a backup, or null if the file was missing.
+ * Throws ContentError if it cannot write.
  */
 export const resetToStarter = (exercise: Exercise, file: string): string | null =>
-  writingTo(file, () => {
+  explainingWriteErrors(file, () => {
     const { dir, name, ext } = parse(file)
     const unusedBackupPath = (number: number): string => {
       const path = join(dir, `${name}.old-${number}${ext}`)

@@ -57,8 +57,8 @@ export const readCache = (name: string): Buffer | undefined => {
 }
 
 /**
- * Removes all but the newest `maxFiles` files with an extension. The older ones were left by earlier versions of
- * netsplit, Node or a lesson.
+ * Keeps only the newest `maxFiles` files that end in `extension`. The rest were left by earlier versions of netsplit,
+ * Node or a lesson.
  */
 const evictOldest = (directory: string, extension: string, maxFiles: number): void => {
   const names = fs.readdirSync(directory).filter(name => name.endsWith(extension))
@@ -68,18 +68,15 @@ const evictOldest = (directory: string, extension: string, maxFiles: number): vo
   for (const { name } of files.slice(maxFiles)) fs.unlinkSync(path.join(directory, name))
 }
 
-/**
- * Creates a directory and a limited number of parents. It avoids the `recursive` option, with which Node 20 loops
- * forever under /proc and similar file systems.
- */
-const makeDirectory = (directory: string, missingParents: number): void => {
+/** Avoids the `recursive` option, with which Node 20 loops forever under /proc and similar file systems. */
+const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
   try {
     fs.mkdirSync(directory, { mode: 0o700 })
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === 'EEXIST') return
-    if (code !== 'ENOENT' || missingParents === 0) throw error
-    makeDirectory(path.dirname(directory), missingParents - 1)
+    if (code !== 'ENOENT' || maxParentsToCreate === 0) throw error
+    makeDirectory(path.dirname(directory), maxParentsToCreate - 1)
     fs.mkdirSync(directory, { mode: 0o700 })
   }
 }

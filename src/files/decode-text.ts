@@ -4,8 +4,8 @@ export interface DecodedText {
   /** Lines end in `\n`, and none begins with a byte order mark. */
   readonly text: string
   /**
-   * False if some bytes could not be decoded, so that `text` may be garbled. A replacement character (U+FFFD) that is
-   * properly encoded in the file is valid.
+   * False if the bytes are not well-formed UTF-8 or UTF-16, or contain NUL. `text` may then be garbled. A properly
+   * encoded replacement character (U+FFFD) is valid.
    */
   readonly isValidText: boolean
 }
@@ -13,8 +13,8 @@ export interface DecodedText {
 /**
  * Decodes UTF-8, and UTF-16 in either byte order, with or without a byte order mark. Never throws.
  *
- * The encoding may change within a file: people concatenate exports from several machines, and the journal appends
- * UTF-8 even to a file that PowerShell has saved as UTF-16.
+ * The encoding may change within a file: people concatenate exports from several machines, and netsplit appends UTF-8
+ * to its progress journal even if PowerShell has saved that file as UTF-16.
  */
 export const decodeText = (bytes: Buffer): DecodedText => {
   const asUtf8 = fromUtf8(bytes)
@@ -27,8 +27,8 @@ export const decodeText = (bytes: Buffer): DecodedText => {
   }
 }
 
-// These patterns tell apart the encodings within one file. They are matched against the raw bytes, read as Latin-1 so
-// that each byte is one character.
+// These patterns match raw bytes, read as Latin-1. UTF-16 puts a zero byte beside each ASCII character, so consecutive
+// ASCII bytes reveal UTF-8.
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 const BEFORE_BOM = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
 const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
@@ -51,8 +51,8 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // UTF-16 has two bytes per code unit, so a leftover byte normally means truncation. A leftover newline is harmless:
-  // the journal writes a one-byte newline before the UTF-8 that it appends.
+  // An odd byte at the end normally means truncation. The exception is a newline: netsplit writes a one-byte newline
+  // before it appends UTF-8 to a progress journal, which the user may have saved as UTF-16.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
   // Almost any bytes are valid UTF-16, so lines of UTF-8 among them would silently turn into Chinese characters.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
@@ -66,9 +66,8 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * The byte order if the data is UTF-16, and null otherwise. Without a byte order mark, the order is inferred from the
- * ASCII characters. In any language, at least a tenth of the characters in our file formats are ASCII: spaces, line
- * endings and syntax.
+ * The byte order if the data is UTF-16, and null otherwise. Without a byte order mark, a tenth of the code units must
+ * be ASCII. Spaces, line endings and syntax ensure that in our file formats, in any human language.
  */
 const byteOrderOf = (bytes: Buffer): 'little' | 'big' | null => {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'little'

@@ -21,7 +21,7 @@ export const parseEditedJson = (text: string): unknown => {
   try {
     // Without the blank lines at the end, a missing brace is reported at the last line that has text.
     const tree = parseTree(text.trimEnd(), errors, { allowTrailingComma: true, allowEmptyContent: true })
-    // Unlike `parse`, this treats "__proto__" as an ordinary key.
+    // Unlike jsonc-parser's `parse`, `getNodeValue` treats "__proto__" as an ordinary key.
     value = tree && getNodeValue(tree)
   } catch (error) {
     // The parser is recursive, so deep nesting overflows the stack.

@@ -1,10 +1,7 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { extname, join } from 'node:path'
 
-/**
- * Whether a path ends in one of these extensions, ignoring case. The extensions must be in lower case and include the
- * dot.
- */
+/** Ignores the case of `path`. The extensions must be in lower case and include the dot. */
 export const hasExtension = (path: string, extensions: readonly string[]): boolean =>
   extensions.includes(extname(path).toLowerCase())
 
@@ -26,10 +23,7 @@ export const listFolder = (folder: string): readonly string[] => {
 export const fileNamesIn = (folder: string, extensions: readonly string[]): readonly string[] =>
   listFolder(folder).filter(name => hasExtension(name, extensions))
 
-/**
- * The path of the file with this name, or null. Case is ignored, so that a folder from Windows or macOS reads the same
- * on Linux.
- */
+/** The path of the file with this name, or null. Ignores case, so that Linux behaves like Windows and macOS. */
 export const findFile = (folder: string, name: string): string | null => {
   if (existsSync(join(folder, name))) return join(folder, name)
   const found = listFolder(folder).find(entry => entry.toLowerCase() === name.toLowerCase())
@@ -41,8 +35,7 @@ export const isFolder = (path: string): boolean => existsSync(path) && statSync(
 /** Folders that npm and macOS archives add to a user's submission. */
 const IGNORED_FOLDERS = ['node_modules', '__MACOSX']
 
-/** How many levels of subfolders are searched by default. */
-const MAX_DEPTH = 6
+const DEFAULT_SUBFOLDER_DEPTH = 6
 
 const pathsIn = (folder: string): readonly string[] =>
   listFolder(folder).flatMap(name => (IGNORED_FOLDERS.includes(name) ? [] : join(folder, name)))
@@ -54,7 +47,7 @@ export const foldersIn = (folder: string): readonly string[] => pathsIn(folder).
  * The paths of the files in a folder and up to `depth` levels below it. Hidden names, `node_modules` and `__MACOSX` are
  * skipped, and symbolic links to folders are not followed.
  */
-export const filesBelow = (folder: string, depth = MAX_DEPTH): readonly string[] =>
+export const filesBelow = (folder: string, depth = DEFAULT_SUBFOLDER_DEPTH): readonly string[] =>
   pathsIn(folder).flatMap(path => {
     if (!isFolder(path)) return path
     return depth === 0 || lstatSync(path).isSymbolicLink() ? [] : filesBelow(path, depth - 1)
@@ -70,8 +63,8 @@ const isReadable = (folder: string): boolean => {
   }
 }
 
-/** The folders that `filesBelow` cannot look into, which may include this one. */
-export const unreadableFolders = (folder: string, depth = MAX_DEPTH): readonly string[] => {
+/** The folders that `filesBelow` cannot look into, possibly including `folder` itself. */
+export const unreadableFolders = (folder: string, depth = DEFAULT_SUBFOLDER_DEPTH): readonly string[] => {
   if (!isReadable(folder)) return [folder]
   const below = depth === 0 ? [] : foldersIn(folder).filter(path => !lstatSync(path).isSymbolicLink())
   return below.flatMap(path => unreadableFolders(path, depth - 1))

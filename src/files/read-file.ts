@@ -1,10 +1,7 @@
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 import { decodeText } from './decode-text.ts'
 
-/**
- * Thrown for a file that cannot be used. The message is meant to follow the file's name: `is a folder; a regular file
- * is needed`.
- */
+/** A file cannot be used. The message is meant to follow the file's name: `is a folder; a regular file is needed`. */
 export class UnreadableFile extends Error {
   override readonly name = 'UnreadableFile'
 }
@@ -64,10 +61,7 @@ export const fileTooLargeError = (maxBytes: number): UnreadableFile =>
 
 const CHUNK_BYTES = 1 << 16
 
-/**
- * Reads in chunks rather than trusting the file's size, because a file may grow while it is read, and some in /proc
- * report no size.
- */
+/** Reads in chunks, because a file may grow while it is read, and some files in /proc report no size. */
 const readUpTo = (file: number, maxBytes: number): Buffer => {
   const chunks: Buffer[] = []
   let total = 0

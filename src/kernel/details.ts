@@ -19,7 +19,7 @@ export interface LogDetails {
   readonly entries: readonly LogEntryDetails[]
 }
 
-/** What panels may know about one node of a quorum store. Reads wait for `r` replicas, and writes for `w`. */
+/** The state of one node of a quorum store, as panels see it. Reads wait for `r` replicas, and writes for `w`. */
 export interface QuorumDetails {
   readonly r: number
   readonly w: number
@@ -47,9 +47,8 @@ export interface NodeDetails {
   readonly workerPool?: WorkerPoolDetails
   readonly log?: LogDetails
   readonly quorum?: QuorumDetails
-  /** What the node holds for a limited time: registrations, cached answers or leases. */
-  readonly expiring?: readonly ExpiringEntry[]
-  /** The concurrent values or versions that the node keeps side by side. */
+  readonly ttlEntries?: readonly ExpiringEntry[]
+  /** The node's concurrent versions of its data, formatted for display: each value, with its vector clock if any. */
   readonly siblings?: readonly string[]
 }
 
@@ -59,10 +58,7 @@ export interface ExpiringEntry {
   /** The cached value, if the entry belongs to a cache. */
   readonly value?: string
   readonly ttlUs: number
-  /**
-   * When the entry expires, on the node's monotonic clock. Null while no expiry is set, as for a cache that is updated
-   * by subscription.
-   */
+  /** When the entry expires, on the node's monotonic clock. Null while it has no expiry time. */
   readonly untilUs: number | null
   /** Whether the entry stays in use after it has expired, until a periodic clean-up removes it. */
   readonly isEvictedLazily?: boolean
@@ -75,17 +71,14 @@ export interface BlockDetails {
   readonly height: number
   /** Empty for the genesis block. */
   readonly miner: string
-  /**
-   * `op` is the id of the client operation that made the payment. `value` is what that operation wrote, namely the
-   * payee.
-   */
+  /** A client pays by writing the payee as a coin's value. `op` is the id of that write, and `value` the payee. */
   readonly payments: readonly { readonly op: string; readonly value: Json }[]
 }
 
 /** A blockchain as one node knows it. */
 export interface BlockchainDetails {
   readonly blocks: readonly BlockDetails[]
-  /** The last block of the longest public chain. */
+  /** The last block of the longest chain, not counting an attacker's secret branch. */
   readonly tip: string
   /** The last block of the branch that an attacker mines in secret, if it has one. */
   readonly secretTip: string | undefined
@@ -94,13 +87,10 @@ export interface BlockchainDetails {
   readonly hashPowerPercent: number
   /** How many confirmations a payment needs before the merchant delivers. */
   readonly requiredConfirmations: number
-  /**
-   * How many confirmations each payment has on the chain that ends at `tip`, keyed by the id of the payment's
-   * operation.
-   */
+  /** How many confirmations each payment has on the chain that ends at `tip`, by the payment's operation id. */
   readonly confirmationsByPayment: { readonly [op: string]: number }
-  /** The payments for which the merchant has delivered the goods, as the ids of their operations. */
-  readonly delivered: readonly string[]
+  /** The operation ids of the payments for which the merchant has delivered the goods. */
+  readonly fulfilledPayments: readonly string[]
 }
 
 /**
@@ -118,11 +108,10 @@ export interface BreakerDetails {
   readonly circuit: CircuitState
   /** The number of consecutive failures that opens the circuit. */
   readonly threshold: number
-  /** How long the circuit stays open. */
   readonly openMs: number
 }
 
-/** A service's pool of workers, each of which blocks while it calls other nodes. */
+/** A service's pool of workers, as panels see it. A worker blocks while it calls another node. */
 export interface WorkerPoolDetails {
   /**
    * One element for each worker, which is null if the worker is idle. `caller` sent the request that the worker is

@@ -1,9 +1,6 @@
 import type { Fact } from './view.ts'
 
-/**
- * Creates a labelled number for a node's card. `suffix` is shown after the number: a unit such as `%`, or a total such
- * as the `/4` in `3/4`.
- */
+/** Creates a labelled number for a node's card. `suffix` is a unit such as `%`, or a total as in `3/4`. */
 export const numberFact = (label: string, amount: number, suffix = ''): Fact => ({
   label,
   value: `${amount}${suffix}`,
@@ -20,8 +17,8 @@ export const decimalFact = (label: string, exact: number, decimals: number, suff
 }
 
 /**
- * Creates a labelled text for a node's card, such as a value that a client wrote. If the text starts with a number,
- * that number becomes `Fact.amount`.
+ * Creates a labelled text for a node's card, such as a value that a client wrote. A number at the start of the text
+ * becomes `Fact.amount`, so that labs can measure it.
  */
 export const textFact = (label: string, value: string): Fact => {
   const amount = Number.parseFloat(value)

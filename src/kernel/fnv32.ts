@@ -1,4 +1,7 @@
-/** FNV-1a (Fowler, Noll, Vo), 32 bits, over UTF-16 code units. Run codes and the order of quiz options depend on it. */
+/**
+ * FNV-1a (Fowler, Noll, Vo), 32 bits, over UTF-16 code units. The result must never change, or saved run codes would
+ * replay differently and quiz options would be reordered.
+ */
 export const fnv1a32 = (text: string): number => {
   let hash = 0x811c9dc5
   for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)

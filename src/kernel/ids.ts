@@ -6,7 +6,7 @@ declare const brand: unique symbol
  */
 export type NodeId = string & { readonly [brand]: 'NodeId' }
 
-/** The id of a client operation: `alice#3` is Alice's third. Faults elsewhere in the run never change it. */
+/** The id of a client's request, and of the operation that it starts: `alice#3` is Alice's third. */
 export type RequestId = string & { readonly [brand]: 'RequestId' }
 
 /**
@@ -16,7 +16,7 @@ export type RequestId = string & { readonly [brand]: 'RequestId' }
 export type MessageId = string & { readonly [brand]: 'MessageId' }
 
 export const nodeId = (name: string): NodeId => name as NodeId
-/** The id of a client's n-th request, and so of the operation that it starts: `alice#3`. `ordinal` counts from 1. */
+/** Builds an id such as `alice#3`. Each client counts its own requests from 1, so other nodes never affect the id. */
 export const requestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
 /** The id of message number `ordinal` on a directed link, counting from 1: `n1>n2#5`. */
 export const messageId = (from: NodeId, to: NodeId, ordinal: number): MessageId =>

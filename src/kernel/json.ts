@@ -1,7 +1,4 @@
-/**
- * A JSON value. All protocol state, messages, inputs and outputs are JSON, so that worlds can be copied, hashed and
- * compared.
- */
+/** Protocol state, messages, inputs and outputs are all JSON, so that a run can be copied, hashed and compared. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 export type JsonObject = { readonly [key: string]: Json | undefined }
 
@@ -51,9 +48,6 @@ export const copyJson = <T>(value: T): T => {
   return copy
 }
 
-/**
- * A value of the key-value (`kv`) model as a string. Null counts as the empty string, and other values become JSON
- * text.
- */
+/** Converts a value to a string, the only type that the checker's key-value store holds. Null (unset) becomes `''`. */
 export const kvText = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

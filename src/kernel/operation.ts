@@ -30,10 +30,7 @@ export interface Operation {
   readonly input: Json
   readonly output: Json
   readonly outcome: Outcome
-  /**
-   * Why the outcome is `fail` or `unknown`, in a few words. A `cas` that failed without a reason found another value in
-   * the register.
-   */
+  /** Why the outcome is `fail` or `unknown`, in a few words. A failed `cas` has none if its comparison failed. */
   readonly reason?: string
   readonly invokedUs: number
   /** When the reply arrived; null if the outcome is `unknown`. */
@@ -56,7 +53,7 @@ export const isOpen = ({ returnedUs, gaveUpUs = null }: Operation): boolean => r
 /** Operations in the order of their invocation. */
 export type History = readonly Operation[]
 
-/** A client operation handed to the client's node to perform. */
+/** A request from the lab that a client perform an operation. The client's protocol gets it as an event. */
 export interface ClientRequest {
   readonly id: RequestId
   readonly kind: OperationKind
@@ -64,13 +61,11 @@ export interface ClientRequest {
   readonly input: Json
 }
 
-/** The result with which a client's node completes an operation. */
+/** The result with which a client's protocol completes an operation. */
 export type Completion =
   | { readonly outcome: 'ok'; readonly output: Json; readonly servedBy?: NodeId }
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }
 
-/**
- * Whether the operation has a definite response (`ok` or `fail`), so that any effect took place before that response.
- */
+/** Whether the operation has a definite response (`ok` or `fail`). Any effect took place before that response. */
 export const hasResponse = (op: Operation): boolean => op.outcome !== 'unknown'

@@ -17,7 +17,7 @@ export interface ProtocolState<Disk, Memory> {
 }
 
 /**
- * What can happen to a node. `now` is the node's OWN clock in integer microseconds; it may be skewed, drift or jump.
+ * What can happen to a node. `now` is the node's own clock in integer microseconds; it may be skewed, drift or jump.
  */
 export type NodeEvent<Message, Timer extends string, Config> =
   /** The node has just booted, for the first time or after a crash. */
@@ -44,41 +44,35 @@ export interface TimerRange {
 }
 
 /**
- * Records the effects that a protocol requests. Every argument is copied or frozen, so it never aliases the node's
- * state. The effects take place when `on` returns, in the order in which they were requested.
+ * The means by which a protocol's event handler (`Protocol.on`) acts on the world. Effects take place in the order in
+ * which they are requested. Every argument is copied or frozen, so it never aliases the node's state.
  */
 export interface Outbox<Message, Timer extends string> {
   send(to: NodeId, message: Message): void
-  /**
-   * Completes a client operation. A second call for the same operation is ignored, because the client already has its
-   * reply.
-   */
+  /** Completes a client operation. A second call for the same operation is ignored. */
   complete(request: RequestId, result: Completion): void
   /** Sets or resets the one-shot timer of this name, to fire after a random delay within `range`. */
   setTimer(timer: Timer, range: TimerRange): void
   cancelTimer(timer: Timer): void
-  /**
-   * Requests an fsync of all of `disk`, as it is at the end of this event. A `synced` event follows once it is
-   * durable.
-   */
+  /** Requests an fsync of all of `disk`, as it is at the end of this event. A `synced` event reports completion. */
   sync(): void
   /**
-   * Adds a note to the trace. The checkers understand these texts:
+   * Adds a note to the trace. `text` says what happened, and the checkers understand these values of it:
    *
-   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the write `over` (null
-   *   for the initial value). Note each write only once, because a second note means that the replica did the work
-   *   twice. `keeps: true` says that the replica still holds the old value too, as after an append. `by` names the node
-   *   that ordered the write, such as a lease holder, if that is not the replica itself.
+   * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the earlier write
+   *   `over` (null for the initial value). A second note for the same write means that the replica did the work twice.
+   *   `keeps: true` says that the replica still holds the old value too, as after an append. `by` names the node that
+   *   ordered the write, such as a lease holder, if that is not the replica itself.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector changed its mind about `node`.
-   * - `decided` with `{about, value}`: this node made its final decision on something that all must agree on, such as
-   *   the generals' order or the request for a sequence number.
+   * - `decided` with `{about, value}`: this node decided `value` in the consensus instance named `about`, such as the
+   *   generals' order or a sequence number.
    *
    * Any note with the data `{mark, stamp}` labels an event on the node's lane: `mark` is the event's name, and `stamp`
    * its timestamp.
    */
   note<Text extends string>(text: Text, ...data: NoteData<Text>): void
-  /** Signs a payload as this node. Nobody else can forge the signature. */
+  /** Signs a payload as this node. The simulator keeps the keys, so no node can sign as another. */
   sign<P extends Json>(payload: P): Signed<P>
   /** Whether the signer that `signed` names really signed this payload. */
   verify<P extends Json>(signed: Signed<P>): boolean
@@ -103,21 +97,20 @@ export type MessagePurpose =
   | 'repair'
   | 'control'
 
-/** What the simulated network and the panels may know about a message. */
+/** A message's metadata, for the simulated network and the panels. Only protocols look at the message itself. */
 export interface MessageInfo {
   /**
-   * The message's type and gist: `write x=2`, or `AppendEntries t3 +2` for two entries in term 3. A published protocol
-   * uses the type names of its paper.
+   * The message's type and gist: `write x=2`, or `AppendEntries t3 +2` for two entries in term 3. A protocol from a
+   * paper uses the paper's type names.
    */
   readonly label: string
   /**
-   * A caption of one or two words for the message on the map, such as `yes` or `vote?`. Without it, the map shows a
-   * default caption for the message's `purpose`.
+   * A word or two, such as `yes` or `vote?`, that the map shows instead of `label`. The default depends on `purpose`.
    */
   readonly word?: string | undefined
   readonly purpose: MessagePurpose
   readonly bytes: number
-  /** The receiver's CPU time for handling the message, in microseconds; 0 in the usual idealised model. */
+  /** The CPU time that the receiver spends on handling the message; 0 in the usual idealised model. */
   readonly costUs: number
   /** The client operation that the message serves, if any. */
   readonly op?: RequestId | undefined
@@ -131,26 +124,23 @@ export interface MessageInfo {
  */
 export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   readonly name: string
-  /**
-   * Increase this with every change that can alter a trace. It goes into the hash by which a run code identifies its
-   * lab.
-   */
+  /** Increase this with every change that can alter a trace. It is part of the hash of the lab in a run code. */
   readonly revision: number
   /**
-   * Creates the state of a starting node, from the disk that survived if there is one. `peers` are the other nodes that
-   * the lab gives the same role.
+   * Creates the state of a starting node, from the disk that survived if there is one. `peers` are the other nodes with
+   * the same `role` in the lab file.
    */
   boot(self: NodeId, peers: readonly NodeId[], disk: Disk | undefined, config: Config): ProtocolState<Disk, Memory>
   on(state: ProtocolState<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void
   view(state: ProtocolState<Disk, Memory>): NodeView
   /**
-   * Structured data about the node, which only panels ask for. It is separate because the checkers call `view` after
-   * every event. The result must share nothing mutable with `state`.
+   * Structured data about the node, for panels only. It is kept out of `view`, which runs after every event and must be
+   * cheap. The result must share nothing mutable with `state`.
    */
   details?(state: ProtocolState<Disk, Memory>): NodeDetails
   /**
-   * A shortcut for `view(state).authority` (what the node believes it is in charge of), which is read after every
-   * event. It is worth having if `view` is costly.
+   * A quicker way to get `view(state).authority`: the node's belief that it is a leader or lock holder. The belief is
+   * read after every event, so a protocol with a costly `view` should have this method.
    */
   authority?(state: ProtocolState<Disk, Memory>): NodeView['authority']
   describe(message: Message): MessageInfo
@@ -159,7 +149,10 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
   ignoresClock?(config: Partial<Config>): boolean
-  /** Whether it confirms only what is durable on a slow disk, without needing an option `awaitSync` for that. */
+  /**
+   * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option. It
+   * suppresses the warning that a lab's slow disk may lose acknowledged writes.
+   */
   readonly alwaysAwaitsSync?: true
   /**
    * Maps the text of a note in the trace (`out.note`) to the sentence that the story tells for it, as in `{ 'becomes
@@ -172,10 +165,7 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
 // biome-ignore lint/suspicious/noExplicitAny: the type parameters are the protocol's own business
 export type AnyProtocol = Protocol<any, any, any, any, any>
 
-/**
- * The data argument of `Outbox.note`. For the texts that the checkers understand, it must have the fields that they
- * read.
- */
+/** The data argument of `Outbox.note`, with the fields that the checkers require for a note with this text. */
 type NoteData<Text extends string> = Text extends 'applied' | 'rolled back'
   ? [data: WithFields<'key' | 'op'>]
   : Text extends 'suspect' | 'trust'

@@ -18,6 +18,6 @@ export type Signed<P extends Json> = {
  */
 export interface Sealed<_P extends Json> {
   readonly readers: readonly NodeId[]
-  /** The nonce, the ciphertext and an authentication tag, separated by spaces. */
+  /** The encrypted payload: a nonce, the ciphertext and an authentication tag, separated by spaces. */
   readonly box: string
 }

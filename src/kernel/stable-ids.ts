@@ -1,7 +1,7 @@
 /**
- * The format of an id under which a learner's progress is saved, such as that of a page or a quiz option. Ids that are
- * generated from a title or label fit this format too. An author can therefore pin a generated id in the file, and then
- * edit the text without losing saved progress.
+ * The format of an id under which a learner's progress is saved, such as that of a page or a quiz option. It admits the
+ * ids that `idFromText` generates, so an author can copy one into the lesson file and then reword the title without
+ * losing saved progress.
  */
 export const STABLE_ID = /^\S+$/
 
@@ -35,7 +35,7 @@ export const idFromText = (text: string, siblingTexts: readonly string[]): strin
 
 /**
  * Finds the index of the item whose id was saved as `stored`, or -1. Legacy progress holds only the ASCII slug of an
- * id, which is empty for a non-Latin title. Such a slug matches too, provided that exactly one item has it.
+ * id, so `stored` also matches an item that is the only one with that slug, even if the slug is empty.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

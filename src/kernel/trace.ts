@@ -3,14 +3,14 @@ import type { Json } from './json.ts'
 import type { ClientRequest, Outcome } from './operation.ts'
 import type { MessageInfo } from './protocol.ts'
 
-/** A message as the trace records it, without its content. */
+/** A message as the trace records it: its metadata, without its content. */
 export interface MessageRecord {
   readonly id: MessageId
   readonly from: NodeId
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** The index (`TraceEvent.index`) of the event that sent the message. The name is part of the JSON output. */
+  /** Not a time, but the `TraceEvent.index` of the event that sent the message. The name is part of the JSON output. */
   readonly sentAt: number
 }
 
@@ -33,9 +33,8 @@ export type LossReason =
   | 'no-such-address'
 
 /**
- * What triggered an event of the trace. An action (`act`) may concern any number of nodes, and every other event
- * concerns one. A message has a `deliver` event when its receiver handles it, and an `arrive` event only if it cannot
- * be handled on arrival.
+ * What triggered an event of the trace. An `act` is an intervention from outside, such as a fault, and may concern any
+ * number of nodes. Every other cause concerns one node.
  */
 export type TraceCause =
   | { readonly type: 'start'; readonly node: NodeId; readonly restarted: boolean; readonly diskKept: boolean }
@@ -47,21 +46,16 @@ export type TraceCause =
    */
   | { readonly type: 'arrive'; readonly node: NodeId; readonly message: MessageRecord }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
-  /**
-   * A client invokes an operation. `waited`: it was invoked earlier and is handled only now, because the node was
-   * paused or busy.
-   */
+  /** A client invokes an operation. `waited` marks the later event in which a paused or busy client handles it. */
   | { readonly type: 'invoke'; readonly node: NodeId; readonly request: ClientRequest; readonly waited?: boolean }
   /** The client stops waiting for the operation `op`, whose outcome stays `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
-  /**
-   * The disk finished a sync. `waited`: it finished earlier, and the node learns of it only now because it was paused
-   * or busy.
-   */
+  /** An fsync finishes. `waited` marks the later event in which a paused or busy node learns of it. */
   | { readonly type: 'synced'; readonly node: NodeId; readonly waited?: boolean }
   /**
-   * An action from outside: a fault, a repair, a change of a knob, or interference with a message. `label` describes it
-   * for people and `kind` for code (`crash`, `message-drop`). `nodes`, `links` and `messages` are what it affected.
+   * An intervention from outside: a fault, a repair, a change of a knob, or interference with a message. `label`
+   * describes it for people, and `kind` for code (`crash`, `message-drop`). The lists hold the nodes, directed links
+   * and messages that it affected.
    */
   | {
       readonly type: 'act'
@@ -99,5 +93,4 @@ export interface TraceEvent {
   readonly effects: readonly TraceEffect[]
 }
 
-/** The events of a run, in the order in which they happened. */
 export type Trace = readonly TraceEvent[]

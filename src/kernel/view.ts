@@ -1,38 +1,32 @@
 import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 
-/** One node's copy of one key. */
+/** The value that one node stores for one key. */
 export interface KeyCopy {
   readonly value: Json
   /** The version in the protocol's own terms, short enough to show: `t3 i7`, `1402.0@n2`, `v5`. */
   readonly version: string
-  /** The client operation that wrote it; null for the initial value. */
+  /** The client operation that wrote the value; null for the initial value. */
   readonly op: RequestId | null
   /** Concurrent values kept side by side (Dynamo siblings), each with the operation that wrote it. */
   readonly siblings?: readonly { readonly value: Json; readonly op: RequestId | null }[]
-  /** True while the copy may still be rolled back (not committed). */
+  /** True while the value is uncommitted, and so may still be rolled back. */
   readonly tentative?: boolean
 }
 
-/**
- * A label and a value that a node displays on its card or in a panel, such as `log 3/5`. `NodeView.facts` lists the
- * most important first.
- */
+/** A labelled value that a node shows on its card or in a panel, such as `queue 3`. */
 export interface Fact {
   readonly label: string
-  /** The text to display. Code should not parse it, but read `amount` or `Protocol.details`. */
+  /** The text to display. Code that needs the data reads `amount` or `Protocol.details` instead. */
   readonly value: string
-  /**
-   * The number that `value` starts with, in the unit shown: 25 for `25%`. The functions in facts.ts keep `value` and
-   * `amount` consistent.
-   */
+  /** The number that `value` starts with, in the unit shown: 25 for `25%`. facts.ts keeps the two consistent. */
   readonly amount?: number
 }
 
 /**
- * Every role that a node's card can show, named as in the protocol's paper if there is one. A few are states, which are
- * listed so that labs can select nodes by them. Add the roles of a new protocol here, so that labs can refer to them,
- * as in `crash(leader)`.
+ * Every role that a node's card can show, named as in the protocol's paper if there is one. Labs select nodes by role,
+ * as in `crash(leader)`, so a new protocol must add its roles here. The list ends with states that protocols report as
+ * roles, so that labs can select nodes by state too.
  */
 export const ROLES = [
   'leader',
@@ -61,14 +55,14 @@ export const ROLES = [
   'lieutenant',
   'miner',
   'merchant',
-  // A node's progress in rotating a root certificate: it trusts only the old root (`old`), trusts both (`ready`), also
+  // The phases of rotating a root certificate: a node trusts only the old root (`old`), trusts both (`ready`), also
   // presents a new certificate (`moved`), and finally trusts only the new root (`new`).
   'old',
   'ready',
   'new',
   'moved',
-  // The state of an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it has filed a ticket and is
-  // `waiting` for the fix.
+  // The states of a node that simulates an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it has
+  // reported the outage to the organisation at fault and is `waiting` for the fix.
   'quiet',
   'ringing',
   'waiting',
@@ -76,25 +70,25 @@ export const ROLES = [
 
 type Role = (typeof ROLES)[number]
 
-/** What panels and detectors may know about a node. The rest of its state is private to its protocol. */
+/** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {
   readonly role: Role | 'down'
   /**
-   * Set while the node believes that it is in charge, as a leader or a lock holder does: of what (`*` for everything),
-   * and in which term or epoch.
+   * Set while the node believes that it is a leader or lock holder. `over` is the key that it controls (`*` for all
+   * keys), and `term` is the term or epoch in which it does so.
    */
   readonly authority?: { readonly over: string; readonly term: number }
-  /** The node's current term or epoch, if its protocol has them, whether or not the node is in charge. */
+  /** The node's current term or epoch, if its protocol has them. Unlike `authority.term`, followers have it too. */
   readonly term?: number
   /** For a client, the server that it is talking to. */
   readonly currentServer?: NodeId | null
   /**
-   * The correction that a clock synchronisation protocol adds to the node's clock, in microseconds. The node cannot
-   * know its remaining clock error, so the stage computes the error from this value. A card's template can show the
-   * error as `{clock}`.
+   * The correction that a clock synchronisation protocol adds to the node's clock. The stage compares the corrected
+   * clock with simulation time, which no node knows, and a card's template can show that error as `{clock}`.
    */
   readonly clockCorrectionUs?: number
   /** The node's copies of the stored data, by key. */
   readonly values: { readonly [key: string]: KeyCopy }
+  /** The most important come first. */
   readonly facts: readonly Fact[]
 }

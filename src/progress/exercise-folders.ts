@@ -5,7 +5,7 @@ import { parseEditedJson } from '../files/edited-json.ts'
 import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../files/read-file.ts'
 import { withFileLock } from './file-lock.ts'
 import { makeFolder } from './journal-file.ts'
-import { writeAtomically } from './write-atomically.ts'
+import { writeFileDurably } from './write-file-durably.ts'
 
 // The list of folders in which exercises were opened, most recent first. It is kept out of the journal, which people
 // export, because paths are specific to one machine and often contain a person's name.
@@ -30,8 +30,8 @@ export const readRecentExerciseFolders = (directory: string): readonly string[] 
 }
 
 /**
- * Moves or adds `latest`, which are absolute paths, to the front of the list of recent exercise folders. `directory` is
- * the config folder. Never rejects, because exercises work without the list.
+ * Puts the absolute paths `latest` at the front of the list of recent exercise folders, which is kept in the config
+ * folder `directory`. Never rejects, because exercises work without the list.
  */
 export const recordRecentExerciseFolders = (directory: string, latest: readonly string[]): Promise<void> =>
   makeFolder({ mkdir }, directory)
@@ -42,9 +42,9 @@ const prepend = async (directory: string, latest: readonly string[]): Promise<vo
   const known = readRecentExerciseFolders(directory)
   if (latest.every((folder, index) => folder === known[index])) return
   const all = [...new Set([...latest, ...known])]
-  // A missing folder may be on a drive that is unplugged, so it is dropped only to make room.
+  // Forget folders that no longer exist only when the list is full, because their drive may just be unplugged.
   const kept = all.length > MAX_FOLDERS ? all.filter(existsSync).slice(0, MAX_FOLDERS) : all
-  await writeAtomically(pathOf(directory), `${JSON.stringify(kept, null, 2)}\n`, true)
+  await writeFileDurably(pathOf(directory), `${JSON.stringify(kept, null, 2)}\n`, true)
 }
 
 /** Deletes the list of recent exercise folders, but not the folders themselves. */

@@ -9,7 +9,7 @@ import {
   formatJournal,
   type Journal,
   liveEvents,
-  liveRecords,
+  liveEventsAndResets,
   MAX_JOURNAL_BYTES,
   parseJournal,
   writerIdOf,
@@ -36,9 +36,8 @@ export class JournalFile {
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * A random id that tags the events which this process writes (in their field `epoch`). Resetting the learner's
-   * progress discards events by listing their writer ids. Each process has its own id, so that a reset discards only
-   * the work of processes whose events it has seen.
+   * A random id that tags this process's events. A reset lists the writer ids to discard, so with an id per process it
+   * spares the work of processes that it has not seen, such as those on another computer.
    */
   #writerId = randomId()
   // Whether the file has corrupt lines that are not yet followed by a `damage-known` marker. The next write appends the
@@ -61,9 +60,10 @@ export class JournalFile {
   }
 
   /**
-   * Appends events, and resolves once they are fsynced. It also writes any records that are in memory but not in the
-   * file, unless a reset of the progress has discarded them. That imports a legacy `progress.json`, and restores a
-   * journal that was removed or replaced.
+   * Appends events, reads what other processes have appended, and resolves once the events are fsynced.
+   *
+   * It also writes the records that are in memory but not in the file, unless a reset has discarded them. These may
+   * come from a legacy `progress.json`, or from a journal that has since been removed or replaced.
    */
   async append(events: readonly StoredEvent[]): Promise<void> {
     const file = await this.#open()
@@ -71,11 +71,10 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // Resetting the progress discards every event that has one of the writer ids seen so far. If ours is among
-        // them, take a new id so that these events still count. Another process may also reset just after the write, in
-        // which case we go round again.
+        // If a reset lists our writer id, anything written under it is ignored, so take a new id. If another process
+        // resets just after our write, the loop writes `events` again. (On disk, the writer id is called `epoch`.)
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
-        const missing = liveRecords(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
+        const missing = liveEventsAndResets(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
         const records = [...missing, ...events.map(event => ({ ...event, epoch: this.#writerId }))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
@@ -87,8 +86,9 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress, by appending a `reset` record that lists the writer id of every event seen so far. Call
-   * `append` first, to read the events that other processes have written under their own ids.
+   * Discards all progress, by appending a `reset` record that lists every writer id seen so far (as `epochs`). Readers
+   * ignore all events with a listed id, so a process that is still running takes a new one. Call `append` first: it
+   * also reads the file, and so learns the ids of other processes.
    */
   async reset(): Promise<void> {
     const writerIds = [...new Set(liveEvents(this.records).map(writerIdOf))]
@@ -129,9 +129,9 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // Leave an unfinished last line for the next read. A zero byte, however, means that another program has saved the
-    // file as UTF-16. No netsplit process is halfway through such a line, and cutting at the newline byte could split a
-    // character, so read to the end.
+    // Stop at the last newline, because another process may still be writing the line after it. But a zero byte there
+    // means that another program has saved the file as UTF-16. That text is complete, and cutting it at the newline
+    // byte could split a character, so read to the end.
     const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#addRecords(records)

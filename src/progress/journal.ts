@@ -4,21 +4,17 @@ import type { StoredEvent } from '../course/learner/progress-event.ts'
 export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 
 /**
- * The parsed journal, which has one JSON record per line. Most records are progress events. Each event carries a writer
- * id, chosen at random by the process that wrote it and stored in the field `epoch`. Two kinds of record refer to
- * others:
- *
- * - `reset` clears the learner's progress. It lists writer ids, whose events no longer count wherever they are in the
- *   file. A reset therefore still applies after the journals of two computers are merged.
+ * The parsed journal: the append-only log of a learner's progress, with one JSON record per line. Most records are
+ * events. Each has a writer id, chosen at random by the process that wrote it. The file format calls this id `epoch`,
+ * but it has no order. Two kinds of record refer to others:
+ * - `reset` clears the progress. It lists writer ids, whose events no longer count, whether they come before or after
+ *   it in the file. A reset therefore still applies after the journals of two computers are merged.
  * - `damage-known` marks the corrupt lines above it as already reported to the learner.
  */
 export interface Journal {
-  /**
-   * The progress events, and the `reset` records that clear earlier progress. Events that a reset has discarded are
-   * still included.
-   */
+  /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
   readonly records: readonly StoredEvent[]
-  /** How many corrupt lines have not been reported to the learner yet. They are skipped. */
+  /** How many corrupt lines have yet to be reported to the learner. All corrupt lines are skipped, reported or not. */
   readonly damaged: number
 }
 
@@ -58,35 +54,28 @@ export const parseProgressFile = (text: string): Journal => {
 export const formatJournal = (records: readonly StoredEvent[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
-/**
- * The random id of the process that wrote a record, which is stored in the field `epoch`. It is '' for an old record
- * that has none.
- */
+/** The random id of the process that wrote a record (`epoch` in the file format); '' if an old record has none. */
 export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
-/** The ids of the writing processes whose events no longer count, because the learner has reset their progress. */
+/** The writer ids whose events no longer count, because a `reset` record lists them (`epochs` in the file format). */
 export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/**
- * Drops the events that a reset of the progress has discarded. Unlike `liveEvents`, it keeps the `reset` records
- * themselves.
- */
-export const liveRecords = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
+/** The `reset` records, and the events whose writer id none of them lists. */
+export const liveEventsAndResets = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
 }
 
 /**
- * The progress events that still count, deduplicated by id: those in `records` that no reset of the progress has
- * discarded, plus all of `unsaved`. A reset applies only to events that have been written. The order of the records
- * does not matter.
+ * The progress events that still count, deduplicated by id. A reset discards events by writer id, so the order of
+ * `records` does not matter. The `unsaved` events all count, because they get a writer id only when written.
  */
 export const liveEvents = (
   records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],
 ): readonly StoredEvent[] => {
-  const events = [...liveRecords(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
+  const events = [...liveEventsAndResets(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
   return [...new Map(events.map(event => [event.id, event])).values()]
 }
 

@@ -13,7 +13,7 @@ import {
   type StoredProgress,
 } from './read-progress.ts'
 import { describeSaveError, type SaveStatus } from './save-status.ts'
-import { writeAtomically } from './write-atomically.ts'
+import { writeFileDurably } from './write-file-durably.ts'
 
 export interface ProgressStoreOptions {
   /** The config folder, which holds the journal. */
@@ -25,10 +25,7 @@ export interface ProgressStoreOptions {
   readonly saveTimeoutMs?: number
 }
 
-/**
- * The save timeout is counted in this many ticks of an interval timer, 100 ms each by default. Unlike a single timer,
- * this does not count time during which the process is busy or suspended.
- */
+/** The save timeout is split into this many ticks of an interval timer, 100 ms each by default (see `#withTimeout`). */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
  * A large save gets more time: one extra timer tick (100 ms by default) per this many events. At about 200 bytes an
@@ -81,14 +78,14 @@ export class ProgressStore {
    * why they are not. Either way they count in memory, and the next save retries any that failed.
    */
   append(newEvents: readonly NewProgressEvent[]): Promise<SaveStatus> {
-    return this.add(newEvents.map(event => ({ id: randomId(), at: this.#now(), v: EVENT_VERSION, ...event })))
+    return this.appendStamped(newEvents.map(event => ({ id: randomId(), at: this.#now(), v: EVENT_VERSION, ...event })))
   }
 
   /**
-   * Like `append`, for events that already have an id, a time and a version. Even with no events, it reads what other
-   * processes have written.
+   * Saves events that already have an id, a time and a version, such as imported ones. Like every save, it also picks
+   * up the events of other processes, so an empty list serves as a refresh.
    */
-  add(events: readonly StoredEvent[]): Promise<SaveStatus> {
+  appendStamped(events: readonly StoredEvent[]): Promise<SaveStatus> {
     this.#unsaved = [...this.#unsaved, ...events]
     return this.#save(async () => {
       const written = this.#unsaved
@@ -98,9 +95,8 @@ export class ProgressStore {
     })
   }
 
-  /** Retries saving any events that are not on disk yet. */
   async flush(): Promise<SaveStatus> {
-    return this.#unsaved.length === 0 ? { saved: true } : this.add([])
+    return this.#unsaved.length === 0 ? { saved: true } : this.appendStamped([])
   }
 
   /**
@@ -108,21 +104,21 @@ export class ProgressStore {
    * It is null, and nothing is reset, if there are no events or they could not be saved first.
    */
   async reset(): Promise<{ readonly status: SaveStatus; readonly copy: string | null }> {
-    const before = await this.add([])
+    const before = await this.appendStamped([])
     const { events } = this
     if (!before.saved || events.length === 0) return { status: before, copy: null }
     const time = new Date().toISOString().replaceAll(/[-:]/g, '')
     const copy = join(this.#directory, `${RESET_BACKUP_PREFIX}${time}.jsonl`)
     const status = await this.#save(async () => {
-      await writeAtomically(copy, formatJournal(events))
+      await writeFileDurably(copy, formatJournal(events))
       await this.#journal.reset()
     })
     return { status, copy }
   }
 
   /**
-   * The timestamp for a new event. It is later than the previous one, so that events keep their order. The exception is
-   * a clock that has gone back by more than `CLOCK_TOLERANCE_MS`: that is taken for a correction, and followed.
+   * The timestamp for a new event. It is later than the previous one, so that events keep their order. But if the clock
+   * goes back by more than `CLOCK_TOLERANCE_MS`, it is assumed to have been corrected, and timestamps go back too.
    */
   #now(): string {
     const nowMs = Date.now()

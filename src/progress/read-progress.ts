@@ -6,14 +6,15 @@ import { type Journal, liveEvents, MAX_JOURNAL_BYTES, parseJournal, parseProgres
 
 /** The progress as read from disk, with any warning about its files. */
 export interface StoredProgress extends Journal {
-  /** The events that no reset has discarded. */
+  /** The `records` that still count as progress: without `reset` records, and without the events that they discard. */
   readonly events: readonly StoredEvent[]
-  /** One sentence when something is wrong with a file; null otherwise. */
+  /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
   readonly notice: string | null
   /** Whether a legacy `progress.json` was found. Its events are included in `events`. */
   readonly hasLegacyFile: boolean
 }
 
+/** The path of the journal, the append-only log of progress events, in the config folder `directory`. */
 export const journalPath = (directory: string): string => join(directory, 'progress.jsonl')
 
 /** Where progress was kept before there was a journal. The store imports this file and then renames it. */

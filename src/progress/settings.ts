@@ -6,7 +6,7 @@ import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../files/read-f
 
 /** The settings that persist between sessions. `settings.json` has the same fields, and may be edited by hand. */
 export interface Settings {
-  /** How fast runs play, as a multiple of each lab's own pace. */
+  /** The playback speed, as a multiple of the speed at which a lab plays by default. */
   readonly speed: number
   /** Set a flag to false to turn that feature off even if the terminal supports it. */
   readonly theme: { readonly colour: boolean; readonly unicode: boolean }
@@ -35,8 +35,8 @@ export const readSettings = async (directory: string, report?: (notice: string) 
 }
 
 /**
- * Saves the settings, and preserves unknown fields. A failed write, as on a full disk, is ignored. A file that is
- * unreadable or has comments is left unchanged, and the result is then a message that says so; otherwise it is null.
+ * Saves the settings, and preserves unknown fields. Returns a message if the user has to edit the file by hand, because
+ * it is unreadable or has comments. Otherwise returns null, even if the write fails, as on a full disk.
  *
  * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
  * `conf` package blocks the process for a whole second while it retries.
@@ -45,14 +45,12 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
   const path = pathOf(directory)
   try {
     const text = readText(path)
-    // Throws if the file is not valid JSON. Check that first, because it is a more urgent problem than a comment in the
-    // file.
+    // Throws on invalid JSON, which is more urgent to report than the comments that saving would lose.
     parseJsonObject(text)
     if (hasJsonComments(text)) return `This setting is not saved: ${path} would lose its comments; change it there.`
     const conf = await openConf(directory, DEFAULT_SETTINGS)
     conf.set('speed', settings.speed)
-    // Write the theme only if it has changed, so that saving a speed does not replace a mistyped theme with the
-    // default.
+    // A mistyped theme is read as the default. Write the theme only if it has changed, or the default would replace it.
     if (!isDeepStrictEqual(validateSettings(conf).settings.theme, settings.theme)) {
       const theme = conf.get('theme')
       conf.set('theme', { ...(isRecord(theme) ? theme : {}), ...settings.theme })

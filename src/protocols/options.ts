@@ -1,4 +1,4 @@
-// Options have their own small validators, because the tutor loads the protocols at its start and zod is slow to load.
+// Options have their own small validators, because the protocols are loaded at start-up and zod is slow to load.
 
 import type { NodeId } from '../kernel/ids.ts'
 import { joinWithOr } from '../kernel/join-words.ts'
@@ -15,7 +15,10 @@ export interface ProtocolOption<Value extends Json> {
   /** Describes a valid value, to follow "must be" in an error message: `a number of at least 0`. */
   readonly expects: string
   accepts(value: Json): boolean
-  /** The node or address that the value names, or for a list one of its items. Empty if it names none. */
+  /**
+   * Extracts the node or address that `text` refers to ('' if none), so that labs can be checked for unknown nodes.
+   * `text` is the option's value or, for a list option, one of its elements.
+   */
   nodeIn?(text: string): string
 }
 
@@ -43,12 +46,9 @@ export interface ProtocolOptions<Config, Members extends OptionTable = OptionTab
 
 /** The options of any protocol, for code that only passes configs through. */
 // biome-ignore lint/suspicious/noExplicitAny: the config is the protocol's own business
-export type AnyOptions = ProtocolOptions<any>
+export type AnyProtocolOptions = ProtocolOptions<any>
 
-/**
- * Declares the options of a protocol. Shared options are spread in: `defineOptions({...retryOptions.declared, servers:
- * ...})`.
- */
+/** Declares the options of a protocol. Shared options are spread in, as with `...retryOptions.declared`. */
 export const defineOptions = <const Table extends OptionTable>(
   declared: Table,
 ): ProtocolOptions<{ readonly [name in keyof Table]: Table[name]['default'] }, Table> => {
@@ -56,7 +56,7 @@ export const defineOptions = <const Table extends OptionTable>(
   const defaults = Object.fromEntries(
     Object.entries(declared).map(([name, option]) => [name, option.default]),
   ) as Config
-  // A node's config is part of its state, which a fault may change in place, so lists are copied.
+  // Lists are copied because a node's config is part of its state, which the `corrupt` fault changes in place.
   const copyIfList = (value: unknown): unknown => (Array.isArray(value) ? [...value] : value)
   return {
     declared,
@@ -189,8 +189,8 @@ export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
 }): ProtocolOption<readonly NoInfer<Name>[]> => ({ ...textListOption<Name>(spec), nodeIn: text => text })
 
-/** Declares an option that is a list of pairs such as `pay=n1`, each of which ends in a node or an address. */
-export const nodePairsOption = (spec: { readonly doc: string }): ProtocolOption<readonly string[]> => ({
+/** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
+export const nodeMappingOption = (spec: { readonly doc: string }): ProtocolOption<readonly string[]> => ({
   ...textListOption(spec),
   nodeIn: text => text.split('=')[1] ?? '',
 })

@@ -5,12 +5,12 @@ import { bulkTransfer, bulkTransferOptions } from './api/bulk.ts'
 import { edgeCache, edgeOptions } from './api/edge.ts'
 import { blockchain } from './blockchain/blockchain.ts'
 import { blockchainOptions } from './blockchain/blockchain-state.ts'
-import { byzantineGeneralsOptions, generals } from './byzantine/generals.ts'
+import { byzantineGenerals, byzantineGeneralsOptions } from './byzantine/generals.ts'
 import { causal, causalOptions } from './causal/causal.ts'
 import { client, clientOptions } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
+import { lastWriterWinsStore, lastWriterWinsStoreOptions } from './clocks/last-writer-wins-store.ts'
 import { logicalClocks, logicalClocksOptions } from './clocks/logical-clocks.ts'
-import { stampedStore, stampedStoreOptions } from './clocks/stamped-store.ts'
 import { commitCoordinator, commitCoordinatorOptions } from './commit/coordinator.ts'
 import { commitParticipant, commitParticipantOptions } from './commit/participant.ts'
 import { sagaCoordinator, sagaOptions } from './commit/saga.ts'
@@ -23,14 +23,14 @@ import { leaseHolder, leaseHolderOptions } from './leases/lease-holder.ts'
 import { lockService, lockServiceOptions } from './leases/lock-service.ts'
 import { logShipping } from './log-shipping/log-shipping.ts'
 import { logShippingOptions } from './log-shipping/log-shipping-state.ts'
+import { discoveryClient } from './naming/discovery-client.ts'
+import { discoveryClientOptions } from './naming/discovery-client-options.ts'
 import { namedServiceInstance, namedServiceInstanceOptions } from './naming/instance.ts'
-import { locatorClient } from './naming/locator.ts'
-import { locatorOptions } from './naming/locator-options.ts'
 import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
+import { companyService } from './operations/company-service.ts'
+import { companyServiceOptions } from './operations/company-service-config.ts'
 import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
-import { organisationService } from './operations/organisation.ts'
-import { organisationOptions } from './operations/organisation-config.ts'
-import type { AnyOptions } from './options.ts'
+import type { AnyProtocolOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
 import { pbftOptions } from './pbft/config.ts'
 import { pbft } from './pbft/pbft.ts'
@@ -44,7 +44,7 @@ import { interceptor, interceptorOptions } from './security/interceptor.ts'
 import { secureClient, secureClientOptions } from './security/secure-client.ts'
 import { secureServer, secureServerOptions } from './security/secure-server.ts'
 import { balancerOptions, loadBalancer } from './services/balancer.ts'
-import { serverOptions, singleServer } from './services/server.ts'
+import { singleServer, singleServerOptions } from './services/server.ts'
 import { middleTierService } from './services/service.ts'
 import { serviceOptions } from './services/service-options.ts'
 import { connectionOptions, tcpLikeConnection } from './transport/connection.ts'
@@ -56,24 +56,22 @@ import { webServer, webServerOptions } from './web/web-server.ts'
 /** A protocol that labs may name, with the options that they may set. */
 export interface RegisteredProtocol {
   readonly protocol: AnyProtocol
-  /** What it is, in one line. */
   readonly summary: string
-  /** The kind of node that runs it. */
   readonly kind: 'server' | 'client'
-  readonly options: AnyOptions
+  readonly options: AnyProtocolOptions
 }
 
 const entry = (
   protocol: AnyProtocol,
   kind: 'server' | 'client',
   summary: string,
-  options: AnyOptions,
+  options: AnyProtocolOptions,
 ): readonly [string, RegisteredProtocol] => [protocol.name, { protocol, kind, summary, options }]
 
 /** Every protocol that a lab may name. */
 export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map([
   entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
-  entry(singleServer, 'server', 'One server with one copy.', serverOptions),
+  entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
   entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
   entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
   entry(
@@ -85,18 +83,18 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   entry(failureDetector, 'server', 'Sends heartbeats, or suspects a machine when they stop.', failureDetectorOptions),
   entry(logShipping, 'server', 'Ships log records to an archive; a monitor watches both.', logShippingOptions),
   entry(
-    organisationService,
+    companyService,
     'server',
     "One owner's part of a path, with its own clock and certificate.",
-    organisationOptions,
+    companyServiceOptions,
   ),
   entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
   entry(
-    stampedStore,
+    lastWriterWinsStore,
     'server',
     'Copies that order writes by their clocks, with or without commit wait.',
-    stampedStoreOptions,
+    lastWriterWinsStoreOptions,
   ),
   entry(lockService, 'server', 'Grants leases, each with a higher token.', lockServiceOptions),
   entry(leaseHolder, 'server', 'Works on a store under a lease.', leaseHolderOptions),
@@ -124,7 +122,12 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions),
   entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
   entry(databaseClient, 'client', 'Reads, computes and writes in transactions.', databaseClientOptions),
-  entry(generals, 'server', 'Generals who agree on an order although some of them lie.', byzantineGeneralsOptions),
+  entry(
+    byzantineGenerals,
+    'server',
+    'Generals who agree on an order although some of them lie.',
+    byzantineGeneralsOptions,
+  ),
   entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
   entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
   entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
@@ -132,7 +135,12 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(
   entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
   entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
   entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
-  entry(locatorClient, 'client', 'Finds a service by its name and calls it. Also a load balancer.', locatorOptions),
+  entry(
+    discoveryClient,
+    'client',
+    'Finds a service by its name and calls it. Also a load balancer.',
+    discoveryClientOptions,
+  ),
   entry(namedServiceInstance, 'server', 'One instance of a service at an address.', namedServiceInstanceOptions),
   entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
   entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),

@@ -17,11 +17,10 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 const refuse = (refused: string): RefusedAction => ({ refused })
 
 /**
- * Performs an action, such as a fault or a client request, within the current simulation step. The action is what
- * triggers the step's trace event, so it is returned as a `TraceCause`. A refused action leaves the world unchanged.
- * From outside the simulator, call `applyAction` instead.
+ * Performs an action, such as a fault or a client request, and returns it as the cause of the step's trace event. A
+ * refused action leaves the world unchanged. From outside the simulator, call `applyAction` instead.
  */
-export const performAction = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
+export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
   switch (action.act) {
     case 'cut':
     case 'heal':
@@ -107,10 +106,7 @@ const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
   return causeOf(action, `${action.node} loses ${percent} % of what it ${verb}`)
 }
 
-/**
- * A jump (`stepUs`) moves only the wall clock. A new rate also changes the simulation time at which pending timers
- * fire.
- */
+/** A jump (`stepUs`) moves only the wall clock. A new rate also changes when pending timers fire. */
 const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | RefusedAction => {
   const { ratePpm, stepUs = 0 } = action
   if (ratePpm !== undefined && ratePpm <= -1e6)

@@ -24,10 +24,7 @@ interface CompiledLink {
   readonly randomSubstream: Word64
 }
 
-/**
- * A run's specification as lookup tables: its nodes, links and Byzantine strategies by name. It is derived from the
- * specification alone.
- */
+/** A run's specification as lookup tables: its nodes, links and Byzantine strategies by name. */
 export interface CompiledSpec {
   readonly nodes: ReadonlyMap<string, CompiledNode>
   readonly strategies: ReadonlyMap<string, ByzantineStrategy>
@@ -36,10 +33,7 @@ export interface CompiledSpec {
 
 const compiledSpecs = new WeakMap<SimSpec, CompiledSpec>()
 
-/**
- * Builds the lookup tables of nodes, links and Byzantine strategies for a specification. The result is cached for each
- * `spec` object.
- */
+/** Builds the lookup tables for a specification. The result is cached for each `spec` object. */
 export const compileSpec = (spec: SimSpec): CompiledSpec => {
   const cached = compiledSpecs.get(spec)
   if (cached !== undefined) return cached
@@ -49,13 +43,13 @@ export const compileSpec = (spec: SimSpec): CompiledSpec => {
 }
 
 /**
- * Returns a function that gives each of a node's timers its own substream of random numbers, by hashing the timer's
- * name onto `prefix`. It caches the last result, because a node mostly sets the same timer again and again.
+ * Returns a function that gives the id of a timer's random substream: the hash of the node's and the timer's names. It
+ * caches the last result, because a node mostly sets the same timer again and again.
  */
-const createTimerSubstreamLookup = (prefix: Word64): CompiledNode['timerRandomSubstream'] => {
-  let last = { timer: '', substream: prefix }
+const createTimerSubstreamLookup = (nodeNameHash: Word64): CompiledNode['timerRandomSubstream'] => {
+  let last = { timer: '', substream: nodeNameHash }
   return timer => {
-    if (timer !== last.timer) last = { timer, substream: fnv1a64(timer, prefix) }
+    if (timer !== last.timer) last = { timer, substream: fnv1a64(timer, nodeNameHash) }
     return last.substream
   }
 }

@@ -9,7 +9,7 @@ import { RANDOM_STREAMS, randomSubstreamOf } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
 
-/** Carries out an event that has been taken from the queue, and returns its cause for the trace. */
+/** Carries out an event that has been taken from the queue, and describes it for the trace. */
 export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCause => {
   switch (due.type) {
     case 'start':
@@ -70,15 +70,15 @@ const lossAtReceiver = (step: StepContext, node: NodeState, { message }: Envelop
   return waiting >= compiledNodeOf(step, message.to).spec.inboxLimit ? 'queue-full' : undefined
 }
 
-const deliver = (step: StepContext, id: NodeId, { message, content }: Envelope): TraceCause => {
-  // The protocol may mutate and keep the content, because nothing else refers to it.
-  handleNodeEvent(step, id, { type: 'message', from: message.from, message: content }, message.info.costUs)
-  return { type: 'deliver', node: id, message }
+const deliver = (step: StepContext, id: NodeId, { message: record, content }: Envelope): TraceCause => {
+  // The protocol may mutate and keep `content`, because nothing else refers to it.
+  handleNodeEvent(step, id, { type: 'message', from: record.from, message: content }, record.info.costUs)
+  return { type: 'deliver', node: id, message: record }
 }
 
 /**
- * Adds an item to the inbox of a node that is paused or busy. If the node is only busy, it also makes sure that the
- * node will wake to handle it.
+ * Adds an event to the inbox of a node that is paused, or whose CPU is busy. Unless the node is paused, it will wake to
+ * handle the event when its CPU is free.
  */
 export const addToInbox = (step: StepContext, id: NodeId, node: NodeState, item: InboxItem): void => {
   const wasEmpty = node.inbox.length === 0

@@ -46,7 +46,10 @@ export const distributionQuantileMs = (distribution: Distribution, p: number): n
   return distributionQuantileMs({ empirical }, p)
 }
 
-/** `u` selects the component. The remainder of `u`, rescaled to 0..1, selects the value within that component. */
+/**
+ * One uniform number `u` makes both choices: the weights divide 0..1 into intervals, the interval that holds `u`
+ * selects the component, and the position of `u` within that interval selects the value.
+ */
 const sampleMixtureMs = (
   parts: readonly { readonly weight: number; readonly of: Distribution }[],
   u: number,
@@ -63,9 +66,8 @@ const sampleMixtureMs = (
   return 0
 }
 
-/**
- * Samples a duration in integer microseconds, never below `minMs` or 0. `u` draws a uniform random number, and is not
- * called if the distribution is a bare number.
- */
-export const sampleUs = (distribution: Distribution, minMs: number, u: () => number): number =>
-  msToUs(Math.max(minMs, typeof distribution === 'number' ? distribution : sampleFromUniformMs(distribution, u())))
+/** Samples a duration in integer microseconds, at least `minMs` and 0. A plain number needs no random draw. */
+export const sampleUs = (distribution: Distribution, minMs: number, drawUniform: () => number): number =>
+  msToUs(
+    Math.max(minMs, typeof distribution === 'number' ? distribution : sampleFromUniformMs(distribution, drawUniform())),
+  )

@@ -6,9 +6,7 @@ import type { Json, JsonObject } from '../kernel/json.ts'
  */
 const PAYLOAD_FIELDS = new Set(['body', 'value', 'values', 'input', 'output'])
 
-/**
- * Flips the lowest bit of a boolean, an integer or the last code unit of a string. Returns undefined for other values.
- */
+/** Flips the lowest bit of a boolean, an integer or a string's last code unit. Undefined for other values. */
 const flipLowestBit = (value: Json): Json | undefined => {
   if (typeof value === 'boolean') return !value
   if (typeof value === 'number' && Number.isSafeInteger(value)) return value % 2 === 0 ? value + 1 : value - 1

@@ -6,13 +6,10 @@ import { linkStateOf } from './network.ts'
 import type { LinkSpec, RefusedAction, SimAction } from './spec.ts'
 import type { StepContext } from './step.ts'
 
-export type Link = readonly [NodeId, NodeId]
+export type DirectedLink = readonly [NodeId, NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
-/**
- * Cuts or heals directed links, or changes their properties. Returns the cause for the trace, or says why it cannot be
- * done.
- */
+/** Cuts or heals directed links, or changes their properties. */
 export const performLinkAction = (step: StepContext, action: LinkAction): TraceCause | RefusedAction => {
   switch (action.act) {
     case 'cut': {
@@ -49,7 +46,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
 
 const changeLinks = (
   step: StepContext,
-  links: readonly Link[],
+  links: readonly DirectedLink[],
   kind: string,
   label: string,
   apply: (from: NodeId, to: NodeId) => void,
@@ -62,11 +59,11 @@ const changeLinks = (
   return { type: 'act', kind, label, nodes: [], links: links.map(([from, to]) => [from, to] as const), messages: [] }
 }
 
-const linksBetween = (from: readonly NodeId[], to: readonly NodeId[], oneWay: boolean): Link[] =>
+const linksBetween = (from: readonly NodeId[], to: readonly NodeId[], oneWay: boolean): DirectedLink[] =>
   from.flatMap(a =>
     to
       .filter(b => b !== a)
-      .flatMap((b): Link[] =>
+      .flatMap((b): DirectedLink[] =>
         oneWay
           ? [[a, b]]
           : [
@@ -76,17 +73,17 @@ const linksBetween = (from: readonly NodeId[], to: readonly NodeId[], oneWay: bo
       ),
   )
 
-const findCutLinks = (step: StepContext): Link[] =>
+const findCutLinks = (step: StepContext): DirectedLink[] =>
   Object.entries(step.world.links).flatMap(([from, row]) =>
     Object.entries(row)
       .filter(([, link]) => link.cut)
-      .map(([to]): Link => [from as NodeId, to as NodeId]),
+      .map(([to]): DirectedLink => [from as NodeId, to as NodeId]),
   )
 
-const formatLink = ([from, to]: Link): string => `${from}>${to}`
+const formatLink = ([from, to]: DirectedLink): string => `${from}>${to}`
 const cutLabel = (action: Extract<SimAction, { readonly act: 'cut' }>): string =>
   `cut ${action.from.join(' ')} ${action.oneWay ? '>' : '|'} ${action.to.join(' ')}`
-const healLabel = (links: readonly Link[]): string => `${links.map(formatLink).join(', ')} heal`
+const healLabel = (links: readonly DirectedLink[]): string => `${links.map(formatLink).join(', ')} heal`
 
 const validateProperties = (set: Partial<LinkSpec>): string | undefined => {
   for (const name of ['loss', 'duplicate', 'reorder'] as const) {

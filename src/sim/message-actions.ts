@@ -11,14 +11,11 @@ import type { Envelope, HeldMessage } from './world.ts'
 
 type MessageAction = Extract<SimAction, { readonly act: 'message' }>
 
-/**
- * A message that is in flight, or that a `hold` action has stopped. Either way, `remainingUs` is the travel time that
- * it has left.
- */
-interface LocatedMessage extends HeldMessage {
+/** Access to a message that is either in flight or stopped by a `hold` action. */
+interface MessageHandle extends HeldMessage {
   readonly isHeld: boolean
   remove(): void
-  /** Replaces the message without moving it in the queue, to change its content or its count of duplicates. */
+  /** Replaces the message's envelope, without changing when the message arrives. */
   replace(envelope: Envelope): void
 }
 
@@ -70,7 +67,7 @@ export const performMessageAction = (step: StepContext, action: MessageAction): 
   return { type: 'act', kind: `message-${action.do}`, label, nodes: [], links: [], messages: [action.message] }
 }
 
-const locateMessage = (step: StepContext, id: MessageId): LocatedMessage | undefined => {
+const locateMessage = (step: StepContext, id: MessageId): MessageHandle | undefined => {
   const { world } = step
   const { queue } = world
   const at = queue.findIndex(({ event }) => event.type === 'deliver' && event.envelope.message.id === id)

@@ -75,8 +75,8 @@ const enterLink = (
   const { randomSubstream: substream } = step.compiledSpec.link(from, to)
   const reason = lossAtSender(step, link, properties, message.info, from, substream)
   if (reason !== undefined) return reason
-  const onWireUs = queueForWire(step.world, link, properties, message.info.bytes, departsUs)
-  if (onWireUs === undefined) return 'queue-full'
+  const transmittedUs = queueForLine(step.world, link, properties, message.info.bytes, departsUs)
+  if (transmittedUs === undefined) return 'queue-full'
   if (sampleBernoulli(step, RANDOM_STREAMS.loss, substream, link.sent, properties.loss)) return 'lost'
   const isDuplicated = sampleBernoulli(step, RANDOM_STREAMS.duplicate, substream, link.sent, properties.duplicate)
   scheduleArrival(
@@ -86,13 +86,13 @@ const enterLink = (
     { message, content, copies: isDuplicated ? 1 : 0 },
     substream,
     link.sent,
-    onWireUs,
+    transmittedUs,
   )
-  if (isDuplicated) sendDuplicate(step, message, copyJson(content), 1, onWireUs)
+  if (isDuplicated) sendDuplicate(step, message, copyJson(content), 1, transmittedUs)
   return undefined
 }
 
-/** Why a message is lost before it reaches the wire, if it is: a send omission, a cut, or the MTU. */
+/** Why a message is lost before it is transmitted, if it is: a send omission, a cut, or the MTU. */
 const lossAtSender = (
   step: StepContext,
   link: LinkState,
@@ -121,13 +121,13 @@ export const sampleBernoulli = (
   probability > 0 && (probability >= 1 || sampleUniform(step.spec.seed, stream, substream, ordinal) < probability)
 
 /**
- * Queues a message for transmission, and returns the time at which its last byte is sent. Messages are sent one after
- * the other, at `bandwidth` bytes per second. Links that name the same physical `line` share one queue.
+ * Queues a message on its link's physical line, and returns the time at which its last byte is sent. A line sends one
+ * message after the other, at `bandwidth` bytes per second. Links that name the same `line` share its queue.
  *
- * Returns undefined if the unsent bytes, including this message, would exceed `queueBytes`. An idle wire accepts a
+ * Returns undefined if the unsent bytes, including this message, would exceed `queueBytes`. An idle line accepts a
  * message of any size, because the message does not have to wait.
  */
-const queueForWire = (
+const queueForLine = (
   world: World,
   link: LinkState,
   { bandwidth, queueBytes, line }: LinkSpec,
@@ -140,12 +140,12 @@ const queueForWire = (
   const backlogUs = Math.max(0, freeUs - departsUs)
   const backlogBytes = (backlogUs * bandwidth) / 1e6
   if (queueBytes !== null && backlogUs > 0 && backlogBytes + bytes > queueBytes) return undefined
-  const onWireUs = departsUs + backlogUs + Math.ceil((bytes * 1e6) / bandwidth)
+  const transmittedUs = departsUs + backlogUs + Math.ceil((bytes * 1e6) / bandwidth)
   if (isShared) {
     world.lineBusyUntilUs ??= {}
-    world.lineBusyUntilUs[line] = onWireUs
-  } else link.busyUntilUs = onWireUs
-  return onWireUs
+    world.lineBusyUntilUs[line] = transmittedUs
+  } else link.busyUntilUs = transmittedUs
+  return transmittedUs
 }
 
 const scheduleArrival = (
@@ -155,11 +155,11 @@ const scheduleArrival = (
   envelope: Envelope,
   substream: Word64,
   ordinal: number,
-  onWireUs: number,
+  transmittedUs: number,
 ): void => {
   const { seed } = step.spec
   let arrivesUs =
-    onWireUs +
+    transmittedUs +
     sampleUs(properties.latencyMs, properties.minMs, () =>
       sampleUniform(seed, RANDOM_STREAMS.latency, substream, ordinal),
     )
@@ -175,19 +175,27 @@ const scheduleArrival = (
 }
 
 /**
- * Sends duplicate number `copy` of a message, counting from 1, with an id like `n1>n2#5+1`. The duplicate leaves the
- * sender at the simulation time `onWireUs`, and has a random latency of its own. It is not subject to the link's cut,
- * loss or bandwidth.
+ * Sends duplicate number `copy` of a message, counting from 1, with an id like `n1>n2#5+1`. The duplicate sets off at
+ * `transmittedUs`, with a random latency of its own. It skips the link's cut, loss and bandwidth, which the original
+ * has already passed.
  */
 export const sendDuplicate = (
   step: StepContext,
   original: MessageRecord,
   content: Json,
   copy: number,
-  onWireUs: number,
+  transmittedUs: number,
 ): void => {
   const message = { ...original, id: `${original.id}+${copy}` as MessageId }
   const link = linkStateOf(step.world, message.from, message.to)
   const properties = propertiesOf(step, link, message.from, message.to)
-  scheduleArrival(step, link, properties, { message, content, copies: 0 }, randomSubstreamOf(message.id), 0, onWireUs)
+  scheduleArrival(
+    step,
+    link,
+    properties,
+    { message, content, copies: 0 },
+    randomSubstreamOf(message.id),
+    0,
+    transmittedUs,
+  )
 }

@@ -13,8 +13,8 @@ import { resumeTimers, suspendTimers } from './timers.ts'
 import type { NodeState, World } from './world.ts'
 
 type Event = NodeEvent<Json, string, Json>
-/** A node's event without its timestamp, which is read from the node's clock when the event is handled. */
-export type UnstampedNodeEvent = Event extends infer E
+/** A node's event without `now`, which is read from the node's clock when the event is handled. */
+export type NodeEventWithoutTime = Event extends infer E
   ? E extends { readonly now: number }
     ? Omit<E, 'now'>
     : never
@@ -25,14 +25,19 @@ export type UnstampedNodeEvent = Event extends infer E
  * time that the event takes, and a `slow` fault adds to it. The node is busy for that time, and its messages leave
  * afterwards.
  */
-export const handleNodeEvent = (step: StepContext, id: NodeId, unstamped: UnstampedNodeEvent, costUs: number): void => {
+export const handleNodeEvent = (
+  step: StepContext,
+  id: NodeId,
+  eventWithoutTime: NodeEventWithoutTime,
+  costUs: number,
+): void => {
   const { world } = step
   const compiledNode = compiledNodeOf(step, id)
   const node = nodeStateOf(step, id)
   const state = node.state
-  if (state === null) throw new Error(`${id} is down and cannot handle ${unstamped.type}`)
+  if (state === null) throw new Error(`${id} is down and cannot handle ${eventWithoutTime.type}`)
   const totalCostUs = node.slowUs + costUs
-  const event = unstamped as Event & { now: number }
+  const event = eventWithoutTime as Event & { now: number }
   event.now = wallClockUs(node.clock, world.nowUs)
   const out = new NodeOutbox(step, id, totalCostUs)
   if (node.byzantine === undefined) compiledNode.protocol.on(state, event, out)
@@ -73,7 +78,7 @@ const runStrategy = (
       out.intercepted = undefined
       return outgoing
     },
-    send: outgoing => out.sendForStrategy(outgoing),
+    send: outgoing => out.sendWithoutInterception(outgoing),
   }
   strategy.onEvent(context)
 }
@@ -96,8 +101,8 @@ const startSync = (step: StepContext, id: NodeId): void => {
 }
 
 /**
- * Boots a node that is down, with its durable disk if `diskKept`, and has it handle `started`. `restarted` is false
- * only for its first boot.
+ * Boots a node that is down, and passes a `started` event to its protocol. The node gets its durable disk back if
+ * `diskKept`. `restarted` is false only for its first boot.
  */
 export const startNode = (step: StepContext, id: NodeId, restarted: boolean, diskKept: boolean): void => {
   const { protocol, spec } = compiledNodeOf(step, id)
@@ -162,8 +167,6 @@ export const resumeNode = (step: StepContext, id: NodeId): void => {
 export const scheduleWake = (step: StepContext, id: NodeId, node: NodeState): void =>
   scheduleEvent(step, Math.max(step.world.nowUs, node.busyUntilUs), { type: 'wake', node: id })
 
-/**
- * Whether a new event must wait in the inbox, because the node is paused or busy, or other events are already waiting.
- */
+/** Whether a new event must wait, because the node is paused or busy, or other events are already waiting. */
 export const mustWaitInInbox = (world: World, node: NodeState): boolean =>
   node.status === 'paused' || node.busyUntilUs > world.nowUs || node.inbox.length > 0

@@ -11,16 +11,13 @@ import type { OutgoingMessage } from './strategy.ts'
 import { cancelTimer, setTimer } from './timers.ts'
 
 /**
- * The outbox that a node writes to during one event. It carries out each effect at once, so effects happen in the order
- * in which they were requested. Only a sync is deferred, because it covers the disk as it is at the end of the event.
+ * The outbox that a node writes to while it handles one event. It carries out each effect at once, except for an fsync,
+ * which must cover the disk as it is at the end of the event.
  */
 export class NodeOutbox implements Outbox<Json, string> {
-  /** Whether the node requested a sync during the event. */
+  /** Whether the protocol has requested an fsync. */
   wantsSync = false
-  /**
-   * While a Byzantine strategy runs the honest protocol, the protocol's messages are collected here instead of being
-   * sent.
-   */
+  /** Set while a Byzantine strategy runs the honest protocol. `send` then puts messages here, not on the network. */
   intercepted: OutgoingMessage[] | undefined
   readonly #step: StepContext
   readonly #self: NodeId
@@ -39,8 +36,8 @@ export class NodeOutbox implements Outbox<Json, string> {
     else transmit(this.#step, this.#self, to, content, this.#costUs)
   }
 
-  /** Sends a message that a Byzantine strategy has chosen to send. Unlike `send`, this always reaches the network. */
-  sendForStrategy(outgoing: OutgoingMessage): void {
+  /** Sends a Byzantine strategy's message to the network, even while `send` collects messages in `intercepted`. */
+  sendWithoutInterception(outgoing: OutgoingMessage): void {
     const delayUs = Math.max(0, Math.round(outgoing.delayUs ?? 0))
     transmit(this.#step, this.#self, outgoing.to, copyJson(outgoing.message), this.#costUs + delayUs)
   }

@@ -13,7 +13,7 @@ export const philox4x32 = (
   k1: number,
   out: Uint32Array,
 ): void => {
-  // Everything stays in signed 32-bit integers, which the compiler keeps in registers.
+  // Everything stays in signed 32-bit integers, which V8 keeps in registers.
   let x0 = c0 | 0
   let x1 = c1 | 0
   let x2 = c2 | 0

@@ -36,7 +36,6 @@ export const heapPush = (heap: QueueEntry[], entry: QueueEntry): void => {
   siftUp(heap, heap.length - 1, entry)
 }
 
-/** Removes and returns the earliest entry. */
 export const heapPop = (heap: QueueEntry[]): QueueEntry | undefined => {
   const first = heap[0]
   const last = heap.pop()

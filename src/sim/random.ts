@@ -2,8 +2,8 @@ import { fnv1a64, type Word64 } from './fnv.ts'
 import { philox4x32 } from './philox.ts'
 
 /**
- * One stream of random numbers for each purpose. The ids go into the generator, so a run code replays the same run only
- * as long as none is changed or reused.
+ * The id of the stream of random numbers for each purpose. An id is an input of the generator, so changing or reusing
+ * one would make saved run codes replay differently.
  */
 export const RANDOM_STREAMS = {
   latency: 1,
@@ -30,11 +30,16 @@ const words = new Uint32Array(4)
 export const randomSubstreamOf = (name: string): Word64 => fnv1a64(name)
 
 /**
- * Writes 128 random bits to `out`, as four words. They depend only on the seed, their purpose (`stream`), the link,
- * node or message that they are for (`substream`), and a counter (`ordinal`).
+ * Writes 128 random bits to `out`. They depend only on the seed, their purpose (`stream`), the link, node or message
+ * that they are for (`substream`), and a counter (`ordinal`).
  */
-export const sampleWords = (seed: number, stream: number, substream: Word64, ordinal: number, out: Uint32Array): void =>
-  philox4x32(ordinal, substream.lo, substream.hi, stream, seed, Math.floor(seed / 0x100000000), out)
+export const sampleRandomBits = (
+  seed: number,
+  stream: number,
+  substream: Word64,
+  ordinal: number,
+  out: Uint32Array,
+): void => philox4x32(ordinal, substream.lo, substream.hi, stream, seed, Math.floor(seed / 0x100000000), out)
 
 /**
  * A uniform random number strictly between 0 and 1, with 52 random bits. It depends only on the seed, its purpose
@@ -45,7 +50,7 @@ export const sampleWords = (seed: number, stream: number, substream: Word64, ord
  * k-th message from n1 to n2 always gets the same latency.
  */
 export const sampleUniform = (seed: number, stream: number, substream: Word64, ordinal: number): number => {
-  sampleWords(seed, stream, substream, ordinal, words)
+  sampleRandomBits(seed, stream, substream, ordinal, words)
   const high = (words[0] as number) >>> 6
   const low = (words[1] as number) >>> 6
   return (high * 0x4000000 + low + 0.5) / 0x10000000000000

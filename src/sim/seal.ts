@@ -2,7 +2,7 @@ import type { NodeId } from '../kernel/ids.ts'
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Sealed, Signed } from '../kernel/signature.ts'
 import { type Word64, word64ToHex } from './fnv.ts'
-import { RANDOM_STREAMS, randomSubstreamOf, sampleWords } from './random.ts'
+import { RANDOM_STREAMS, randomSubstreamOf, sampleRandomBits } from './random.ts'
 import { sipHash } from './siphash.ts'
 
 /**
@@ -11,7 +11,7 @@ import { sipHash } from './siphash.ts'
  */
 const secretOf = (seed: number, purpose: string): [Word64, Word64] => {
   const words = new Uint32Array(4)
-  sampleWords(seed, RANDOM_STREAMS.secret, randomSubstreamOf(purpose), 0, words)
+  sampleRandomBits(seed, RANDOM_STREAMS.secret, randomSubstreamOf(purpose), 0, words)
   const [a = 0, b = 0, c = 0, d = 0] = words
   return [
     { hi: a, lo: b },
@@ -55,7 +55,7 @@ const xorKeystream = (seed: number, nonce: string, units: readonly number[]): nu
   const words = new Uint32Array(4)
   return units.map((unit, at) => {
     if (at % 8 === 0)
-      sampleWords(
+      sampleRandomBits(
         encryptionKey.lo,
         RANDOM_STREAMS.keystream,
         { hi: substream.hi ^ encryptionKey.hi, lo: substream.lo },

@@ -2,7 +2,7 @@ import type { MessageId, NodeId } from '../kernel/ids.ts'
 import { copyJson, isSameJson, type Json } from '../kernel/json.ts'
 import type { MessageRecord, TraceEvent } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
-import { performAction } from './actions.ts'
+import { performActionInStep } from './actions.ts'
 import { compileSpec } from './compiled-spec.ts'
 import { dispatchEvent } from './deliver.ts'
 import { garble } from './garble.ts'
@@ -67,13 +67,13 @@ export const runNextEvent = (spec: SimSpec, world: World): TraceEvent | undefine
 /** Applies an action to the run at the current time, as an event of its own. A refused action changes nothing. */
 export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | RefusedAction => {
   const step = createStepContext(spec, world)
-  const result = performAction(step, action)
+  const result = performActionInStep(step, action)
   return 'refused' in result ? result : endStep(step, result)
 }
 
 /**
- * Takes a snapshot from which the run can continue later. The two worlds share only what is never mutated: frozen
- * values and the operations of the history.
+ * Takes a snapshot from which the run can continue later. The two worlds share only what is never mutated: the
+ * operations of the history, and values frozen with `freezeJson`.
  */
 export const copyWorld = (world: World): World => ({
   ...copyJson({ ...world, history: [] }),
@@ -87,10 +87,7 @@ export const idleUntil = (world: World, us: number): void => {
   world.nowUs = Math.max(world.nowUs, us)
 }
 
-/**
- * What panels and detectors may know about a node. A node that is down has the role `down`, and shows nothing of its
- * disk.
- */
+/** A node's summary of its own state (`Protocol.view`). A node that is down has the role `down` and no data. */
 export const nodeView = (spec: SimSpec, world: World, id: NodeId): NodeView => {
   const state = world.nodes[id]?.state
   const compiledNode = compileSpec(spec).nodes.get(id)
@@ -151,9 +148,7 @@ const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
   return false
 }
 
-/**
- * Whether a link differs from its specification. One that was changed and then changed back does not count as a fault.
- */
+/** Whether a link differs from its specification. A link that was changed and then changed back does not. */
 const isChanged = (spec: SimSpec, from: NodeId, to: NodeId, { overrides }: LinkState): boolean => {
   if (overrides === undefined) return false
   const original = compileSpec(spec).link(from, to).spec
@@ -166,7 +161,7 @@ const isNodeFaulty = (world: World, spec: NodeSpec): boolean => {
   const node = world.nodes[spec.id]
   if (node === undefined) return false
   return (
-    // At time 0 a node may be down only because it has not started yet.
+    // Nodes are down until they start at time 0, which is not a fault.
     (node.status !== 'up' && world.nowUs > 0) ||
     node.slowUs > 0 ||
     node.sendOmission > 0 ||

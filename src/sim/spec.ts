@@ -4,10 +4,7 @@ import type { ClientRequest } from '../kernel/operation.ts'
 import type { AnyProtocol } from '../kernel/protocol.ts'
 import type { ByzantineStrategy } from './strategy.ts'
 
-/**
- * A distribution of durations in milliseconds. Samples are immediately rounded to integer microseconds. A bare number
- * is a constant.
- */
+/** A distribution of durations in milliseconds; a plain number is a constant. Samples are rounded to microseconds. */
 export type Distribution =
   | number
   | { readonly constant: number }
@@ -28,32 +25,24 @@ export interface LinkSpec {
   readonly loss: number
   /** Probability that a message arrives twice, 0 to 1. */
   readonly duplicate: number
-  /**
-   * Probability that a message gets an extra random delay of up to `reorderMs`, so that others may overtake it, 0 to 1.
-   */
+  /** Probability, 0 to 1, of an extra random delay of up to `reorderMs`, which lets other messages overtake. */
   readonly reorder: number
   readonly reorderMs: number
   /** Whether messages arrive in the order in which they were sent, as on a TCP connection. */
   readonly fifo: boolean
-  /** In bytes per second; null for no limit. Messages queue for the wire according to their `bytes`. */
+  /** In bytes per second; null for no limit. Messages are transmitted one after the other. */
   readonly bandwidth: number | null
-  /**
-   * The capacity of the link's queue in bytes, or null for no limit. A message that does not fit is lost
-   * (`queue-full`).
-   */
+  /** The capacity of the link's queue; null for no limit. A message that does not fit is lost (`queue-full`). */
   readonly queueBytes: number | null
   /** Larger messages are lost (`too-big`). Null for no limit. */
   readonly mtu: number | null
-  /**
-   * The name of a physical line. Directed links with the same name share one wire and one queue. If it is null or
-   * absent, the link has a wire of its own.
-   */
+  /** The name of a physical line whose queue the link shares with others. By default, a link has its own line. */
   readonly line?: string | null
 }
 
 /**
- * A node's clock relative to real time. It reads `offsetUs + elapsed * (1 + ratePpm / 1e6)`, so `ratePpm` is its drift
- * in parts per million.
+ * A node's clock, which reads `offsetUs + t * (1 + ratePpm / 1e6)` at the global simulation time `t`. `ratePpm` is its
+ * drift in parts per million.
  */
 export interface ClockSpec {
   readonly offsetUs: number
@@ -65,7 +54,7 @@ export interface NodeSpec {
   readonly id: NodeId
   readonly protocol: AnyProtocol
   readonly config: Json
-  /** The other nodes that the lab gives the same role. */
+  /** The other nodes with the same `role` in the lab file, which is fixed, unlike a role such as leader. */
   readonly peers: readonly NodeId[]
   /** Whether the node provides the service or invokes operations on it. The stage draws the two kinds separately. */
   readonly kind: 'server' | 'client'
@@ -91,7 +80,7 @@ export interface SimSpec {
   readonly addresses: { readonly [address: string]: NodeId }
   /** How long a client waits for a reply before the operation's outcome is `unknown`, in microseconds. */
   readonly deadlineUs: number
-  /** Byzantine strategies in addition to the generic ones in `strategies.ts`. Actions refer to them by name. */
+  /** Strategies that a `byzantine` action can name, in addition to the generic ones in `strategies.ts`. */
   readonly strategies?: readonly ByzantineStrategy[]
 }
 
@@ -145,9 +134,7 @@ export type SimAction =
   | { readonly act: 'configure'; readonly node: NodeId; readonly config: Json }
   /** Has the node invoke a client operation. */
   | { readonly act: 'request'; readonly node: NodeId; readonly request: Omit<ClientRequest, 'id'> }
-  /**
-   * Acts on a message in flight: holds it, releases it, delivers it now, drops it, duplicates it, or flips a bit in it.
-   */
+  /** Interferes with a message in flight. `deliver` makes it arrive now, and `garble` flips a bit in it. */
   | {
       readonly act: 'message'
       readonly message: MessageId

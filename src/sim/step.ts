@@ -5,10 +5,7 @@ import { heapPush, heapReplaceFirst } from './queue.ts'
 import type { SimSpec } from './spec.ts'
 import type { NodeState, ScheduledEvent, World } from './world.ts'
 
-/**
- * The context of one step of the simulation, which processes one event: the world that the event mutates, and the
- * event's effects so far.
- */
+/** The context of a simulation step, which processes one event: the world that it mutates, and its effects so far. */
 export interface StepContext {
   readonly spec: SimSpec
   readonly compiledSpec: CompiledSpec
@@ -24,8 +21,7 @@ export const createStepContext = (spec: SimSpec, world: World): StepContext => (
 })
 
 /**
- * Finishes a simulation step and returns its event for the trace. Timers that must now fire later than they were queued
- * for are moved back, so that the head of the queue is really the next event.
+ * Finishes a simulation step and returns its trace event. Afterwards, the head of the queue is the next event to run.
  */
 export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   const { world } = step
@@ -33,7 +29,7 @@ export const endStep = (step: StepContext, cause: TraceCause): TraceEvent => {
   return { index: world.nextIndex++, atUs: world.nowUs, cause, effects: step.effects }
 }
 
-/** Throws if the run has no such node. */
+/** A node's specification, with the values derived from it. Throws if the run has no such node. */
 export const compiledNodeOf = (step: StepContext, id: NodeId): CompiledNode => {
   const compiledNode = step.compiledSpec.nodes.get(id)
   if (compiledNode === undefined) throw new Error(`no node ${id} in this run`)
@@ -52,13 +48,12 @@ export const scheduleEvent = (step: StepContext, us: number, event: ScheduledEve
   heapPush(step.world.queue, { us, seq: step.world.nextSeq++, event })
 
 /**
- * Moves entries back from the head of the queue until the first one is really due at its time. Three kinds of entry can
- * be too early:
+ * Postpones the entry at the head of the queue, again and again, until the head has the time at which its event will
+ * really run. Entries are corrected only here, so that a timer keeps a single entry however often it is reset. Three
+ * kinds of entry can be too early:
  * - a timer that has been reset to a later time;
  * - a timer whose node is busy, which must wait until the node has handled earlier events;
  * - a `wake` entry (a node's turn to handle its inbox) whose node has become busy again.
- *
- * Moving entries only when they reach the head lets a timer keep a single entry, however often it is reset.
  */
 const refreshQueueHead = (step: StepContext): void => {
   for (;;) {

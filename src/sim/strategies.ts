@@ -61,18 +61,17 @@ const equivocate: ByzantineStrategy = {
   onEvent(context) {
     for (const outgoing of context.runHonestly()) {
       const message =
-        groupOf(context, outgoing.to) === 'group-b' ? falsify(context, outgoing.message) : outgoing.message
+        audienceOf(context, outgoing.to) === 'group-b' ? falsify(context, outgoing.message) : outgoing.message
       context.send({ ...outgoing, message })
     }
   },
 }
 
 /**
- * Assigns a node to one of the two groups to which Byzantine nodes tell different things. Nodes are assigned
- * alternately, as they are first met. The assignment is kept in the state that colluding nodes share, so that they
- * never contradict each other.
+ * Splits the nodes into two audiences, to which Byzantine nodes tell different things. Nodes are assigned alternately,
+ * as they are first met. Colluding nodes share the assignment, so they never contradict each other.
  */
-const groupOf = (context: ByzantineContext, node: NodeId): Json => {
+const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
   if (context.sharedState[entryName] === undefined) {
     context.sharedState[entryName] = Object.keys(context.sharedState).length % 2 === 0 ? 'group-a' : 'group-b'
@@ -110,10 +109,9 @@ const delayAndReplay: ByzantineStrategy = {
 }
 
 /**
- * Runs two honest copies of a node (twins) under one identity, each with its own state. One twin talks only to group A
- * of the nodes, and the other only to group B. No single message reveals this equivocation, because each twin follows
- * the protocol and has valid signatures (Bano et al., "Twins: BFT Systems Made Robust", OPODIS 2021). Colluding nodes
- * all use the same two groups.
+ * Runs two honest copies of a node (twins) under one identity, each with its own state, and each talking to only half
+ * of the nodes. No single message reveals this equivocation, because each twin follows the protocol and has valid
+ * signatures (Bano et al., "Twins: BFT Systems Made Robust", OPODIS 2021). Colluding nodes all use the same halves.
  */
 const twins: ByzantineStrategy = {
   name: 'twins',
@@ -121,27 +119,27 @@ const twins: ByzantineStrategy = {
     'It behaves like two honest nodes with one name, each with a state of its own, and each talks to one half of the nodes.',
   initial: () => ({ twin: null }),
   onEvent(context) {
-    for (const peer of context.peers) if (!context.colluders.includes(peer)) groupOf(context, peer)
+    for (const peer of context.peers) if (!context.colluders.includes(peer)) audienceOf(context, peer)
     context.strategyState.twin ??= copyJson(context.state as unknown as Json)
     const { event } = context
-    const senderGroup = event.type === 'message' ? groupUnlessColluder(context, event.from) : undefined
-    if (senderGroup !== 'group-b') sendToGroup(context, 'group-a', context.runHonestly())
-    if (senderGroup !== 'group-a')
-      runAsSecondTwin(context, () => sendToGroup(context, 'group-b', context.runHonestly(copyJson(event))))
+    const senderAudience = event.type === 'message' ? audienceUnlessColluder(context, event.from) : undefined
+    if (senderAudience !== 'group-b') sendToAudience(context, 'group-a', context.runHonestly())
+    if (senderAudience !== 'group-a')
+      runAsSecondTwin(context, () => sendToAudience(context, 'group-b', context.runHonestly(copyJson(event))))
   },
 }
 
-/** Which of the two groups an honest node is in. Undefined for a colluding Byzantine node, which takes part in both. */
-const groupUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
-  context.colluders.includes(node) ? undefined : groupOf(context, node)
+/** The half of the nodes that an honest node is in. Undefined for a colluding node, which talks to both twins. */
+const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
+  context.colluders.includes(node) ? undefined : audienceOf(context, node)
 
-const sendToGroup = (
+const sendToAudience = (
   context: ByzantineContext,
-  group: 'group-a' | 'group-b',
+  audience: 'group-a' | 'group-b',
   messages: readonly OutgoingMessage[],
 ): void => {
   for (const outgoing of messages)
-    if ((groupUnlessColluder(context, outgoing.to) ?? group) === group) context.send(outgoing)
+    if ((audienceUnlessColluder(context, outgoing.to) ?? audience) === audience) context.send(outgoing)
 }
 
 /** Runs a function as the second of the node's two copies (twins), by temporarily swapping in that copy's state. */

@@ -49,7 +49,7 @@ export interface ByzantineStrategy {
   readonly name: string
   /** One sentence on how a node with this strategy behaves. */
   readonly description: string
-  /** The strategy's own state when it takes over a node. */
+  /** The initial `strategyState`, at the moment when the node turns Byzantine. */
   initial(self: NodeId, peers: readonly NodeId[]): MutableJson
   onEvent(context: ByzantineContext): void
 }

@@ -7,9 +7,9 @@ import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * A timer's random delay is a function of the seed, the timer's name and a counter. Timer names are unlimited, so a
- * counter for each name would make a node's state grow. Instead, names are hashed into this many buckets, and the names
- * in a bucket share a counter.
+ * A timer's random delay is a function of the seed, the timer's name and a count of earlier draws. A protocol may use
+ * any number of names, so a count for each would make a node's state grow. Instead, names are hashed into this many
+ * buckets, with one count each.
  */
 export const TIMER_BUCKETS = 32
 
@@ -19,9 +19,7 @@ const normalizeRange = (range: TimerRange): TimerRange => {
   return { minUs, maxUs: Math.max(minUs, Math.round(range.maxUs)) }
 }
 
-/**
- * Converts a timer's range from the node's own clock, which drifts by `ratePpm` parts per million, to simulation time.
- */
+/** Converts a timer's range from the node's clock, which drifts by `ratePpm` parts per million, to simulation time. */
 export const toSimulationTimeRange = (range: TimerRange, ratePpm: number): TimerRange => {
   const { minUs, maxUs } = normalizeRange(range)
   const rate = 1 + ratePpm / 1e6
@@ -71,8 +69,8 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
   step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
 /**
- * Draws the next random number for a timer, from the random substream of its name and the counter of its bucket (see
- * `TIMER_BUCKETS`). The counter only goes up, so no draw reuses the inputs of an earlier draw.
+ * Draws the next random number for a timer. Timers share counters (see `TIMER_BUCKETS`), but a counter only goes up, so
+ * no two draws have the same inputs.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)

@@ -5,9 +5,7 @@ import type { ProtocolState } from '../kernel/protocol.ts'
 import type { MessageRecord, NodeStatus } from '../kernel/trace.ts'
 import type { LinkSpec } from './spec.ts'
 
-/**
- * A message in flight: its record for the trace, its content, and how many duplicates have been made of it (`copies`).
- */
+/** A message in flight: its record for the trace, its content, and how many duplicates it has (`copies`). */
 export interface Envelope {
   readonly message: MessageRecord
   readonly content: Json
@@ -20,12 +18,12 @@ export type ScheduledEvent =
   | { readonly type: 'deliver'; readonly node: NodeId; readonly envelope: Envelope }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
   /**
-   * A sync finishes. `disk` is the snapshot that becomes durable; null for a node with `syncMs: 0`, which needs none.
+   * An fsync finishes, and the snapshot `disk` becomes durable. With `syncMs: 0` no snapshot is needed, so it is null.
    */
   | { readonly type: 'synced'; readonly node: NodeId; readonly disk: Json }
-  /** The end of a pause of fixed length. */
+  /** A node that was paused for a fixed time runs again. */
   | { readonly type: 'resume'; readonly node: NodeId }
-  /** A node that was busy or paused handles the first item in its inbox. */
+  /** A node's CPU is free, so it handles the first event that is waiting in its inbox. */
   | { readonly type: 'wake'; readonly node: NodeId }
   /** The client stops waiting for its operation, whose outcome is then `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
@@ -70,40 +68,38 @@ export type InboxItem =
   | { readonly type: 'configured'; readonly config: Json }
   | { readonly type: 'synced' }
 
-/**
- * Everything that changes about a node during a run: the protocol's own state, and what the simulator keeps around it.
- */
+/** Everything that changes about a node during a run: the protocol's state, and the simulator's bookkeeping. */
 export interface NodeState {
   status: NodeStatus
   /** The protocol's state; null while the node is down. */
   state: ProtocolState<Json, Json> | null
   /**
-   * The disk contents that survive a crash, if any. Set by a finished sync or, for a node with `syncMs: 0`, at the
-   * crash.
+   * The disk contents with which the node would restart, as of the last finished fsync. With `syncMs: 0` the whole disk
+   * is always durable, so it is copied here only when the node crashes.
    */
   durable?: Json
   /** The current config, if it has been changed since the start of the run. */
   config?: Json
   clock: ClockState
   timers: TimerState[]
-  /** The counters from which the random delays of timers are drawn. Timer names share them (see `TIMER_BUCKETS`). */
+  /** How many random delays the node's timers have drawn, for each hash bucket of timer names (`TIMER_BUCKETS`). */
   timerSampleCounts: number[]
   inbox: InboxItem[]
   /** Until when the node's CPU is busy. */
   busyUntilUs: number
   // The CPU time that a `slow` fault adds to each event.
   slowUs: number
-  // The probability of losing a message that it sends.
+  // The probability of losing a message that the node sends.
   sendOmission: number
-  // The probability of losing a message that it receives.
+  // The probability of losing a message that the node receives.
   receiveOmission: number
   /** How many operations this node has invoked as a client. The count gives each operation its id. */
   invocationCount: number
-  // How many disk syncs it has requested. This is the counter from which each sync's random duration is drawn.
+  // How many fsyncs the node has requested. The n-th fsync takes its duration from the n-th random number.
   syncCount: number
   /** When the most recently requested sync finishes. Syncs finish in the order in which they were requested. */
   syncDoneUs: number
-  // How many payloads it has encrypted with `Outbox.seal`. The count makes each nonce unique.
+  // How many payloads the node has encrypted with `Outbox.seal`. The count makes each nonce unique.
   sealCount: number
   /** For a Byzantine node: the name of its strategy, the strategy's state, and how many random numbers it has used. */
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
@@ -116,7 +112,7 @@ export interface LinkState {
   cut: boolean
   /** When the link will have finished transmitting its queue. Used only with a `bandwidth`. */
   busyUntilUs: number
-  /** The latest arrival time so far. Used only with `fifo`. */
+  /** The latest arrival that has been scheduled. With `fifo`, no further message may arrive before it. */
   lastArrivalUs: number
   /** The properties that have been changed during the run. They replace those in the link's specification. */
   overrides?: Partial<LinkSpec>
@@ -135,7 +131,7 @@ export interface HeldMessage {
 export interface World {
   /** The simulation time, in integer microseconds. Each node's own clock may differ from it. */
   nowUs: number
-  /** The index that the next event will have. */
+  /** The `TraceEvent.index` of the next event. */
   nextIndex: number
   // The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time.
   nextSeq: number
@@ -152,14 +148,9 @@ export interface World {
   history: Operation[]
   /** Aliases to which messages can be sent, each with the node that it now leads to, or null if it leads nowhere. */
   addresses: { [address: string]: NodeId | null }
-  /**
-   * Links with the same `LinkSpec.line` share one wire, and so its bandwidth. This says when each such wire will have
-   * finished transmitting its queue. It is absent until a shared wire is used.
-   */
+  /** When each shared physical line (`LinkSpec.line`) will have transmitted its queue. Absent until one is used. */
   lineBusyUntilUs?: { [line: string]: number }
-  /**
-   * The state that colluding Byzantine nodes share, by the name of the strategy (the misbehaviour) that they follow.
-   */
+  /** The state that colluding Byzantine nodes share, by the name of the strategy that they follow. */
   sharedStateByStrategy: { [strategy: string]: Json }
 }
 

@@ -19,7 +19,6 @@ export class Canvas {
   readonly #styleIds = new Map<string, number>()
   #hasWide = false
 
-  /** The size is in cells. */
   constructor(width: number, height: number, theme: Theme) {
     this.width = Math.max(0, Math.floor(width))
     this.height = Math.max(0, Math.floor(height))

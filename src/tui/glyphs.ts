@@ -64,11 +64,11 @@ const GLYPH_FORMS = {
 export type GlyphName = keyof typeof GLYPH_FORMS
 export type Glyphs = Readonly<Record<GlyphName, string>>
 
-const glyphsOfForm = (formIndex: 0 | 1): Glyphs =>
-  Object.fromEntries(Object.entries(GLYPH_FORMS).map(([name, forms]) => [name, forms[formIndex]])) as Glyphs
+const glyphsInColumn = (column: 0 | 1): Glyphs =>
+  Object.fromEntries(Object.entries(GLYPH_FORMS).map(([name, forms]) => [name, forms[column]])) as Glyphs
 
-export const UNICODE_GLYPHS: Glyphs = glyphsOfForm(0)
-export const ASCII_GLYPHS: Glyphs = glyphsOfForm(1)
+export const UNICODE_GLYPHS: Glyphs = glyphsInColumn(0)
+export const ASCII_GLYPHS: Glyphs = glyphsInColumn(1)
 
 /** The glyphs for eighths of a cell from empty to full, for charts that grow upwards. */
 export const verticalBarGlyphs = (unicode: boolean): readonly string[] => [...(unicode ? ' ▁▂▃▄▅▆▇█' : ' ..::||##')]

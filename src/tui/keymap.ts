@@ -22,26 +22,25 @@ export type KeyAction =
   | 'tip'
   | 'restart'
   | 'copy'
-  // Shows or hides a lab's background traffic. In an exercise, switches between the full story and its summary.
+  // Shows or hides detail: a lab's background traffic, such as heartbeats, or what an exercise's summary omits.
   | 'toggle-verbose'
   // In a workshop, shows the learner's vote as a banner that fills the screen.
   | 'vote-banner'
   // In a workshop, shows a banner that says that the learner is done, or needs help.
   | 'status-banner'
-  // Shows the sandbox's run without its latest fault.
-  | 'without'
-  | 'causes'
-  // Labels everything on the sandbox's stage with a letter, by which it can be selected.
+  | 'leave-out-latest-fault'
+  | 'toggle-causes'
+  // Enters the sandbox's mode in which everything on the stage is labelled with a letter that selects it.
   | 'letters'
   | 'sweep'
   | 'edit'
   | 'task'
-  | 'another'
+  | 'next-failing-run'
   | 'details'
-  // Goes on to the next part of a multi-part exercise (its next project stage), or to a workshop's next step.
-  | 'next-project-stage'
+  // Goes on to the next part of a multi-part exercise, or to a workshop's next step.
+  | 'next-part'
   | 'solution'
-  // Searches for a run that shows a finding of the learner's choice, starting with other seeds of the current run.
+  // Lets the learner choose a finding, such as a stale read, and searches for a similar run that shows it.
   | 'search-for-finding'
 
 /** A key that was pressed, with its action from `keymap` if it has one. */
@@ -100,7 +99,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', 'r', 'task', 'read the task, or our solution'),
   bind('exercise', 's', 'solution', 'read the task, or our solution'),
   bind('exercise', 't', 'tip', 'the next tip'),
-  bind('exercise', 'n', 'another', 'another failing run'),
+  bind('exercise', 'n', 'next-failing-run', 'another failing run'),
   bind('exercise', 'space', 'run', 'run or stop'),
   bind('exercise', 'left', 'left', 'step or scroll'),
   bind('exercise', 'right', 'right', 'step or scroll'),
@@ -112,11 +111,11 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
   bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
   bind('exercise', 'o', 'details', 'the whole message and variables'),
-  bind('exercise', '>', 'next-project-stage', 'the next stage or workshop step'),
+  bind('exercise', '>', 'next-part', 'the next stage or workshop step'),
   bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
-  bind('sandbox', 'v', 'without', 'this run without the latest fault'),
-  bind('sandbox', 'l', 'causes', 'causes and effects of this moment'),
+  bind('sandbox', 'v', 'leave-out-latest-fault', 'this run without the latest fault'),
+  bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),
   bind('sandbox', 'f', 'letters', 'pick anything by its letter'),
   bind('sandbox', '%', 'sweep', 'a thousand runs like this one'),
   bind('sandbox', '*', 'search-for-finding', 'the nearest run with a finding'),

@@ -10,12 +10,10 @@ export interface Span {
 /** One row of styled text. `paintLine` turns it into terminal output. */
 export type Line = readonly Span[]
 
-/** A line of one span. */
 export const line = (text: string, style: Style = 'plain'): Line => [{ text, style }]
 
 export const blankLine: Line = []
 
-/** The width in terminal columns. */
 export const lineWidth = (spans: Line): number => spans.reduce((width, { text }) => width + stringWidth(text), 0)
 
 export const plainText = (spans: Line): string => spans.map(({ text }) => text).join('')
@@ -100,9 +98,7 @@ export const joinColumns = (columns: readonly TextColumn[], theme: Theme, gap = 
   })
 }
 
-/**
- * Renders a line with ANSI styles. Adjacent spans with the same style are painted together, to save escape sequences.
- */
+/** Renders a line with ANSI styles. Adjacent spans of one style are painted together, to save escape sequences. */
 export const paintLine = (spans: Line, theme: Theme): string => {
   let painted = ''
   let text = ''

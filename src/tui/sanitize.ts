@@ -15,7 +15,7 @@ const SEQUENCES = new RegExp(
   'g',
 )
 
-/** The C0 controls except newline, DEL, the C1 controls, and format characters that no terminal displays. */
+/** All C0 and C1 controls but newline, plus DEL and the format characters that no terminal displays. */
 const CONTROLS = /(?!\n)\p{Cc}|[\ufeff\ufff9-\ufffb]/gu
 
 /** Controls that reorder what a reader sees (Unicode Bidirectional Algorithm; "Trojan Source", 2021). */

@@ -1,4 +1,4 @@
-import type { NeutralColour } from '../lab/panels/label.ts'
+import type { CategoricalColour } from '../lab/panels/label.ts'
 import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
@@ -14,7 +14,7 @@ import { stringWidth } from './width.ts'
  * - `message`: a message between nodes
  * - `highlight`: mentioned by the page's text
  * - `filled`: turns the colour of the tone that it is combined with into the background
- * - a `Hue`: a colour that tells one value, term or version from another
+ * - a `CategoricalColour`: a colour that tells one value, term or version from another
  */
 export type Tone =
   | 'plain'
@@ -31,7 +31,7 @@ export type Tone =
   | 'message'
   | 'highlight'
   | 'filled'
-  | NeutralColour
+  | CategoricalColour
 
 /** One tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
@@ -40,10 +40,7 @@ const YELLOW = 33
 /** The terminal's own yellow is hard to read on white, so yellow text is drawn in a dark amber. */
 const AMBER = '38;5;136'
 
-/**
- * SGR (ANSI style) codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. Yellow
- * is hard to read on white, so `sgrPrefixOf` draws yellow text in amber.
- */
+/** SGR (ANSI style) codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. */
 const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   plain: [],
   ok: [32],
@@ -98,7 +95,6 @@ export interface Theme {
   paint(style: Style, text: string): string
 }
 
-/** The tones that a style combines, such as `bad` or `strong`, as a list. */
 export const tonesOf = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
 /**
@@ -115,8 +111,7 @@ export const prominenceOf = (style: Style): number => {
 
 /**
  * The SGR sequences that turn a style on. Each code gets its own sequence, because Ink handles those faster than
- * combined ones such as `1;36`. Bold (1) and dim (2) would cancel out, so only the later of the two is kept. Of the
- * colours (30 and above), only the last is kept.
+ * combined ones such as `1;36`. Only the last intensity (bold or dim) and the last colour are kept.
  */
 const sgrPrefixOf = (style: Style, codes: Readonly<Record<Tone, readonly number[]>>): string => {
   const all = [...new Set(tonesOf(style).flatMap(tone => codes[tone]))]

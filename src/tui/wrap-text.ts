@@ -60,8 +60,8 @@ const needsNoWrapping = ([first, second]: Line, width: number): boolean =>
   stringWidth(first.text) <= width
 
 /**
- * Wraps prose at spaces into ragged-right lines of at most `columns`, and never wider than `maxColumns`. Callers raise
- * `maxColumns` for text that may fill a row of any width, such as a notice.
+ * Wraps prose at spaces, in the `columns` that are available. `maxColumns` caps the width so that prose stays readable
+ * on a wide screen. Raise the cap for text that may fill the whole row, such as a notice.
  */
 export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX_PROSE_COLUMNS): Line[] => {
   const width = Math.max(1, Math.min(columns, maxColumns))

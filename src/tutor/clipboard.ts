@@ -6,8 +6,8 @@ import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { copyInTmux } from './copy-in-tmux.ts'
 
 /**
- * Whether this machine's clipboard is worth trying. Over SSH, it is not the one that the user pastes from, and Linux
- * has none without a desktop or WSL.
+ * Whether the host's clipboard is worth trying. Over SSH, the user pastes from a different computer's clipboard. Linux
+ * has no clipboard without a desktop or WSL.
  */
 const hasLocalClipboard = ({ env, platform }: NodeJS.Process): boolean =>
   !(env.SSH_CONNECTION || env.SSH_CLIENT || env.SSH_TTY) &&

@@ -36,7 +36,7 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // The `r` key toggles the task. With an untouched starter file the task is already shown, so `r` would hide it.
+  // `!` resets the file and `r` toggles the task. An untouched starter already shows its task, so `r` would hide it.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }
@@ -51,7 +51,7 @@ const openExercise = async (
   const { seed = DEFAULT_JUDGE_SEED, runs = exercise.runs } = options
   const openedMessage = (file: string, ...notices: readonly (string | null)[]): AppMessage => ({
     type: 'exercise-opened',
-    assignment: { exercise, file, seed, runs },
+    judgingSetup: { exercise, file, seed, runs },
     hasExplicitPath: options.id === id && file === options.file,
     notice: sanitizeLine([changedTaskNotice(exercise, file), ...notices].filter(Boolean).join(' ')),
   })
@@ -91,7 +91,7 @@ export const performExerciseEffect = async (
       )
     return openExercise(exercise, effect.folder, context)
   }
-  const { exercise, file } = effect.assignment
+  const { exercise, file } = effect.judgingSetup
   if (effect.type === 'edit-exercise')
     return notice(await openEditor(file, context.terminal, failure => context.send(notice(failure))))
   if (effect.type === 'reset-exercise') {

@@ -13,15 +13,11 @@ import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 /** Where an exercise's files go, and whether the learner has newer work somewhere else. */
 export interface ExerciseLocation {
   readonly folder: string
-  /**
-   * The path of the learner's file for this exercise in another folder, if it was saved more recently than any work in
-   * `folder`.
-   */
+  /** The path of the learner's solution in another folder, if it is newer than any edited solution in `folder`. */
   readonly newerFileElsewhere: string | null
   /**
-   * Whether to ask the learner, before anything is written, if they want to start in `folder` or continue
-   * `newerFileElsewhere`. They are not asked if `folder` has work of theirs, or if they have already chosen that
-   * folder.
+   * Whether to ask the learner, before anything is written, to choose between `folder` and `newerFileElsewhere`. They
+   * are not asked if they have already edited a solution in `folder`, or have already chosen `folder`.
    */
   readonly needsChoice: boolean
 }
@@ -31,10 +27,7 @@ interface LocationOptions {
   readonly chosen: string | undefined
   /** The directory that holds progress and settings, or null if nothing should be saved. */
   readonly configDir: string | null
-  /**
-   * Whether a learner is at the terminal. False for a script, which cannot be asked which folder to use, and expects
-   * the files below its current folder.
-   */
+  /** Whether a learner is at the terminal. False for a script, which cannot be asked which folder to use. */
   readonly interactive: boolean
 }
 
@@ -51,25 +44,22 @@ const shortPath = (path: string): string => {
 }
 
 /**
- * Decides in which folder an exercise opens, without writing anything. The first of these that applies is used:
- *
- * 1. the `chosen` folder
- * 2. if `interactive`, a folder named `netsplit-exercises` that the learner is already inside
- * 3. `netsplit-exercises` in the current folder
+ * Decides in which folder an exercise opens, without writing anything. The default is `netsplit-exercises` in the
+ * current folder. An interactive user who is already inside a folder of that name gets that folder instead.
  */
 export const resolveExerciseLocation = (
   exercise: Exercise,
   { chosen, configDir, interactive }: LocationOptions,
 ): ExerciseLocation => {
   if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
-  const enclosing = findEnclosingWorkspace(resolve())
-  // A script that runs netsplit expects the files below its current folder, so only a learner gets the enclosing one.
-  const folder = interactive && enclosing !== null ? shortPath(enclosing) : EXERCISE_FOLDER
+  const enclosingWorkspace = findEnclosingWorkspace(resolve())
+  // A script expects the files below its current folder, so it never gets a `netsplit-exercises` further up the path.
+  const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : EXERCISE_FOLDER
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [
     ...recentFolders,
     EXERCISE_FOLDER,
-    ...(enclosing === null ? [] : [enclosing]),
+    ...(enclosingWorkspace === null ? [] : [enclosingWorkspace]),
   ])
   if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }
   const hasChosenHere = recentFolders[0] === canonicalFolderPath(folder) && existsSync(solutionFile(exercise, folder))

@@ -3,7 +3,7 @@ import type { FindingName } from '../check/finding.ts'
 import { formatWithCommas } from '../kernel/format-number.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { explore } from '../lab/explore/explore.ts'
-import { searchRequestsOf, searchStartUs } from '../lab/explore/requests.ts'
+import { requestsToInterleave, searchStartUs } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
 import { startRun } from '../lab/run/start-run.ts'
@@ -14,14 +14,14 @@ import { sweepRuns, type WorkerPoolOptions } from './parallel-sweep.ts'
 /** How long the search runs before it yields to the event loop, so that keys are handled. */
 const TIME_SLICE_MS = 15
 const PROGRESS_INTERVAL_MS = 250
-/** The cap on the states that the exhaustive search visits. More would not fit in memory alongside the app. */
-const MAX_STATES = 3_000_000
+/** More states than this would not fit in memory alongside the app. */
+const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
-/** The time limits for the two phases of the search for a run that shows a finding. */
+/** The time limits of the search for a run in which a finding, such as a stale read, occurs. */
 export interface SearchTimeouts {
   /** The limit for the first phase, which repeats the learner's run with other seeds. */
   readonly seedSweepMs: number
-  /** The limit for the second phase, which searches the lab's runs exhaustively. */
+  /** The limit for the exhaustive search, which follows if no seed produces the finding. */
   readonly exhaustiveSearchMs: number
 }
 const DEFAULT_TIMEOUTS: SearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
@@ -43,8 +43,8 @@ export async function* findRunWithFinding(
   { seedSweepMs, exhaustiveSearchMs }: SearchTimeouts = DEFAULT_TIMEOUTS,
   pool?: WorkerPoolOptions,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
-  const { lab, inputs, count } = task.similarRuns
-  const label = task.hasGeneratedRequests ? 'Runs with all clients active' : 'This run with other seeds'
+  const { lab, inputs, count } = task.seedSweep
+  const label = task.usesSyntheticRequests ? 'Runs with all clients active' : 'This run with other seeds'
   yield inProgress(`${label}: 0 of ${count}`)
   // This avoids AbortSignal.any() with AbortSignal.timeout(), because nothing else would reference the timeout signal,
   // and Node may garbage-collect it before it fires.
@@ -52,11 +52,11 @@ export async function* findRunWithFinding(
   const abortSweep = (): void => sweepAbort.abort()
   setTimeout(abortSweep, seedSweepMs).unref()
   signal.addEventListener('abort', abortSweep)
-  for await (const runs of sweepRuns(task.similarRuns, sweepAbort.signal, pool)) {
+  for await (const runs of sweepRuns(task.seedSweep, sweepAbort.signal, pool)) {
     const occurrence = runs.findings[task.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
-      const commands = task.hasGeneratedRequests
+      const commands = task.usesSyntheticRequests
         ? await shrinkCommands(lab, run, task.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
       yield found({ seed: run.seed, settings: inputs.settings ?? {}, commands })
@@ -92,24 +92,24 @@ const shrinkCommands = async (
 }
 
 /**
- * Searches the lab's runs with at most two faults for one that shows the finding. It works in short time slices, and
- * gives up after `searchMs` or at its limits on depth and states.
+ * Searches for the finding in all of the lab's runs that have at most two faults, a bound that keeps the state space
+ * down. It works in short time slices, and gives up after `searchMs` or at its limits on depth and states.
  */
 async function* searchExhaustively(
-  { similarRuns: { lab, inputs }, settings, requests, finding }: FindingSearchTask,
+  { seedSweep: { lab, inputs }, settings, requests, finding }: FindingSearchTask,
   signal: AbortSignal,
   searchMs: number,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
   const work = explore({
     lab,
-    choice: { seed: inputs.seed, settings },
+    inputs: { seed: inputs.seed, settings },
     atUs: searchStartUs(lab),
     finding,
-    requests: searchRequestsOf(lab, requests) ?? [],
+    requests: requestsToInterleave(lab, requests) ?? [],
     faults: ['cut', 'crash', 'drop'],
     maxFaults: 2,
     deliversBeforeTimers: false,
-    limits: { depth: 100, states: MAX_STATES },
+    limits: { depth: 100, states: MAX_EXHAUSTIVE_SEARCH_STATES },
   })
   const endMs = performance.now() + searchMs
   let [lastYieldMs, lastProgressMs] = [performance.now(), performance.now()]

@@ -4,7 +4,7 @@ import { findTopic, topicIds } from '../course/quiz/quiz-topic.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import type { UpdateResult } from '../tui/app/app-message.ts'
 import type { AppModel } from '../tui/app/model.ts'
-import { openAllQuestions, openQuiz } from '../tui/app/open.ts'
+import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 
 /**
  * Opens a quiz on the topic with this id, or on the whole course if `id` is null. A large topic is normally asked one
@@ -17,5 +17,5 @@ export const openTopicQuiz = (model: AppModel, course: CourseIndex, id: string |
       { file: id ?? '' },
       `there is no such topic; ${formatSuggestion(id ?? '', topicIds(course))}`,
     )
-  return all ? openAllQuestions(model, topic) : openQuiz(model, topic)
+  return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
 }

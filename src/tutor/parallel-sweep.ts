@@ -7,25 +7,22 @@ import type { WarsModel } from '../lab/staleness/wars.ts'
 import { type LabRunResults, mergeRunResults, type SeedSweep } from '../lab/sweep/lab-runs.ts'
 import { createBatchRunner, type SweepTask } from '../lab/sweep/task.ts'
 
-/**
- * One worker's share of a sweep (the same simulation repeated many times): `count` repetitions, starting at index
- * `first`.
- */
+/** The part of a sweep that a worker runs at once: `count` consecutive runs or trials, from index `first`. */
 interface Batch {
   readonly first: number
   readonly count: number
 }
 
 /**
- * The entry point of a worker thread for a sweep (the same work with many seeds). Runs each batch that it receives,
- * until it is terminated.
+ * The entry point of a worker thread for a sweep, which repeats a simulation many times with different random numbers.
+ * Runs each batch that it receives, until it is terminated.
  */
 export const runSweepWorker = (): void => {
   const runBatch = createBatchRunner(workerData as SweepTask)
   parentPort?.on('message', ({ first, count }: Batch) => parentPort?.postMessage(runBatch(first, count)))
 }
 
-/** The worker threads of a sweep. `threads` is the most that are started. */
+/** Configures the worker threads of a parallel job. `threads` is the most that are started. */
 export interface WorkerPoolOptions {
   readonly threads: number
   /** The path of the script that each worker thread runs. */
@@ -38,7 +35,7 @@ export const defaultPoolOptions = (): WorkerPoolOptions => ({
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A task to run `count` times, in batches. */
+/** A whole sweep: `task` says what to simulate, `count` times with different random numbers. */
 interface BatchedWork<Result> {
   readonly task: SweepTask
   readonly count: number
@@ -46,10 +43,7 @@ interface BatchedWork<Result> {
   readonly merge: (a: Result, b: Result) => Result
 }
 
-/**
- * Distributes the batches over worker threads, and yields the merged result after each one, until all are done or
- * `signal` aborts.
- */
+/** Runs the batches on worker threads, and yields the merged result after each. Ends early if `signal` aborts. */
 async function* runBatches<Result>(
   { task, count, batchSize, merge }: BatchedWork<Result>,
   signal: AbortSignal,
@@ -71,7 +65,7 @@ async function* runBatches<Result>(
     worker.on('error', error => results.emit('error', error))
     return { worker, dispatchNext }
   })
-  // Each worker gets a second batch in advance, so that it does not sit idle while this thread waits for a core.
+  // The workers keep every core busy, so this thread may be slow to send more. Each gets a second batch in advance.
   for (const { dispatchNext } of [...workers, ...workers]) dispatchNext()
   try {
     let merged: Result | undefined
@@ -89,10 +83,10 @@ async function* runBatches<Result>(
 }
 
 /**
- * Simulates `count` trials of a quorum store on all cores, to estimate how often reads are stale, and yields the
- * cumulative result after each batch. The final result does not depend on the number of cores.
+ * Estimates how often a quorum store's reads are stale, from `count` random trials on all cores. Yields the cumulative
+ * result after each batch. The final result does not depend on the number of cores.
  */
-export const sweepTrials = (
+export const sweepStalenessTrials = (
   model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
   signal: AbortSignal,

@@ -1,4 +1,4 @@
-import { generateQuizItem } from '../course/generated/generators.ts'
+import { generateQuizQuestion } from '../course/generated/generators.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { labOf } from '../course/loading/lab-runner.ts'
@@ -14,11 +14,10 @@ import type { LoadedQuizItem } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
 /**
- * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, so it needs a lesson
- * page on which to show that run. It gets the page that asks the same prediction or, failing that, a made-up page with
- * the map and the story.
+ * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, so it needs a page to
+ * show that run on: the lesson's page for the same prediction, or else a made-up one.
  */
-const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
+const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
   if (item.kind !== 'run') return item
   const { prediction } = item
   const lab = labOf(lesson.lab)
@@ -38,16 +37,16 @@ const withPredictionStage = (lesson: Lesson, item: QuizItem): LoadedQuizItem => 
  * the lesson has no such item.
  */
 export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQuizItem => {
-  if (source.kind === 'generated') return generateQuizItem(source.generatedKind, source.seed)
+  if (source.kind === 'generated') return generateQuizQuestion(source.generatedKind, source.seed)
   const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
   if (standalone) return standalone
   const lesson = course.lesson(source.lesson)
   const prediction = labOf(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === source.item)
   if (prediction)
-    return withPredictionStage(lesson, { kind: 'run', id: source.item, prediction: prediction.id, misconceptions: [] })
+    return loadQuizItem(lesson, { kind: 'run', id: source.item, prediction: prediction.id, misconceptions: [] })
   const item = lesson.quiz.find(({ id }) => id === source.item)
   if (!item) throw new Error(`the lesson ${source.lesson} has no question ${source.item}`)
-  return withPredictionStage(lesson, item)
+  return loadQuizItem(lesson, item)
 }
 
 /**

@@ -1,7 +1,7 @@
 import { join, parse } from 'node:path'
 import { systemErrorCode } from '../files/read-file.ts'
 import { parseRunCode } from '../lab/session/run-code.ts'
-import { writeAtomically } from '../progress/write-atomically.ts'
+import { writeFileDurably } from '../progress/write-file-durably.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
 import { exportRun } from '../tui/share/share-run.ts'
@@ -21,7 +21,7 @@ export const saveRun = async (
   for (let number = 1; ; number++) {
     const name = `netsplit-${parse(lab.id).name.replace(/[^\p{L}\p{N}_]+/gu, '-')}-${number}.${isText ? 'txt' : format}`
     try {
-      await writeAtomically(join(folder, name), text)
+      await writeFileDurably(join(folder, name), text)
       const saved = `Saved as ${name} in the current folder.`
       return copying === null ? saved : `${noticeAfterCopy(await copying)} ${saved}`
     } catch (error) {

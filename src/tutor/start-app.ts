@@ -16,11 +16,11 @@ import { readSettings, saveSettings } from '../progress/settings.ts'
 import type { AppMessage, UpdateResult } from '../tui/app/app-message.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
-import { openHome } from '../tui/app/open-home.ts'
+import { openInitialScreen } from '../tui/app/open-home.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { update } from '../tui/app/update.ts'
-import { rescheduleReview } from '../tui/review/review.ts'
+import { reviewSchedulingEffects } from '../tui/review/review.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { SandboxLabEntry } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
@@ -31,10 +31,7 @@ import type { ExerciseOptions } from './exercise-options.ts'
 import { openTopicQuiz } from './open-topic-quiz.ts'
 import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
 
-/**
- * The screen on which the app opens. A lab is passed already loaded, because only the CLI layer can read run codes and
- * lab files.
- */
+/** The screen on which the app opens. A lab comes loaded, because only the CLI can read run codes and lab files. */
 export type AppStart = {
   /** `--fresh`: saved progress is ignored, and neither progress nor settings are saved. */
   readonly fresh?: boolean
@@ -45,10 +42,7 @@ export type AppStart = {
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
   | ({ readonly kind: 'exercise' } & ExerciseOptions)
-  /**
-   * `id` is either the date of a daily incident, or an incident's number in the fixed series that the screen calls
-   * "game day".
-   */
+  /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
   | { readonly kind: 'review' }
@@ -87,7 +81,7 @@ export const startApp = async (
     labs: labEntries(course),
     progress: foldProgress(isFresh ? [] : stored.events, Date.now()),
     settings,
-    hasOwnFolder: exerciseOptions.folder !== undefined,
+    hasExplicitExerciseFolder: exerciseOptions.folder !== undefined,
     notice: notices.join(' ') || null,
   })
   let store: ProgressStore | undefined
@@ -102,14 +96,14 @@ export const startApp = async (
   const copy: AppPorts['copy'] = async text => (await import('./clipboard.ts')).copyToClipboard(text, terminal)
   const exportRun: AppPorts['exportRun'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
   const send = (message: AppMessage): void => app.send(message)
-  const { perform, replace } = createCourseEffectHandler(course, {
+  const { perform, switchCourse } = createCourseHandlers(course, {
     terminal,
     options: exerciseOptions,
     configDir: isFresh ? null : directory,
     send,
   })
-  const app = runApp(terminal, model, [...effects, ...rescheduleReview(model)], {
-    ...(isFresh ? memoryPorts() : storePorts(openStore, directory)),
+  const app = runApp(terminal, model, [...effects, ...reviewSchedulingEffects(model)], {
+    ...(isFresh ? inMemoryPersistence() : diskPersistence(openStore, directory)),
     copy,
     exportRun,
     perform,
@@ -120,16 +114,13 @@ export const startApp = async (
   // If the changed files cannot be loaded, the app shows the error and keeps the course that it has.
   watchCourse?.(reloaded =>
     app.send(
-      reloaded instanceof Error ? { type: 'notice', sentence: sanitizeLine(reloaded.message) } : replace(reloaded),
+      reloaded instanceof Error ? { type: 'notice', sentence: sanitizeLine(reloaded.message) } : switchCourse(reloaded),
     ),
   )
   return app
 }
 
-/**
- * The ports `sweep`, `judge` and `searchForFinding` import their modules on first use, so that they do not delay the
- * first frame.
- */
+/** These three import their modules on first use, so that they do not delay the first frame. */
 const sweep: AppPorts['sweep'] = async function* (...args) {
   const { sweepRuns } = await import('./parallel-sweep.ts')
   yield* sweepRuns(...args)
@@ -175,11 +166,11 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
       return start.name === null ? [list, []] : update(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return openHome(home)
+      return openInitialScreen(home)
   }
 }
 
-const storePorts = (
+const diskPersistence = (
   openStore: () => Promise<ProgressStore>,
   directory: string,
 ): Pick<AppPorts, 'record' | 'saveSettings'> => {
@@ -198,7 +189,7 @@ const storePorts = (
       // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
       // hung. An empty write to the progress journal first checks that the disk responds.
       const store = await openStore()
-      if (!(await store.add([])).saved) return
+      if (!(await store.appendStamped([])).saved) return
       const problem = await saveSettings(directory, settings)
       // The app shows the message of a failed effect as a notice.
       if (problem !== null) throw new Error(problem)
@@ -206,16 +197,13 @@ const storePorts = (
   }
 }
 
-/**
- * The app's functions for saving, under `--fresh`: progress is kept in memory until the program ends, and settings are
- * not saved.
- */
-const memoryPorts = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
+/** For `--fresh`: keeps progress only until the program ends, and does not save settings. */
+const inMemoryPersistence = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
   const events: StoredEvent[] = []
   return {
     record: async newEvents => {
       const at = new Date().toISOString()
-      // Events with the same timestamp are sorted by id, so the ids are zero-padded.
+      // Events with the same timestamp are sorted by id as strings, so zero-padding keeps them in order.
       for (const event of newEvents)
         events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: EVENT_VERSION })
       return { progress: foldProgress(events, Date.now()), notice: null }
@@ -228,11 +216,10 @@ const labEntries = ({ labs }: Course): readonly SandboxLabEntry[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
- * Creates the two functions that share the current course. `perform` carries out the app's effects that need the
- * course, such as opening a lesson or an exercise. `replace` switches to a reloaded course, and returns the message
- * that tells the app.
+ * `perform` carries out the app's effects that need the course, such as opening a lesson. `switchCourse` makes
+ * `perform` use a reloaded course, and returns the `course-changed` message for the app.
  */
-const createCourseEffectHandler = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
+const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse
   /** When the course is reloaded, the app gets the new version of each of these lessons. */
   const openedLessonIds = new Set<string>()
@@ -271,12 +258,12 @@ const createCourseEffectHandler = (initialCourse: Course, exerciseContext: Exerc
       }
     }
   }
-  const replace = (next: Course): AppMessage => {
+  const switchCourse = (next: Course): AppMessage => {
     const lessons = allLessons(next.index).flatMap(({ id }) => (openedLessonIds.has(id) ? lessonWithLab(next, id) : []))
     course = next
     return { type: 'course-changed', course: next.index, labs: labEntries(next), lessons }
   }
-  return { perform, replace }
+  return { perform, switchCourse }
 }
 
 const lessonWithLab = (course: Course, id: string): { readonly lesson: Lesson; readonly lab: Lab } => {

@@ -8,8 +8,8 @@ import { openTerminal } from '../tui/terminal/open-terminal.ts'
 import { type AppStart, startApp } from './start-app.ts'
 
 /**
- * Opens the tutor, and resolves when it closes. It takes over the terminal first, so the quit key already works while
- * the learner's progress is being read. `watchCourse` reports changes to the course's files while it runs.
+ * Opens the tutor (the full-screen UI), and resolves when it closes. It takes over the terminal first, so that the quit
+ * key works while progress is still being read. `watchCourse` reports edits to the course's files.
  */
 export const openTutor = (
   course: Course,

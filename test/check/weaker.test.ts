@@ -4,7 +4,7 @@ import { type CausalVariant, checkCausal } from '../../src/check/causal.ts'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { objectModels } from '../../src/check/model.ts'
 import { checkSequential } from '../../src/check/sequential.ts'
-import { checkSession, type SessionGuarantee, sessionGuarantees } from '../../src/check/sessions.ts'
+import { checkSessionGuarantee, type SessionGuarantee, sessionGuarantees } from '../../src/check/sessions.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
 import { sequentialByDefinition } from './brute-force.ts'
 import { atomicHistory, op, randomHistory, uniqueHistory } from './histories.ts'
@@ -163,7 +163,9 @@ describe('causal consistency', () => {
 
 describe('session guarantees', () => {
   const broken = (text: string): readonly SessionGuarantee[] =>
-    sessionGuarantees.filter(guarantee => checkSession(programs(text), register, guarantee).answer === 'violated')
+    sessionGuarantees.filter(
+      guarantee => checkSessionGuarantee(programs(text), register, guarantee).answer === 'violated',
+    )
 
   test('read your writes', () => {
     expect(broken('a: w x 1, r x nil')).toEqual(['read-your-writes'])
@@ -186,7 +188,7 @@ describe('session guarantees', () => {
   })
 
   test('is told in a sentence', () => {
-    const verdict = checkSession(programs('a: w x 1, w x 2, r x 1'), register, 'read-your-writes')
+    const verdict = checkSessionGuarantee(programs('a: w x 1, w x 2, r x 1'), register, 'read-your-writes')
     expect(verdict.answer === 'violated' && verdict.evidence.explanation).toBe(
       'A wrote x=2 and afterwards read the older x=1.',
     )
@@ -203,7 +205,7 @@ describe('laws', () => {
           expect(checkCausal(history, register, { variant }).answer).toBe('holds')
         }
         for (const guarantee of sessionGuarantees)
-          expect(checkSession(history, register, guarantee).answer).toBe('holds')
+          expect(checkSessionGuarantee(history, register, guarantee).answer).toBe('holds')
       }),
       { numRuns: 300, seed: 41 },
     )
@@ -216,7 +218,7 @@ describe('laws', () => {
       checkCausal(history, register, { variant: 'CM' }).answer,
       checkCausal(history, register, { variant: 'CCv' }).answer,
       checkCausal(history, register).answer,
-      ...sessionGuarantees.map(guarantee => checkSession(history, register, guarantee).answer),
+      ...sessionGuarantees.map(guarantee => checkSessionGuarantee(history, register, guarantee).answer),
     ]
     const seen = new Set<string>()
     fc.assert(

@@ -2,7 +2,7 @@ import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { findingDetectors } from '../../src/check/findings/detectors.ts'
+import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { explanationOf } from '../../src/cli/commands/explain/explanation.ts'
 import { findGlossaryEntries, glossaryCompletions } from '../../src/cli/commands/explain/find-entries.ts'
 import { allPagesOf } from '../../src/cli/commands/explain/teaching-page.ts'
@@ -92,8 +92,8 @@ test('the other entries that fit are named', async () => {
 })
 
 test('a finding of a run is defined too', async () => {
-  expect(findingDetectors.filter(({ name }) => bestFor(name) === undefined)).toEqual([])
-  const { name, definition } = findingDetectors.find(({ name }) => name === 'acked-write-lost')!
+  expect(allDetectors.filter(({ name }) => bestFor(name) === undefined)).toEqual([])
+  const { name, definition } = allDetectors.find(({ name }) => name === 'acked-write-lost')!
   expect(await explained(name)).toMatchObject({ id: 'durability', finding: { name, definition } })
 })
 

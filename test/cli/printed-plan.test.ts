@@ -62,7 +62,7 @@ class PlanTrial extends Trial {
     super.send(message)
     if (wanted === undefined) return this
     const exercise = this.course.exercises().find(({ id }) => id === wanted.id)
-    return this.send({ type: 'exercise-opened', assignment: { exercise, file: 'mine.ts', seed: 1, runs: 1 } })
+    return this.send({ type: 'exercise-opened', judgingSetup: { exercise, file: 'mine.ts', seed: 1, runs: 1 } })
   }
 
   get text() {
@@ -72,7 +72,7 @@ class PlanTrial extends Trial {
   /** The id of the lesson or exercise on the screen. */
   get place() {
     const { kind, state } = this.screen
-    return kind === 'exercise' ? state.assignment.exercise.id : kind === 'lesson' ? state.lesson.id : kind
+    return kind === 'exercise' ? state.judgingSetup.exercise.id : kind === 'lesson' ? state.lesson.id : kind
   }
 }
 
@@ -161,9 +161,9 @@ it.each(['participant', 'instructor', 'alone'])(
     const trial = endOfLatency(ninety(role))
     expect(trial.text).toMatch(/enter (next: )?the exercise/)
     expect(trial.press('enter').place).toBe('n-plus-one')
-    const { assignment } = trial.screen.state
+    const { judgingSetup } = trial.screen.state
     const verdict = { status: 'passed', runs: 1, broken: {}, slip: null, replays: [] }
-    trial.send({ type: 'exercise-judged', assignment, attempt: { version: 1, text: '', isStarter: false, verdict } })
+    trial.send({ type: 'judging-progress', judgingSetup, attempt: { version: 1, text: '', isStarter: false, verdict } })
     trial.press(`enter${' down'.repeat(60)}`)
     expect(trial.text).toContain('enter next lesson')
     expect(trial.press('enter').place).toBe('fallacies/bandwidth')

@@ -29,7 +29,7 @@ describe('progress show', () => {
     const progress = foldProgress(readProgress(directory).events)
     const recommendations = { next: { id: 'cap/cp-or-ap', title: 'CP or AP?' }, weakTopics: [] }
     await expect(
-      formatProgress({ progress, recommendations, tracks, path: 'CONFIG/progress.jsonl', events: 3 }),
+      formatProgress({ progress, recommendations, tracks, progressFile: 'CONFIG/progress.jsonl', eventCount: 3 }),
     ).toMatchFileSnapshot('golden/progress.txt')
     expect((await netsplit(['progress'], at(directory))).out).toBe(out)
   })

@@ -40,7 +40,7 @@ describe('a workshop file', () => {
     const { course, start } = await resolveLearnTarget({ name }, bundledCourse)
     expect(start).toEqual({ kind: 'exercise', id: 'register' })
     expect(course.index.exercises).toMatchObject([{ id: 'register' }, { id: 'pay-once', after: 'cap/consistency' }])
-    await expect(resolveLearnTarget({ name, from: 'pay-once', pageName: '2' }, bundledCourse)).rejects.toThrow(
+    await expect(resolveLearnTarget({ name, from: 'pay-once', pageIdOrNumber: '2' }, bundledCourse)).rejects.toThrow(
       'has no pages',
     )
   })
@@ -143,7 +143,7 @@ describe('class report', () => {
       kind: 'incident-solved',
       lesson: 'incidents',
       incident: '2',
-      result: formatIncidentResult({ outage: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
+      result: formatIncidentResult({ simulation: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
     })
     const opened = { kind: 'position', lesson: lesson.id, page: mainPath(lesson.pages).at(-1).id }
     const files = [

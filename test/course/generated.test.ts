@@ -2,17 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { objectModels } from '../../src/check/model.ts'
 import { findLinearization } from '../../src/course/generated/find-linearization.ts'
-import { ITEM_GENERATORS } from '../../src/course/generated/generators.ts'
-import { linearizableItemGenerator } from '../../src/course/generated/linearizable-item.ts'
-import { logItemGenerator } from '../../src/course/generated/log-item.ts'
-import { expectedReadValue, generateReadScenario, runReadScenario } from '../../src/course/generated/what-reads-item.ts'
+import { QUESTION_GENERATORS } from '../../src/course/generated/generators.ts'
+import { linearizabilityQuestionGenerator } from '../../src/course/generated/linearizable-question.ts'
+import { phoneLogQuestionGenerator } from '../../src/course/generated/phone-log-question.ts'
 import {
-  expectedSurvivors,
+  expectedReadValue,
+  generateReadScenario,
+  runReadScenario,
+} from '../../src/course/generated/what-reads-question.ts'
+import {
+  expectedSurvivingValues,
   generateConflictScenario,
   runConflictScenario,
   survivingValuesOf,
-} from '../../src/course/generated/what-survives-item.ts'
-import { generatePartitionScenario, runPartitionScenario } from '../../src/course/generated/who-accepts-item.ts'
+} from '../../src/course/generated/what-survives-question.ts'
+import { generatePartitionScenario, runPartitionScenario } from '../../src/course/generated/who-accepts-question.ts'
 import { checkMisconceptions } from '../../src/course/quiz/misconceptions.ts'
 import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
@@ -20,7 +24,7 @@ import { bundledCourse } from '../support/bundled-course.ts'
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, k) => k + 1)
 
-describe.each(ITEM_GENERATORS)('questions of the kind $name', generator => {
+describe.each(QUESTION_GENERATORS)('questions of the kind $name', generator => {
   it('are whole items, each with one right option and a reason for every one', () => {
     for (const seed of seeds(12)) {
       const { figure, ...item } = generator.generate(seed)
@@ -52,7 +56,7 @@ describe.each(ITEM_GENERATORS)('questions of the kind $name', generator => {
 describe('the answers', () => {
   it('of linearizability are the checker’s, and where it holds the order that is told explains every answer', () => {
     for (const seed of seeds(12)) {
-      const { figure, options } = linearizableItemGenerator.generate(seed)
+      const { figure, options } = linearizabilityQuestionGenerator.generate(seed)
       if (figure.kind !== 'history') throw new Error('the figure is a history')
       const { answer } = checkLinearizable(figure.history, objectModels.register)
       expect(answer).toBe(options[0]?.right === true ? 'holds' : 'violated')
@@ -62,7 +66,7 @@ describe('the answers', () => {
 
   it('about a log name messages that it shows, and call an arrival unknown only where nobody has logged it', () => {
     for (const seed of seeds(20)) {
-      const { figure, options } = logItemGenerator.generate(seed)
+      const { figure, options } = phoneLogQuestionGenerator.generate(seed)
       const log = JSON.stringify(figure)
       for (const { say, right = false } of options.filter(({ say }) => say.endsWith('arrives'))) {
         const message = say.match(/message \d/)?.[0]
@@ -85,7 +89,7 @@ describe('the answers', () => {
     for (const seed of seeds(150)) {
       const conflict = generateConflictScenario(seed)
       const left = survivingValuesOf(runConflictScenario(conflict, seed))
-      expect({ seed, left: new Set(left) }).toEqual({ seed, left: new Set(expectedSurvivors(conflict)) })
+      expect({ seed, left: new Set(left) }).toEqual({ seed, left: new Set(expectedSurvivingValues(conflict)) })
     }
   })
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { listCheckableParts } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { labViewNames } from '../../src/course/lesson/lab-view.ts'
+import { shownNames } from '../../src/course/lesson/lab-view.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { blockTexts } from '../../src/course/lesson/prose.ts'
-import { takesWholeWidth } from '../../src/course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../src/course/lesson/summary-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
@@ -73,7 +73,7 @@ describe('the course', () => {
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
     const drawn = lessons.filter(({ pages, lab }) =>
       mainPath(pages).some(({ views }) =>
-        labViewNames(views, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
+        shownNames(views, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
       ),
     )
     expect(drawn.length).toBeGreaterThanOrEqual(35)

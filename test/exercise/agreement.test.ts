@@ -6,7 +6,7 @@ import { exerciseFolders, readExercise, readSampleSolutions } from '../../src/co
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { judge } from '../../src/exercise/judge/judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { NO_VERDICT } from '../../src/exercise/judge/verdict.ts'
+import { PENDING_VERDICT } from '../../src/exercise/judge/verdict.ts'
 import { startExercise, withAttempt } from '../../src/tui/exercise/exercise-state.ts'
 import { netsplit } from '../cli/session.ts'
 import { launch, temporary } from '../e2e/tutor.ts'
@@ -16,7 +16,7 @@ const runnerOf = (exercise, text, realm = new Realm(new Int32Array(2))) =>
 
 /** Judges as the screen does, and checks that the run on its stage bears out the verdict. */
 const judged = async (runner, options) => {
-  let verdict = NO_VERDICT
+  let verdict = PENDING_VERDICT
   let state = startExercise({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
   for await (const change of judge(runner, { seed: 1, ...options })) {
     verdict = { ...verdict, ...change }

@@ -9,7 +9,7 @@ import {
   mix,
 } from '../../lessons/exercises/netsplit-days.ts'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
-import { WATCHDOG_CELLS } from '../../src/exercise/code/execution-monitor.ts'
+import { WATCHDOG_MEMORY_INDEXES } from '../../src/exercise/code/execution-monitor.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { validateJudge } from '../../src/exercise/judge/validate-judge.ts'
@@ -85,9 +85,9 @@ it('the watchdog sees a sign of life in every simulated second', async () => {
     file: 'mine.ts',
     text: `export default m => { ${chatty(500)} }`,
   })
-  const before = pulse[WATCHDOG_CELLS.beat]
+  const before = pulse[WATCHDOG_MEMORY_INDEXES.beat]
   await runner.run(runner.generateScenario(1, 10))
-  expect(pulse[WATCHDOG_CELLS.beat] - before).toBeGreaterThanOrEqual(exercise.limitMs / 1000)
+  expect(pulse[WATCHDOG_MEMORY_INDEXES.beat] - before).toBeGreaterThanOrEqual(exercise.limitMs / 1000)
 })
 
 it('with patienceMs, a run gives up on an unfinished request and skips the final ones', async () => {

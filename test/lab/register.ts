@@ -8,7 +8,7 @@ import type { NodeId } from '../../src/kernel/ids.ts'
 import type { Protocol } from '../../src/kernel/protocol.ts'
 import type { Call, CallReply } from '../../src/protocols/shared/call.ts'
 import { describeCallOrReply } from '../../src/protocols/shared/call-message.ts'
-import { keyCopiesOf } from '../../src/protocols/shared/copies-of.ts'
+import { displayedValuesOf } from '../../src/protocols/shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../../src/protocols/shared/execute-unreplicated.ts'
 import { replyToCall } from '../../src/protocols/shared/reply-to-call.ts'
 
@@ -28,7 +28,7 @@ export const register: Protocol<UnreplicatedStore, Memory, Call | CallReply, nev
   },
   view: ({ disk, memory }) => ({
     role: 'server',
-    values: keyCopiesOf(disk.values, ({ index }) => `v${index}`),
+    values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
     facts: [numberFact('asked', memory.asked)],
   }),
   describe: describeCallOrReply,

@@ -84,7 +84,7 @@ describe('a long import', () => {
     })
     const store = new ProgressStore({ directory: freshHome(), fileSystem })
     const events = Array.from({ length: 5000 }, (_, index) => ({ id: `${index}`, ...happened('one') }))
-    expect(await store.add(events)).toEqual({ saved: true })
+    expect(await store.appendStamped(events)).toEqual({ saved: true })
   })
 
   test('is refused before it makes the journal too large to read', async () => {

@@ -8,7 +8,7 @@ import { Session } from '../../src/lab/session/session.ts'
 import {
   type FindingSearchProgress,
   type FindingSearchTask,
-  modeAfterFindingDigit,
+  onFindingMenuDigit,
 } from '../../src/tui/sandbox/finding-search.ts'
 import { findRunWithFinding, type SearchTimeouts } from '../../src/tutor/find-run-with-finding.ts'
 import type { WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
@@ -24,7 +24,7 @@ const taskOf = (name: string, script: string, finding: FindingName, settings = {
   const lab = findLab(bundledCourse, name)
   const commands = parseScript(script, lab.names)
   const inputs = { seed: lab.seed, settings, commands, untilUs: lab.untilUs }
-  return { similarRuns: { lab, inputs, count: 300 }, hasGeneratedRequests: false, settings, requests: [], finding }
+  return { seedSweep: { lab, inputs, count: 300 }, usesSyntheticRequests: false, settings, requests: [], finding }
 }
 
 const endOf = async (task: FindingSearchTask, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
@@ -35,7 +35,7 @@ const endOf = async (task: FindingSearchTask, patience: SearchTimeouts): Promise
 
 test('a run that another seed makes show the finding is found without a search', async () => {
   const task = taskOf('quorum', 'write(alice x)@1 read(bob x)@60', 'stale-read', { quorum: 'n5r1w1' })
-  const { lab, inputs } = task.similarRuns
+  const { lab, inputs } = task.seedSweep
   const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run).toMatchObject({ commands: inputs.commands })
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
@@ -44,7 +44,7 @@ test('a run that another seed makes show the finding is found without a search',
 test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
   const lab = findLab(bundledCourse, 'quorum')
   const session = Session.create(lab, { settings: { quorum: 'n5r1w1' } })
-  const { task } = modeAfterFindingDigit(0, 1, session)
+  const { task } = onFindingMenuDigit(0, 1, session)
   const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run?.commands).toHaveLength(2)
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')

@@ -50,8 +50,8 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
 }
 
 /**
- * The reads and writes of a history, each client's in program order. A write without a response follows earlier
- * accesses but precedes none.
+ * The reads and writes of a history, each client's in program order. A write without a response may take effect at any
+ * later time, so nothing follows it in program order.
  */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []
@@ -79,7 +79,7 @@ export const accessesOf = (history: History): readonly Access[] => {
       return before
     })
   })
-  for (const { op, client, precedingGroups } of indeterminate)
-    add(op, client, ends[client]?.[precedingGroups - 1] ?? [])
+  for (const { op, client, precedingOverlapGroups } of indeterminate)
+    add(op, client, ends[client]?.[precedingOverlapGroups - 1] ?? [])
   return accesses
 }

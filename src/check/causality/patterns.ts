@@ -41,11 +41,8 @@ export const causalityOf = (accesses: readonly Access[], sources: ReadsFrom): Ca
   return { accesses, sources, preds, causalOrder: transitiveClosureOf(preds) }
 }
 
-/**
- * A search for reads and writes that violate causal consistency (a `BadPattern`). Comparing all pairs can take long, so
- * it yields now and then to let the caller stop.
- */
-export type PatternSearch = Generator<void, BadPattern | undefined, void>
+/** A search for reads and writes that violate causal consistency. It yields now and then to let the caller stop. */
+export type BadPatternSearch = Generator<void, BadPattern | undefined, void>
 
 const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number[]): readonly Access[] =>
   indexes.map(index => accesses[index] as Access)
@@ -57,11 +54,11 @@ const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly 
   )
 
 /** Finds a violation of causal consistency (CC). */
-export function* findCausalPattern({ accesses, sources, causalOrder }: Causality): PatternSearch {
+export function* findCausalViolation({ accesses, sources, causalOrder }: Causality): BadPatternSearch {
   const thinAirRead = sources.indexOf('nowhere')
   if (thinAirRead >= 0) return { name: 'ThinAirRead', accesses: selectAccesses(accesses, thinAirRead) }
-  if (causalOrder.cyclic !== undefined)
-    return { name: 'CyclicCO', accesses: selectAccesses(accesses, causalOrder.cyclic) }
+  if (causalOrder.vertexOnCycle !== undefined)
+    return { name: 'CyclicCO', accesses: selectAccesses(accesses, causalOrder.vertexOnCycle) }
   const writes = writesByKey(accesses)
   for (const [read, source] of sources.entries()) {
     if (source === undefined || source === 'nowhere') continue
@@ -78,9 +75,9 @@ export function* findCausalPattern({ accesses, sources, causalOrder }: Causality
 
 /**
  * Finds a violation of causal convergence (CCv), in which the replicas could not agree on one order of conflicting
- * writes. It assumes that `findCausalPattern` has found nothing.
+ * writes. It assumes that `findCausalViolation` has found nothing.
  */
-export function* findConvergencePattern({ accesses, sources, preds, causalOrder }: Causality): PatternSearch {
+export function* findConvergenceViolation({ accesses, sources, preds, causalOrder }: Causality): BadPatternSearch {
   const writes = writesByKey(accesses)
   const edges = preds.map(before => [...before])
   for (const [read, source] of sources.entries()) {
@@ -96,15 +93,20 @@ export function* findConvergencePattern({ accesses, sources, preds, causalOrder 
     }
     edges[source]?.push(...latest)
   }
-  const { cyclic } = transitiveClosureOf(edges)
-  return cyclic === undefined ? undefined : { name: 'CyclicCF', accesses: selectAccesses(accesses, cyclic) }
+  const { vertexOnCycle } = transitiveClosureOf(edges)
+  return vertexOnCycle === undefined
+    ? undefined
+    : { name: 'CyclicCF', accesses: selectAccesses(accesses, vertexOnCycle) }
 }
 
 /**
  * Checks causal memory for one client. It builds the client's happened-before relation, which is its causal past plus
  * the order of writes that its own reads force, and looks for a violation in it.
  */
-function* findClientMemoryPattern({ accesses, sources, preds, causalOrder }: Causality, client: number): PatternSearch {
+function* findCausalMemoryViolationFor(
+  { accesses, sources, preds, causalOrder }: Causality,
+  client: number,
+): BadPatternSearch {
   const clientAccesses = accesses.flatMap((access, at) =>
     access.client === client && access.op.outcome !== 'unknown' ? [at] : [],
   )
@@ -116,7 +118,8 @@ function* findClientMemoryPattern({ accesses, sources, preds, causalOrder }: Cau
   for (;;) {
     yield
     const closure = transitiveClosureOf(hb)
-    if (closure.cyclic !== undefined) return { name: 'CyclicHB', accesses: selectAccesses(accesses, closure.cyclic) }
+    if (closure.vertexOnCycle !== undefined)
+      return { name: 'CyclicHB', accesses: selectAccesses(accesses, closure.vertexOnCycle) }
     let hasGrown = false
     for (const read of clientAccesses) {
       const source = sources[read]
@@ -135,11 +138,11 @@ function* findClientMemoryPattern({ accesses, sources, preds, causalOrder }: Cau
 
 /**
  * Finds a violation of causal memory (CM), in which no order explains even what a single client saw. It assumes that
- * `findCausalPattern` has found nothing.
+ * `findCausalViolation` has found nothing.
  */
-export function* findMemoryPattern(causality: Causality): PatternSearch {
+export function* findCausalMemoryViolation(causality: Causality): BadPatternSearch {
   for (const client of new Set(causality.accesses.map(access => access.client))) {
-    const found = yield* findClientMemoryPattern(causality, client)
+    const found = yield* findCausalMemoryViolationFor(causality, client)
     if (found !== undefined) return found
   }
   return undefined

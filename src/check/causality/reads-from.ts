@@ -12,7 +12,7 @@ export type ReadsFrom = readonly (number | 'initial' | 'nowhere' | undefined)[]
  */
 export interface AmbiguousReadsFrom {
   readonly ambiguous: Access
-  /** A read of a value that nobody wrote, if there is one. It is a violation whichever writes the other reads saw. */
+  /** A read of a value that nobody wrote, if any. It proves a violation in spite of the ambiguity. */
   readonly thinAirRead: Access | undefined
 }
 

@@ -1,58 +1,54 @@
-/** The transitive closure of a directed graph. Each node's ancestors are stored as a bit set, 32 to a word. */
+/** The transitive closure of a directed graph whose vertices are numbered from 0. */
 export interface TransitiveClosure {
   /**
    * Whether a path leads from `a` to `b`. Ancestors are computed only for the acyclic part of the graph, so this is
    * always false if `b` is on a cycle or downstream of one.
    */
   before(a: number, b: number): boolean
-  /** A node on a cycle, if there is one. */
-  readonly cyclic: number | undefined
+  readonly vertexOnCycle: number | undefined
 }
 
-/** Sorts nodes so that each follows its predecessors, as far as cycles allow. */
+/** Sorts the vertices so that each follows its predecessors, leaving out those on or downstream of a cycle. */
 const sortTopologically = (
   preds: readonly (readonly number[])[],
-): { readonly order: readonly number[]; readonly cyclic: number | undefined } => {
+): { readonly order: readonly number[]; readonly vertexOnCycle: number | undefined } => {
   const succs: number[][] = preds.map(() => [])
-  const waiting = preds.map((list, node) => {
-    for (const pred of list) succs[pred]?.push(node)
+  const waiting = preds.map((list, vertex) => {
+    for (const pred of list) succs[pred]?.push(vertex)
     return list.length
   })
-  const order = waiting.flatMap((count, node) => (count === 0 ? [node] : []))
-  for (const node of order) {
-    for (const next of succs[node] ?? []) {
+  const order = waiting.flatMap((count, vertex) => (count === 0 ? [vertex] : []))
+  for (const vertex of order) {
+    for (const next of succs[vertex] ?? []) {
       waiting[next] = (waiting[next] as number) - 1
       if (waiting[next] === 0) order.push(next)
     }
   }
-  const stuck = waiting.findIndex(count => count > 0)
-  if (stuck < 0) return { order, cyclic: undefined }
-  // A node downstream of a cycle is stuck too, and following its predecessors leads into the cycle.
+  const unsorted = waiting.findIndex(count => count > 0)
+  if (unsorted < 0) return { order, vertexOnCycle: undefined }
+  // An unsorted vertex may merely be downstream of a cycle, so follow its unsorted predecessors until one repeats.
   const seen = new Set<number>()
-  let at = stuck
+  let at = unsorted
   while (!seen.has(at)) {
     seen.add(at)
     at = (preds[at] ?? []).find(pred => (waiting[pred] as number) > 0) ?? at
   }
-  return { order, cyclic: at }
+  return { order, vertexOnCycle: at }
 }
 
-/**
- * The transitive closure of a graph whose nodes are numbered from 0. `preds[n]` lists the direct predecessors of node
- * `n`.
- */
+/** Computes each vertex's ancestors as a bit set. `preds[v]` lists the direct predecessors of vertex `v`. */
 export const transitiveClosureOf = (preds: readonly (readonly number[])[]): TransitiveClosure => {
   const words = Math.ceil(preds.length / 32)
   const bits = new Uint32Array(words * preds.length)
-  const { order, cyclic } = sortTopologically(preds)
-  for (const node of order) {
-    for (const pred of preds[node] ?? []) {
+  const { order, vertexOnCycle } = sortTopologically(preds)
+  for (const vertex of order) {
+    for (const pred of preds[vertex] ?? []) {
       for (let word = 0; word < words; word += 1) {
-        bits[node * words + word] = (bits[node * words + word] as number) | (bits[pred * words + word] as number)
+        bits[vertex * words + word] = (bits[vertex * words + word] as number) | (bits[pred * words + word] as number)
       }
-      const at = node * words + (pred >> 5)
+      const at = vertex * words + (pred >> 5)
       bits[at] = (bits[at] as number) | (1 << (pred & 31))
     }
   }
-  return { before: (a, b) => (((bits[b * words + (a >> 5)] as number) >>> (a & 31)) & 1) === 1, cyclic }
+  return { before: (a, b) => (((bits[b * words + (a >> 5)] as number) >>> (a & 31)) & 1) === 1, vertexOnCycle }
 }

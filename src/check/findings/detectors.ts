@@ -17,8 +17,8 @@ import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /**
- * The detector for each kind of finding. Those that read only operations, faults and notes in the trace are wrapped in
- * `withEventSkipping`, for speed. The others decide for themselves which events they need.
+ * The detector for each kind of finding. `withEventSkipping` saves time by sparing a detector the events in which a
+ * node only sends messages and sets timers.
  */
 const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
   'stale-read': withEventSkipping(staleReadDetector),
@@ -43,4 +43,4 @@ const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } 
  * All detectors, in the order in which findings and their definitions are listed to the user. Their state types are
  * erased, so each must be given only states that it made itself.
  */
-export const findingDetectors: readonly DetectorWithSkipHint[] = Object.values(detectorsByName)
+export const allDetectors: readonly DetectorWithSkipHint[] = Object.values(detectorsByName)

@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { describeOperation, formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { describeOperation, formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import { valueWrittenBy } from './run-notes.ts'
 import { createWriteOutcomeDetector } from './write-outcomes.ts'
 
@@ -19,8 +19,8 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
   writesToTrack: (op, context) => {
     if (op.outcome !== 'ok' || !isRead(op) || op.output === null) return []
     const value = canonicalJson(op.output)
-    // Find the write that produced the value. A failed write may be the source too, so its outcome is overridden:
-    // `valueWrittenBy` would ignore it.
+    // Find the write that produced the value, even if it failed. `valueWrittenBy` ignores failed writes, so each
+    // candidate is passed with the outcome `unknown`.
     const sources = context.history
       .slice(-MAX_OPERATIONS_SEARCHED)
       .filter(candidate => candidate.key === op.key && valueWrittenBy({ ...candidate, outcome: 'unknown' }) === value)
@@ -31,20 +31,20 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
       {
         key,
         write: source.id,
-        triggerOp: op.id,
+        clientOp: op.id,
         client: op.client,
         invokedUs,
-        closedUs: op.returnedUs ?? op.invokedUs,
+        clientOpEndedUs: op.returnedUs ?? op.invokedUs,
       },
     ]
   },
-  describe: ({ write, triggerOp, key, client, closedUs }, context) => {
-    const read = context.history.findLast(candidate => candidate.id === triggerOp)
+  describe: ({ write, clientOp, key, client, clientOpEndedUs }, context) => {
+    const read = context.history.findLast(candidate => candidate.id === clientOp)
     const source = context.history.findLast(candidate => candidate.id === write)
     const from =
       source === undefined
         ? ''
         : ` ${toDisplayName(source.client)} ${describeOperation(source)}, but no live replica still holds that or a value derived from it.`
-    return `${toDisplayName(client)} read ${toShortText(key)}=${formatValue(read?.output)} ${timeInSeconds.at(closedUs)}.${from}`
+    return `${toDisplayName(client)} read ${toShortText(key)}=${formatValue(read?.output)} ${secondsFormat.at(clientOpEndedUs)}.${from}`
   },
 })

@@ -1,29 +1,26 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { FindingName } from '../finding.ts'
-import { timeInSeconds, toShortText } from '../format.ts'
+import { secondsFormat, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
-import { committedLiveCopiesOf, copiesAgree, type ServerCopy, touchedKeys } from './agreement.ts'
 import type { DetectorWithSkipHint } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { appliedNotesOf } from './run-notes.ts'
+import { committedLiveCopiesOf, copiesAgree, type ServerCopy, touchedKeys } from './replica-convergence.ts'
+import { appliedWritesOf } from './run-notes.ts'
 
 /**
  * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
- * hold concurrent writes, or have lagged for too long.
+ * hold concurrent writes, or have lagged through a whole settling time without faults or messages in flight.
  *
  * `quietSinceUs` is the start of the current period without faults or messages in flight, and null outside such a
- * period. `heldWrites` records which writes the copies held at the last comparison.
+ * period. `writeIdsFingerprint` changes whenever a copy comes to hold a different write.
  */
 type Difference =
-  | { readonly kind: 'lagging'; readonly quietSinceUs: number | null; readonly heldWrites: string }
+  | { readonly kind: 'lagging'; readonly quietSinceUs: number | null; readonly writeIdsFingerprint: string }
   | { readonly kind: 'diverged' }
 
-/**
- * Maps each write to its predecessors: the writes on top of which some replica applied it. The map's newest entries
- * come last.
- */
+/** Maps each write to its predecessors: the writes that it overwrote or extended on some replica. Oldest first. */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
 /** `divergedDetector` and `convergedDetector` share this state, so that the copies are compared only once per event. */
@@ -37,14 +34,13 @@ interface DivergenceState {
 }
 
 /**
- * How many of a key's latest writes have their predecessors remembered. The limit is a heuristic that keeps the state
- * small.
+ * How many of a key's latest writes keep a record of what they overwrote. It is a heuristic to keep the state small.
  */
 const MAX_WRITES_PER_KEY = 48
 
 /**
- * Records that the write `op` was applied on top of the write `predecessor`. Returns the same map if that is already
- * known.
+ * Records that the write `op` overwrote or extended the write `predecessor`, and forgets the oldest writes beyond
+ * `MAX_WRITES_PER_KEY`. Returns the same map if nothing is new.
  */
 const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predecessor: RequestId): WritePredecessors => {
   const known = predecessors.get(op) ?? []
@@ -100,8 +96,8 @@ const createFinding = (
   final: true,
   evidence:
     name === 'diverged'
-      ? `The copies of ${toShortText(key)} differ ${timeInSeconds.at(context.nowUs)}: ${describeCopies(copies)}.`
-      : `All live copies of ${toShortText(key)} are equal again ${timeInSeconds.at(context.nowUs)}: ${describeCopies(copies)}.`,
+      ? `The copies of ${toShortText(key)} differ ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`
+      : `All live copies of ${toShortText(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
 })
 
 /**
@@ -116,15 +112,16 @@ const differenceOf = (
   context: RunContext,
 ): Difference => {
   if (before?.kind === 'diverged') return before
-  const heldWrites = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
-  // A new conflict can appear only if the writes that these copies hold have changed since the last comparison.
-  if (before?.heldWrites !== heldWrites && hasConflict(copies, predecessors)) return { kind: 'diverged' }
+  const writeIdsFingerprint = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
+  // The search for a conflict is repeated only if some replica holds a different write than at the last comparison.
+  if (before?.writeIdsFingerprint !== writeIdsFingerprint && hasConflict(copies, predecessors))
+    return { kind: 'diverged' }
   const quiet = context.serverMessagesInFlight === 0 && !context.faulty
   const quietSinceUs = quiet ? (before?.quietSinceUs ?? context.nowUs) : null
   if (quietSinceUs !== null && context.nowUs - quietSinceUs >= context.settlingUs) return { kind: 'diverged' }
-  return before?.quietSinceUs === quietSinceUs && before.heldWrites === heldWrites
+  return before?.quietSinceUs === quietSinceUs && before.writeIdsFingerprint === writeIdsFingerprint
     ? before
-    : { kind: 'lagging', quietSinceUs, heldWrites }
+    : { kind: 'lagging', quietSinceUs, writeIdsFingerprint }
 }
 
 const noPredecessors: WritePredecessors = new Map()
@@ -133,7 +130,8 @@ const noPredecessors: WritePredecessors = new Map()
  * The keys whose copies must be compared after this event:
  * - keys that the event may have changed;
  * - keys with a lagging copy, whose time to catch up may have run out;
- * - diverged keys, but only without faults or messages in flight, since either could hide a copy that still differs.
+ * - diverged keys, to see whether they have converged. That has to wait until there are no faults or messages in
+ *   flight, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
   const touched = touchedKeys(event, context)
@@ -149,7 +147,7 @@ const withAppliedWrites = (
   event: TraceEvent,
 ): DivergenceState['predecessorsByKey'] => {
   let next = predecessorsByKey
-  for (const { key, op, predecessor } of appliedNotesOf(event)) {
+  for (const { key, op, predecessor } of appliedWritesOf(event)) {
     if (predecessor === null) continue
     const known = next.get(key) ?? noPredecessors
     const longer = withPredecessor(known, op, predecessor)
@@ -187,12 +185,8 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
   return next
 })
 
-/**
- * While all copies agree, the detectors never need the events in which a node only sends messages or sets timers
- * (Infinity). While copies differ, they need every event (0), because the passing of time can turn a lag into a
- * divergence.
- */
-const canSkipEventsUntilUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
+/** While copies differ, the mere passing of time can turn a lag into a divergence, so every event is needed. */
+const needsAllEventsFromUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
   differing: new Map(),
@@ -201,24 +195,24 @@ const initial: DivergenceState = {
   converged: NO_FINDINGS,
 }
 
-/** Detects live copies of a key that differ, other than because an update is still in flight. */
+/** Detects servers that are up and hold different values for a key, other than because an update is in flight. */
 export const divergedDetector: DetectorWithSkipHint<DivergenceState> = {
   name: 'diverged',
   definition:
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
   initial,
   observe,
-  canSkipEventsUntilUs,
+  needsAllEventsFromUs,
   report: state => findingsToArray(state.diverged),
 }
 
-/** Detects that all live copies are equal again after a divergence, and that nothing in flight could change them. */
+/** Detects that the servers that are up agree again after a divergence, with nothing in flight to change that. */
 export const convergedDetector: DetectorWithSkipHint<DivergenceState> = {
   name: 'converged',
   definition:
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',
   initial,
   observe,
-  canSkipEventsUntilUs,
+  needsAllEventsFromUs,
   report: state => findingsToArray(state.converged),
 }

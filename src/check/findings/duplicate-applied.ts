@@ -1,9 +1,9 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import type { Detector } from '../finding.ts'
-import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type AppliedNote, appliedNotesOf, rolledBackNotesOf } from './run-notes.ts'
+import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface AppliedWrite {
   readonly key: string
@@ -24,7 +24,7 @@ interface Duplicates {
 // size of the state against missing a very late duplicate.
 const MAX_WRITES_PER_NODE = 96
 
-const appliedWriteOf = ({ key, op, index }: AppliedNote): AppliedWrite => ({
+const appliedWriteOf = ({ key, op, index }: AppliedWriteReport): AppliedWrite => ({
   key,
   op,
   index: index === undefined ? null : canonicalJson(index),
@@ -44,14 +44,14 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
       const logged = (applied.get(event.cause.node) ?? []).filter(write => write.index !== null)
       applied = new Map(applied).set(event.cause.node, logged)
     }
-    for (const undone of rolledBackNotesOf(event)) {
+    for (const undone of rolledBackWritesOf(event)) {
       const before = applied.get(undone.node) ?? []
       applied = new Map(applied).set(
         undone.node,
         before.filter(write => write.key !== undone.key || write.op !== undone.op),
       )
     }
-    for (const note of appliedNotesOf(event)) {
+    for (const note of appliedWritesOf(event)) {
       const current = appliedWriteOf(note)
       const before = applied.get(note.node) ?? []
       const same = before.filter(write => write.key === current.key && write.op === current.op)
@@ -69,7 +69,7 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
         key: current.key,
         ops: [current.op],
         final: true,
-        evidence: `${toDisplayName(note.node)} carried out ${toShortText(current.op)} on ${toShortText(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${timeInSeconds.at(event.atUs)}.`,
+        evidence: `${toDisplayName(note.node)} carried out ${toShortText(current.op)} on ${toShortText(current.key)} ${same.length === 1 ? 'a second' : 'one more'} time ${secondsFormat.at(event.atUs)}.`,
       })
     }
     return applied === state.applied && findings === state.findings ? state : { applied, findings }

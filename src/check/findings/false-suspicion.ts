@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Detector } from '../finding.ts'
-import { timeInSeconds, toDisplayName } from '../format.ts'
+import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 
 /** Detects a failure detector that suspected a node that was up. */
@@ -23,7 +23,7 @@ export const falseSuspicionDetector: Detector<FindingList> = {
         nodes: [effect.node, suspect as NodeId],
         ops: [],
         final: true,
-        evidence: `${toDisplayName(effect.node)} thought ${suspect} was dead ${timeInSeconds.at(event.atUs)}, but ${suspect} was up.`,
+        evidence: `${toDisplayName(effect.node)} thought ${suspect} was dead ${secondsFormat.at(event.atUs)}, but ${suspect} was up.`,
       })
     }
     return findings

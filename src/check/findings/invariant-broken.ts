@@ -1,12 +1,12 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import type { MinimumSumInvariant, RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type AppliedNote, appliedNotesOf, rolledBackNotesOf } from './run-notes.ts'
+import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
-  /** For each invariant, the servers whose data currently breaks it. */
+  /** For each of the lab's invariants, the servers on which its keys currently add up to too little. */
   readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
   readonly findings: FindingList
 }
@@ -29,7 +29,7 @@ const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: RunContext)
 const createFinding = (
   rule: MinimumSumInvariant,
   sum: number,
-  change: Pick<AppliedNote, 'node' | 'op'>,
+  change: Pick<AppliedWriteReport, 'node' | 'op'>,
   context: RunContext,
   atIndex: number,
 ) => {
@@ -44,7 +44,7 @@ const createFinding = (
     ops: [change.op],
     final: true,
     evidence:
-      `${toDisplayName(change.node)} had ${rule.keys.map(toShortText).join(' + ')} = ${formatValue(sum)} ${timeInSeconds.at(context.nowUs)}, ` +
+      `${toDisplayName(change.node)} had ${rule.keys.map(toShortText).join(' + ')} = ${formatValue(sum)} ${secondsFormat.at(context.nowUs)}, ` +
       `but it must be at least ${formatValue(rule.atLeast)}.`,
   }
   return finding
@@ -62,7 +62,7 @@ export const invariantBrokenDetector: Detector<BrokenInvariants> = {
   observe(state, event, context) {
     if (context.invariants.length === 0) return state
     let { violators, findings } = state
-    for (const change of [...appliedNotesOf(event), ...rolledBackNotesOf(event)]) {
+    for (const change of [...appliedWritesOf(event), ...rolledBackWritesOf(event)]) {
       for (const rule of context.invariants) {
         if (!rule.keys.includes(change.key)) continue
         const before = violators.get(rule) ?? []

@@ -13,14 +13,14 @@ type Authority = NonNullable<NodeView['authority']>
 export interface TwoLeaderPeriod {
   readonly a: NodeId
   readonly b: NodeId
-  /** The data key that both servers claim to control; `*` for all keys. */
+  /** The key that both servers believe they control; `*` for all keys. */
   readonly scope: string
   readonly sinceUs: number
   /** The terms (leader epochs) of `a` and `b` when the period began. */
   readonly terms: readonly [number, number]
 }
 
-/** The servers that currently believe they are a leader or lock holder, and the pairs of them whose claims overlap. */
+/** The servers that now believe they are a leader or lock holder, and an open period for each two that share a key. */
 export interface Leadership {
   readonly leaders: ReadonlyMap<NodeId, Authority>
   readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
@@ -56,8 +56,8 @@ const nodesTouchedBy = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
 }
 
 /**
- * A node's claim to be the leader or lock holder, if it makes one. The context's `authority` method is preferred,
- * because it avoids building the node's whole view.
+ * What a node believes it controls as a leader or lock holder, and in which term. `context.authority` is used if it
+ * exists, because it is cheaper than building a `NodeView`.
  */
 const authorityOf = (
   node: NodeId,
@@ -65,8 +65,8 @@ const authorityOf = (
 ): Authority | undefined => (context.authority ? context.authority(node) : context.view(node).authority)
 
 /**
- * Updates, after one event, which servers believe they are a leader or lock holder. A crashed node loses that belief,
- * but a paused node keeps it.
+ * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed
+ * node loses that belief, but a paused node keeps it.
  */
 export const trackLeadership = memoizeFold<Leadership>((state, event, context) => {
   let { leaders } = state

@@ -2,25 +2,24 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, valueWrittenBy, writersOf } from './run-notes.ts'
 
-/** A read-modify-write of one key. */
-interface Update {
+interface ReadModifyWrite {
   readonly key: string
-  /** The value that the update read and was based on, as canonical JSON. */
-  readonly base: string
+  /** As canonical JSON. */
+  readonly valueRead: string
   readonly op: Operation
 }
 
-interface Updates {
-  /** The last value that each client read from each key and has not used yet, keyed like `alice x`. */
+interface LostUpdateState {
+  /** The value that each client last read from each key, until it next tries to write it. Keyed like `alice x`. */
   readonly lastReads: ReadonlyMap<string, string>
-  readonly updates: readonly Update[]
+  readonly updates: readonly ReadModifyWrite[]
   readonly findings: FindingList
 }
 
@@ -31,36 +30,38 @@ const MAX_UPDATES = 64
  * The updates that a completed operation made. A plain write builds on `lastRead`, the value that its client last read
  * from the key. A cas builds on the value that it expected, and a transaction on what it read itself.
  */
-const updatesOf = (op: Operation, lastRead: string | undefined): readonly Update[] => {
+const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadModifyWrite[] => {
   if (op.outcome !== 'ok') return []
-  if (op.kind === 'cas') return isCasMismatch(op) ? [] : [{ key: op.key, base: canonicalJson(casInput(op).from), op }]
+  if (op.kind === 'cas')
+    return isCasMismatch(op) ? [] : [{ key: op.key, valueRead: canonicalJson(casInput(op).from), op }]
   if (op.kind !== 'txn')
-    return valueWrittenBy(op) === undefined || lastRead === undefined ? [] : [{ key: op.key, base: lastRead, op }]
+    return valueWrittenBy(op) === undefined || lastRead === undefined ? [] : [{ key: op.key, valueRead: lastRead, op }]
   const accesses = transactionAccessesOf(op)
   return accesses.flatMap(({ f, key, value }, at) =>
     f === 'r' && accesses.slice(at + 1).some(later => later.f === 'w' && later.key === key)
-      ? [{ key, base: canonicalJson(value), op }]
+      ? [{ key, valueRead: canonicalJson(value), op }]
       : [],
   )
 }
 
 const detect = (
-  update: Update,
-  earlier: readonly Update[],
+  update: ReadModifyWrite,
+  earlier: readonly ReadModifyWrite[],
   context: RunContext,
   atIndex: number,
 ): Finding | undefined => {
-  const { key, base, op } = update
+  const { key, valueRead, op } = update
   const conflicting = earlier.find(
-    candidate => candidate.key === key && candidate.base === base && candidate.op.client !== op.client,
+    candidate => candidate.key === key && candidate.valueRead === valueRead && candidate.op.client !== op.client,
   )
   if (conflicting === undefined) return undefined
   // Transactions on different servers do not count, because replication may still merge both changes. If it discards
   // one, that is reported as `acked-write-lost`.
   if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
-  // A value that was written more than once may rightly be the base of more than one update. The initial value counts
-  // as written once already.
-  if (writersOf(context.history, key, base).length > (base === canonicalJson(context.initial) ? 0 : 1)) return undefined
+  // A value that was written more than once may rightly be read by more than one update. The initial value counts as
+  // written once already.
+  if (writersOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
+    return undefined
   return {
     name: 'lost-update',
     atUs: context.nowUs,
@@ -71,13 +72,13 @@ const detect = (
     ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${toShortText(key)}=${formatValue(JSON.parse(base))}, and both had their update confirmed ` +
-      `(${timeInSeconds.at(conflicting.op.returnedUs ?? 0)} and ${timeInSeconds.at(op.returnedUs ?? 0)}): one of the two is lost.`,
+      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${toShortText(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `(${secondsFormat.at(conflicting.op.returnedUs ?? 0)} and ${secondsFormat.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }
 
-/** Detects two clients that changed the same value without seeing each other's change. */
-export const lostUpdateDetector: Detector<Updates> = {
+/** Detects two clients that read the same value and then both overwrote it, so that one's change was lost. */
+export const lostUpdateDetector: Detector<LostUpdateState> = {
   name: 'lost-update',
   definition:
     "Two clients read the same value, changed it and wrote it back. Both writes were confirmed, but the later one overwrote the other's change.",

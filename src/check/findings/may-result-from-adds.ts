@@ -1,10 +1,10 @@
 import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
-import { precedes, valueWrittenBy } from './run-notes.ts'
+import { succeededBefore, valueWrittenBy } from './run-notes.ts'
 
 /**
- * The amounts by which an operation increments `key`, where the history does not show the resulting value. A plain
- * `add` never shows it, and a transaction's `add` step shows it only if the transaction got a response.
+ * The amounts of an operation's increments of `key` whose resulting value is unknown. These are a plain `add`, and the
+ * increments of a transaction without a response, which are the only accesses that have `adds`.
  */
 const amountsOf = (op: Operation, key: string): readonly number[] => {
   if (op.kind === 'txn')
@@ -13,15 +13,15 @@ const amountsOf = (op: Operation, key: string): readonly number[] => {
 }
 
 /**
- * Whether adds on top of `write` might explain the number that a read (the first argument) returned, which then only
- * looks like an old value. It checks only that the adds in the right direction are together large enough, not that some
- * of them give exactly that number.
+ * Whether the number that a read (the first argument) returned could be the value of `write` plus later increments, and
+ * so only look stale. If 5 was written and 3 was read, the negative increments must total at least 2 in size. They need
+ * not give exactly 3.
  */
 export const mayResultFromAdds = ({ key, output }: Operation, write: Operation, history: History): boolean => {
   if (typeof output !== 'number') return false
   const gap = output - Number(valueWrittenBy(write, key))
   const maxChange = history
-    .filter(op => op.outcome !== 'fail' && !precedes(op, write))
+    .filter(op => op.outcome !== 'fail' && !succeededBefore(op, write))
     .flatMap(op => amountsOf(op, key))
     .reduce((sum, amount) => sum + Math.max(0, amount * Math.sign(gap)), 0)
   return maxChange >= Math.abs(gap)

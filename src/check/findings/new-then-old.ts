@@ -2,27 +2,30 @@ import type { RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
 import {
-  appliedNotesOf,
+  appliedWritesOf,
   completedOperationsOf,
   invokedRequestOf,
-  precedes,
+  succeededBefore,
   valueWrittenBy,
   writersOf,
 } from './run-notes.ts'
 
-/** A value that was read, with the read of it that returned first and the one that was invoked last. */
+/**
+ * A value that reads have returned. The first of them to return shows since when the value has been visible, and the
+ * last to be invoked shows until when.
+ */
 interface SeenValue {
   readonly value: string
-  readonly first: Operation
-  readonly latest: Operation
+  readonly firstReturnedRead: Operation
+  readonly lastInvokedRead: Operation
 }
 
-/** Records that some replica applied the write `op` on top of the write `predecessor`. */
+/** Records that the write `op` overwrote or extended the write `predecessor` on some replica. */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId
@@ -33,10 +36,7 @@ interface InvokedWrite {
   readonly id: RequestId
 }
 
-/**
- * For each key: the latest writes that were invoked, the values that reads returned, and which writes were applied on
- * top of which.
- */
+/** For each key: its latest writes, the values that reads returned, and which write overwrote which. */
 interface NewThenOldState {
   readonly invokedWrites: ReadonlyMap<string, readonly InvokedWrite[]>
   readonly seenValues: ReadonlyMap<string, readonly SeenValue[]>
@@ -44,8 +44,8 @@ interface NewThenOldState {
   readonly findings: FindingList
 }
 
-// Only the latest entries of each key are remembered. These limits are heuristics that keep the state small, at the
-// cost of missing older cases.
+// Only a key's latest values, writes and edges are remembered. These limits are heuristics that keep the state small,
+// at the cost of missing an anomaly that involves older ones.
 const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
@@ -60,66 +60,74 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
   return reaches(later, earlier) && !reaches(earlier, later)
 }
 
-/** The read that best shows that a value had been seen before `read` started. */
-const witnessOf = ({ first, latest }: SeenValue, read: Operation): Operation =>
-  precedes(latest, read) ? latest : first
+/**
+ * A read that returned the value and finished before `read` began; the caller has checked that `firstReturnedRead` did.
+ * `lastInvokedRead` is preferred, because more writes are known to precede it.
+ */
+const earlierReadOf = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
+  succeededBefore(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
 
 /**
- * Whether `value`, which `read` returned, is older than `seenBefore`, which an earlier read returned. `value` is
- * canonical JSON. The order of the two writes decides or, if that is unknown, the order of the reads. The result is
- * false if either value was written more than once, because it is then unclear which write a read saw.
+ * Whether `value` (canonical JSON), which `read` returned, is older than `alreadySeen`, which an earlier read returned.
+ * The order of their writes decides or, if that is unknown, which of the two values was read first. The result is false
+ * if either value was written more than once, because it is then unclear which write a read saw.
  */
 const isOlder = (
   read: Operation,
   value: string,
-  seenBefore: SeenValue,
+  alreadySeen: SeenValue,
   state: NewThenOldState,
   context: RunContext,
 ): boolean => {
   const { key } = read
   const writes = state.invokedWrites.get(key) ?? []
   const writesOfValue = writes.filter(write => write.value === value)
-  const writesOfSeenBefore = writes.filter(write => write.value === seenBefore.value)
-  if (writesOfValue.length > 1 || writesOfSeenBefore.length !== 1) return false
-  const [writeOfValue, writeOfSeenBefore] = [writesOfValue[0], writesOfSeenBefore[0]].map(write =>
+  const writesOfAlreadySeen = writes.filter(write => write.value === alreadySeen.value)
+  if (writesOfValue.length > 1 || writesOfAlreadySeen.length !== 1) return false
+  const [writeOfValue, writeOfAlreadySeen] = [writesOfValue[0], writesOfAlreadySeen[0]].map(write =>
     context.history.findLast(op => op.id === write?.id),
   )
-  if (writeOfSeenBefore === undefined) return false
+  if (writeOfAlreadySeen === undefined) return false
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // If the earlier read returned the initial value, it may have seen the initial state and no write at all. That is
-    // impossible only if `write` had already replaced the initial state when that read began.
-    if (isInitial(seenBefore.value) && !precedes(write, witnessOf(seenBefore, read))) return false
-    if (precedes(write, writeOfSeenBefore)) return true
+    // If `alreadySeen` equals the initial value, its reader may have seen the initial state, which is older than
+    // `write`. That is ruled out only if `write` finished before that reader began.
+    if (isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))) return false
+    if (succeededBefore(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
-    if (precedes(writeOfSeenBefore, write) || isBuiltOn(edges, write.id, writeOfSeenBefore.id)) return false
-    if (isBuiltOn(edges, writeOfSeenBefore.id, write.id)) return true
-    // Nothing orders the two writes, so go by the reads: `value` counts as older if readers also saw it before they saw
-    // `seenBefore`.
-    const earlier = state.seenValues.get(key)?.find(entry => entry.value === value)?.first
-    if (earlier === undefined || isInitial(value)) return false
-    return precedes(earlier, seenBefore.latest) && (earlier.returnedUs ?? 0) <= (seenBefore.first.returnedUs ?? 0)
+    if (succeededBefore(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id)) return false
+    if (isBuiltOn(edges, writeOfAlreadySeen.id, write.id)) return true
+    // Nothing orders the two writes, so the value that became visible first counts as older. If consecutive reads
+    // return 1, 2 and 1, then 1 is older than 2.
+    const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
+    if (firstReadOfValue === undefined || isInitial(value)) return false
+    return (
+      succeededBefore(firstReadOfValue, alreadySeen.lastInvokedRead) &&
+      (firstReadOfValue.returnedUs ?? 0) <= (alreadySeen.firstReturnedRead.returnedUs ?? 0)
+    )
   }
   if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 
   // The value is not old if another operation, such as a transaction or an add, may have produced it again after it was
   // overwritten.
   const isRestored = writersOf(context.history, key, value).some(
-    op => op !== writeOfValue && !precedes(op, writeOfSeenBefore),
+    op => op !== writeOfValue && !succeededBefore(op, writeOfAlreadySeen),
   )
-  return !isRestored && !mayResultFromAdds(read, writeOfSeenBefore, context.history)
+  return !isRestored && !mayResultFromAdds(read, writeOfAlreadySeen, context.history)
 }
 
 const detect = (state: NewThenOldState, read: Operation, context: RunContext, atIndex: number): Finding | undefined => {
   const value = canonicalJson(read.output)
-  const seenBefore = (state.seenValues.get(read.key) ?? []).findLast(
+  const alreadySeen = (state.seenValues.get(read.key) ?? []).findLast(
     candidate =>
-      candidate.value !== value && precedes(candidate.first, read) && isOlder(read, value, candidate, state, context),
+      candidate.value !== value &&
+      succeededBefore(candidate.firstReturnedRead, read) &&
+      isOlder(read, value, candidate, state, context),
   )
-  if (seenBefore === undefined) return undefined
-  const first = witnessOf(seenBefore, read)
-  const servers = [first.servedBy, read.servedBy].filter(node => node !== undefined)
+  if (alreadySeen === undefined) return undefined
+  const earlierRead = earlierReadOf(alreadySeen, read)
+  const servers = [earlierRead.servedBy, read.servedBy].filter(node => node !== undefined)
   return {
     name: 'new-then-old',
     atUs: context.nowUs,
@@ -127,23 +135,24 @@ const detect = (state: NewThenOldState, read: Operation, context: RunContext, at
     by: read.client,
     nodes: [...new Set(servers)],
     key: read.key,
-    ops: [first.id, read.id],
+    ops: [earlierRead.id, read.id],
     final: true,
     evidence:
-      `${toDisplayName(first.client)} read ${toShortText(read.key)}=${formatValue(first.output)} ${timeInSeconds.at(first.returnedUs ?? 0)}. ` +
-      `${toDisplayName(read.client)} asked after that, ${timeInSeconds.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}.`,
+      `${toDisplayName(earlierRead.client)} read ${toShortText(read.key)}=${formatValue(earlierRead.output)} ${secondsFormat.at(earlierRead.returnedUs ?? 0)}. ` +
+      `${toDisplayName(read.client)} asked after that, ${secondsFormat.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}.`,
   }
 }
 
 const withRead = (seen: readonly SeenValue[], read: Operation): readonly SeenValue[] => {
   const value = canonicalJson(read.output)
   const known = seen.find(candidate => candidate.value === value)
-  const latest = known !== undefined && known.latest.invokedUs > read.invokedUs ? known.latest : read
-  const entry = { value, first: known?.first ?? read, latest }
+  const lastInvokedRead =
+    known !== undefined && known.lastInvokedRead.invokedUs > read.invokedUs ? known.lastInvokedRead : read
+  const entry = { value, firstReturnedRead: known?.firstReturnedRead ?? read, lastInvokedRead }
   return [...seen.filter(candidate => candidate !== known), entry].slice(-MAX_SEEN_VALUES_PER_KEY)
 }
 
-/** Detects a read that saw an older value than a read that had already finished, by the same client or another. */
+/** Detects a new/old inversion: a read returns an older value than a read, by any client, that had already finished. */
 export const newThenOldDetector: Detector<NewThenOldState> = {
   name: 'new-then-old',
   definition: 'Two reads, one after the other: the first saw the new value, the second saw the old one again.',
@@ -160,7 +169,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
-    for (const { key, op, predecessor } of appliedNotesOf(event)) {
+    for (const { key, op, predecessor } of appliedWritesOf(event)) {
       const edges = next.predecessorEdges.get(key) ?? []
       if (predecessor === null || edges.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
       next = {

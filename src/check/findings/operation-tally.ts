@@ -2,24 +2,21 @@ import type { History } from '../../kernel/operation.ts'
 import type { Finding, FindingName } from '../finding.ts'
 import { writtenKeys } from './written-keys.ts'
 
-/**
- * Counts of a run's acknowledged writes, and of its operations with each kind of anomaly. One operation may be in
- * several counts.
- */
+/** How many of a run's operations had each fate. One operation may be in several counts. */
 export interface OperationTally {
-  /** Acknowledged writes that are not known to be lost. */
+  /** Acknowledged writes that survived, as far as is known. */
   readonly ackedAndKept: number
   readonly ackedAndLost: number
   readonly unackedButKept: number
   readonly staleReads: number
-  /** Requests that a server did not serve although it was up. */
+  /** Requests that reached a server that was up, but were refused or never answered: unavailability, as in CAP. */
   readonly refusedAtLiveNode: number
   readonly dirtyReads: number
 }
 
 /**
- * Counts a run's acknowledged writes and its anomalies, such as lost writes and stale reads. It counts operations
- * rather than findings, so a transaction that lost two keys is one lost write.
+ * Counts operations by fate. One with several findings of a kind, such as a transaction that lost two keys, counts
+ * once.
  */
 export const tallyOperations = (history: History, findings: readonly Finding[]): OperationTally => {
   const count = (name: FindingName): number =>

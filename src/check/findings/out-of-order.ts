@@ -1,21 +1,18 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Detector } from '../finding.ts'
-import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { appliedNotesOf } from './run-notes.ts'
+import { appliedWritesOf } from './run-notes.ts'
 
-/**
- * What one server has applied from one client. An ordinal is the client's sequence number for an operation: the 3 in
- * `alice#3`.
- */
+/** What one server has applied from one client. An operation's sequence number is the 3 in `alice#3`. */
 interface AppliedFromClient {
-  readonly highestOrdinal: number
+  readonly highestSequenceNumber: number
   readonly highestOp: RequestId
-  readonly recentOrdinals: readonly number[]
+  readonly recentSequenceNumbers: readonly number[]
 }
 
 interface OutOfOrderState {
-  /** Keyed like `n1 alice`. */
+  /** The key is the server and the client, joined by a space: `n1 alice`. */
   readonly appliedByServerAndClient: ReadonlyMap<string, AppliedFromClient>
   readonly findings: FindingList
 }
@@ -24,19 +21,16 @@ interface OutOfOrderState {
  * How many of a client's sequence numbers are remembered for each server. An operation whose number is among them is a
  * duplicate, and is not reported as out of order.
  */
-const MAX_RECENT_ORDINALS = 64
+const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
-/** Splits an id like `alice#3` into client and ordinal. */
+/** Splits an id like `alice#3` into the client and the sequence number. */
 const parseRequestId = (op: RequestId): readonly [client: string, ordinal: number] | undefined => {
   const at = op.lastIndexOf('#')
-  const ordinal = Number(op.slice(at + 1))
-  return at > 0 && Number.isInteger(ordinal) ? [op.slice(0, at), ordinal] : undefined
+  const sequenceNumber = Number(op.slice(at + 1))
+  return at > 0 && Number.isInteger(sequenceNumber) ? [op.slice(0, at), sequenceNumber] : undefined
 }
 
-/**
- * Detects a server that applied a client's operations in a different order from the one in which the client invoked
- * them.
- */
+/** Detects a server that applied a client's operations in a different order than the client invoked them. */
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
@@ -44,21 +38,26 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
   initial: { appliedByServerAndClient: new Map(), findings: NO_FINDINGS },
   observe(state, event) {
     let { appliedByServerAndClient, findings } = state
-    for (const { node, op: highestOp, key } of appliedNotesOf(event)) {
-      const [client, ordinal] = parseRequestId(highestOp) ?? []
-      if (client === undefined || ordinal === undefined) continue
+    for (const { node, op, key } of appliedWritesOf(event)) {
+      const [client, sequenceNumber] = parseRequestId(op) ?? []
+      if (client === undefined || sequenceNumber === undefined) continue
       const serverClient = `${node} ${client}`
       const before = appliedByServerAndClient.get(serverClient)
-      if (before?.recentOrdinals.includes(ordinal)) continue
-      const recentOrdinals = [...(before?.recentOrdinals ?? []), ordinal].slice(-MAX_RECENT_ORDINALS)
-      const isOvertaken = before !== undefined && before.highestOrdinal > ordinal
+      if (before?.recentSequenceNumbers.includes(sequenceNumber)) continue
+      const recentSequenceNumbers = [...(before?.recentSequenceNumbers ?? []), sequenceNumber].slice(
+        -MAX_RECENT_SEQUENCE_NUMBERS,
+      )
+      const isOvertaken = before !== undefined && before.highestSequenceNumber > sequenceNumber
       appliedByServerAndClient = new Map(appliedByServerAndClient).set(
         serverClient,
-        isOvertaken ? { ...before, recentOrdinals } : { highestOrdinal: ordinal, highestOp, recentOrdinals },
+        isOvertaken
+          ? { ...before, recentSequenceNumbers }
+          : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
-      // If the client's sequence number is far below those in `recentOrdinals`, the operation may be a duplicate of a
+      // An operation more than `MAX_RECENT_SEQUENCE_NUMBERS` behind the oldest remembered one may be a duplicate of a
       // forgotten one, so it is not reported.
-      if (!isOvertaken || ordinal < (before.recentOrdinals[0] ?? 0) - MAX_RECENT_ORDINALS) continue
+      if (!isOvertaken || sequenceNumber < (before.recentSequenceNumbers[0] ?? 0) - MAX_RECENT_SEQUENCE_NUMBERS)
+        continue
       findings = appendFinding(findings, {
         name: 'out-of-order',
         atUs: event.atUs,
@@ -66,9 +65,9 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
         by: client as NodeId,
         nodes: [node],
         key,
-        ops: [before.highestOp, highestOp],
+        ops: [before.highestOp, op],
         final: true,
-        evidence: `${toDisplayName(node)} carried out ${toShortText(highestOp)} ${timeInSeconds.at(event.atUs)}, after ${toShortText(before.highestOp)}, which ${toDisplayName(client)} had sent later.`,
+        evidence: `${toDisplayName(node)} carried out ${toShortText(op)} ${secondsFormat.at(event.atUs)}, after ${toShortText(before.highestOp)}, which ${toDisplayName(client)} had sent later.`,
       })
     }
     return appliedByServerAndClient === state.appliedByServerAndClient && findings === state.findings

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Finding } from '../finding.ts'
-import { timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import type { DetectorWithSkipHint } from './event-skipping.ts'
@@ -22,7 +22,7 @@ interface AvailabilityState {
   readonly openRequests: ReadonlyMap<RequestId, OpenRequest>
   /** For each server, when its status last changed. */
   readonly statusChangedUs: ReadonlyMap<NodeId, number>
-  /** Whether the end of the run has been handled, at which requests that are still open count as unserved. */
+  /** Whether the requests that were still open at the end of the run have been checked. */
   readonly hasSeenEndOfRun: boolean
   readonly findings: FindingList
 }
@@ -38,7 +38,7 @@ const withPhase = (
   return new Map(openRequests).set(op, { ...request, phaseByServer: new Map(request.phaseByServer).set(node, phase) })
 }
 
-/** Updates how far each open request has got with each server, from the messages that this event sent or delivered. */
+/** Advances the `ExchangePhase` of open requests, from the messages that this event sent or delivered. */
 const trackExchanges = (
   openRequests: AvailabilityState['openRequests'],
   event: TraceEvent,
@@ -46,8 +46,7 @@ const trackExchanges = (
 ): AvailabilityState['openRequests'] => {
   const { cause } = event
   let next = openRequests
-  // An 'arrive' event is a message that was not handled at once. Unless it was lost, it waits in the node's inbox, and
-  // so has reached the node.
+  // In an 'arrive' event, a message is either queued in the node's inbox or dropped, for example by a crashed node.
   const reached = cause.type === 'arrive' && event.effects.every(effect => effect.type !== 'lost')
   if (cause.type === 'deliver' || (cause.type === 'arrive' && reached)) {
     const { from, to, info } = cause.message
@@ -83,9 +82,8 @@ const describeRequest = (op: Operation): string =>
   `${op.kind === 'txn' ? 'transaction' : op.kind} of ${toShortText(op.key)}`
 
 /**
- * The servers to blame for an operation that failed or got no response. A server is to blame if it has been up since
- * the invocation and received the request, even if it then stayed silent. If a server replied with a failure, only that
- * server counts.
+ * The servers that were unavailable, in the sense of the CAP theorem, for an operation that failed or got no response.
+ * They have been up since the invocation and received the request. If one replied with a failure, only it counts.
  */
 const findUnavailableServers = (
   op: Operation,
@@ -122,10 +120,10 @@ const detect = (
   const gaveUpUs = op.gaveUpUs ?? null
   const how =
     op.outcome === 'fail'
-      ? `was refused ${timeInSeconds.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${toShortText(op.reason)})`}`
+      ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${toShortText(op.reason)})`}`
       : gaveUpUs !== null || !context.ended
-        ? `got no answer before ${toDisplayName(op.client)} gave up ${timeInSeconds.at(gaveUpUs ?? context.nowUs)}`
-        : `had no answer at the end of the run, ${timeInSeconds.at(context.nowUs)}`
+        ? `got no answer before ${toDisplayName(op.client)} gave up ${secondsFormat.at(gaveUpUs ?? context.nowUs)}`
+        : `had no answer at the end of the run, ${secondsFormat.at(context.nowUs)}`
   return {
     name: 'refused-at-live-node',
     atUs: context.nowUs,
@@ -135,7 +133,7 @@ const detect = (
     key: op.key,
     ops: [op.id],
     final: true,
-    evidence: `${toDisplayName(op.client)}'s ${describeRequest(op)}, asked ${timeInSeconds.at(op.invokedUs)}, ${how}. ${toDisplayName(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
+    evidence: `${toDisplayName(op.client)}'s ${describeRequest(op)}, asked ${secondsFormat.at(op.invokedUs)}, ${how}. ${toDisplayName(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
   }
 }
 
@@ -145,10 +143,7 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
   return rest
 }
 
-/**
- * Detects a request left unserved by a server that was up throughout, which violates availability in the sense of the
- * CAP theorem.
- */
+/** Detects a request refused or ignored by a server that was up throughout: a violation of CAP availability. */
 export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
@@ -189,6 +184,6 @@ export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> 
       findings === state.findings
     return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
-  canSkipEventsUntilUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
+  needsAllEventsFromUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

@@ -6,38 +6,30 @@ import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/**
- * A replica's report, made with `out.note('applied', …)`, that it applied the write `op` on top of the write
- * `predecessor`. The predecessor is null if `op` replaced the initial value.
- */
-export interface AppliedNote {
+/** A replica's report that it applied the write `op`. Protocols add it to the trace with `out.note('applied', …)`. */
+export interface AppliedWriteReport {
   readonly node: NodeId
   readonly key: string
   readonly op: RequestId
+  /** The write whose value the replica held just before `op`; null for the initial value. */
   readonly predecessor: RequestId | null
-  /**
-   * The write's position in the node's log; undefined if the node has no log. A node that applies the same position
-   * again is replaying its log, as after a restart.
-   */
+  /** The write's position in the node's log, if it has one. A position repeats when the log is replayed. */
   readonly index: Json | undefined
-  /** Whether the replica still holds the old value as well, as when a record is appended to a log. */
+  /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean
-  /**
-   * The node that told the replica to apply the write, such as a lease holder writing to storage. Null if the replica
-   * acted on its own.
-   */
-  readonly orderedBy: NodeId | null
+  /** The node that sent the write to this replica, such as a lease holder; null if the replica acted on its own. */
+  readonly requestedBy: NodeId | null
 }
 
-/** The writes that replicas applied during an event, in order, as they reported them with `out.note('applied', …)`. */
-export const appliedNotesOf = (event: TraceEvent): readonly AppliedNote[] => {
-  const notes: AppliedNote[] = []
+/** The writes that replicas reported applying during an event, in order. */
+export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteReport[] => {
+  const notes: AppliedWriteReport[] = []
   for (const effect of event.effects) {
     if (effect.type !== 'note' || effect.text !== 'applied') continue
     const data = effect.data as { readonly [name in 'key' | 'op' | 'over' | 'index' | 'keeps' | 'by']?: Json }
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') continue
     const predecessor = typeof data.over === 'string' ? (data.over as RequestId) : null
-    const orderedBy = typeof data.by === 'string' ? (data.by as NodeId) : null
+    const requestedBy = typeof data.by === 'string' ? (data.by as NodeId) : null
     const { key, index } = data
     notes.push({
       node: effect.node,
@@ -46,21 +38,21 @@ export const appliedNotesOf = (event: TraceEvent): readonly AppliedNote[] => {
       predecessor,
       index,
       keepsOldValue: data.keeps === true,
-      orderedBy,
+      requestedBy,
     })
   }
   return notes
 }
 
 /**
- * The request that a client invoked in this event, if any. A busy client handles its request in a later event, marked
- * `waited`, which does not count as a second invocation.
+ * The request that a client invoked in this event, if any. A request to a busy client appears in the trace again,
+ * marked `waited`, when it is handled; only its first appearance counts.
  */
 export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefined =>
   cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
 
-/** The `rolled back` notes of an event, each of which says that a replica undid a write. */
-export const rolledBackNotesOf = (event: TraceEvent): readonly Pick<AppliedNote, 'node' | 'key' | 'op'>[] =>
+/** The writes that replicas reported undoing during an event, with `out.note('rolled back', …)`. */
+export const rolledBackWritesOf = (event: TraceEvent): readonly Pick<AppliedWriteReport, 'node' | 'key' | 'op'>[] =>
   event.effects.flatMap(effect => {
     if (effect.type !== 'note' || effect.text !== 'rolled back') return []
     const data = effect.data as { readonly key?: Json; readonly op?: Json } | null
@@ -68,7 +60,7 @@ export const rolledBackNotesOf = (event: TraceEvent): readonly Pick<AppliedNote,
     return [{ node: effect.node, key: data.key, op: data.op as RequestId }]
   })
 
-/** The operations that the event completed, as the history now has them. */
+/** The operations that the event completed, with their outcomes. */
 export const completedOperationsOf = (event: TraceEvent, context: RunContext): History => {
   const completed: Operation[] = []
   for (const effect of event.effects) {
@@ -80,8 +72,8 @@ export const completedOperationsOf = (event: TraceEvent, context: RunContext): H
 }
 
 /**
- * The value with which an operation overwrites a key, as canonical JSON; undefined if it does not overwrite the key, or
- * failed.
+ * The value, as canonical JSON, that `op` wrote or (if its outcome is unknown) may have written to `key`. Undefined if
+ * `op` failed or does not replace the value, as with a read, an add or an append.
  */
 export const valueWrittenBy = (op: Operation, key = op.key): string | undefined => {
   if (op.outcome === 'fail') return undefined
@@ -104,6 +96,6 @@ export const writersOf = (history: History, key: string, value: string): History
 export const lastWriterOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => valueWrittenBy(op, key) === value)
 
-/** Whether `a` succeeded and returned strictly before `b` was invoked. */
-export const precedes = (a: Operation, b: Operation): boolean =>
+/** Whether `a` succeeded, and returned strictly before `b` was invoked. */
+export const succeededBefore = (a: Operation, b: Operation): boolean =>
   a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs

@@ -2,11 +2,11 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { describeOperation, timeInSeconds, toDisplayName } from '../format.ts'
+import { describeOperation, secondsFormat, toDisplayName } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type Leadership, NO_LEADERS, type TwoLeaderPeriod, trackLeadership } from './leadership.ts'
-import { appliedNotesOf, completedOperationsOf } from './run-notes.ts'
+import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
 /** A reply that `node` sent while it and another node both believed they were the leader. */
 interface LeaderReply {
@@ -22,24 +22,18 @@ interface LeaderOperation extends LeaderReply {
 interface SplitBrainState {
   readonly leadership: Leadership
   /**
-   * The latest periods with two leaders that have ended. They are kept because a write can arrive late: a storage node
-   * may apply a write that was sent under a lease that has since expired.
+   * The last `MAX_ENDED_PERIODS` two-leader periods that are over. They are kept because a storage node may still apply
+   * a write that was sent under an expired lease.
    */
   readonly endedPeriods: readonly TwoLeaderPeriod[]
-  /**
-   * For each operation that its client has not completed yet, the replies that competing leaders have already sent. A
-   * reply may go to the client, or to a node that forwards it.
-   */
+  /** For each pending operation, the replies sent during a two-leader period, to the client or to a forwarding node. */
   readonly repliesInTransit: ReadonlyMap<RequestId, readonly LeaderReply[]>
-  /** For each recent period with two leaders, the first operation that each of the two carried out. */
+  /** The first operation of each leader in each two-leader period. Two for the same period make a split brain. */
   readonly firstOperations: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
-/**
- * How many operations the detector remembers, both for replies in transit and for leaders' first operations. The limit
- * keeps the state small, at the cost of missing older cases.
- */
+/** Bounds `repliesInTransit` and `firstOperations`. It keeps the state small, at the cost of missing older cases. */
 const MAX_TRACKED_OPERATIONS = 64
 
 const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
@@ -71,13 +65,12 @@ const withReplies = (
 }
 
 /**
- * Finds which of two competing leaders served `op`, and returns that leader's replies. Normally this is the node that
- * replied to the client. If that node only forwarded the reply, it is the leader that replied last.
+ * The replies of the competing leader that served `op`, one for each two-leader period. That leader is `op.servedBy`,
+ * unless that node only forwarded a reply; then it is taken to be the last leader to reply.
  *
- * An operation invoked before there were two leaders does not count. It may have been committed earlier, and then
- * either node may reply to it.
+ * An operation invoked before the period does not count: it may already be committed, so either node may reply to it.
  */
-const repliesOf = (
+const servingLeaderRepliesOf = (
   op: Operation,
   repliesInTransit: SplitBrainState['repliesInTransit'],
   periods: readonly TwoLeaderPeriod[],
@@ -85,8 +78,7 @@ const repliesOf = (
   const known = repliesInTransit.get(op.id) ?? []
   const node = known.length === 0 || known.some(reply => reply.node === op.servedBy) ? op.servedBy : known.at(-1)?.node
   if (node === undefined) return []
-  // Some protocols do not tag messages with an operation id, so no replies were recorded. The operation is then
-  // attributed to `op.servedBy`.
+  // Protocols that do not tag messages with an operation id leave no recorded replies. `node` is then `op.servedBy`.
   const replies =
     known.length === 0 ? periods.map(period => ({ period, node })) : known.filter(reply => reply.node === node)
   return replies.filter(
@@ -111,24 +103,23 @@ const isStillInTerm = ({ leaders }: Leadership, { a, terms }: TwoLeaderPeriod, n
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The writes that a storage node applied in this event on the orders of one of two competing leaders, such as two lease
- * holders. A write counts as that leader's operation at this moment, whenever it was invoked. It counts even after the
- * period with two leaders has ended, as long as the sender claims to lead in the same term.
+ * The writes that a storage node applied in this event at the request of one of two competing leaders, such as lease
+ * holders. A write that arrives after the two-leader period still counts if its sender claims to lead in the same term.
  */
-const writesOrderedByLeaders = (
+const writesAppliedForLeaders = (
   event: TraceEvent,
   state: Pick<SplitBrainState, 'leadership' | 'endedPeriods'>,
   context: RunContext,
 ): LeaderOperation[] => {
   const { leadership, endedPeriods } = state
   const { twoLeaderPeriods } = leadership
-  return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedNotesOf(event)).flatMap(
-    ({ op: id, orderedBy }) => {
-      const op = orderedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
-      if (orderedBy === null || op === undefined) return []
-      return [...twoLeaderPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, orderedBy))]
-        .filter(period => period.a === orderedBy || period.b === orderedBy)
-        .map(period => ({ period, node: orderedBy, op }))
+  return (twoLeaderPeriods.length + endedPeriods.length === 0 ? [] : appliedWritesOf(event)).flatMap(
+    ({ op: id, requestedBy }) => {
+      const op = requestedBy === null ? undefined : context.history.findLast(candidate => candidate.id === id)
+      if (requestedBy === null || op === undefined) return []
+      return [...twoLeaderPeriods, ...endedPeriods.filter(period => isStillInTerm(leadership, period, requestedBy))]
+        .filter(period => period.a === requestedBy || period.b === requestedBy)
+        .map(period => ({ period, node: requestedBy, op }))
     },
   )
 }
@@ -149,7 +140,7 @@ const createFinding = (
   ops: [first.op.id, second.op.id],
   final: true,
   evidence:
-    `${toDisplayName(first.node)} and ${second.node} were both in charge from ${timeInSeconds.at(period.sinceUs).slice(3)} on, and both acted: ` +
+    `${toDisplayName(first.node)} and ${second.node} were both in charge from ${secondsFormat.at(period.sinceUs).slice(3)} on, and both acted: ` +
     `${toDisplayName(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${toDisplayName(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
 })
 
@@ -177,9 +168,10 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     const ended = state.leadership.twoLeaderPeriods.filter(period => !current.includes(period))
     const endedPeriods =
       ended.length === 0 ? state.endedPeriods : [...state.endedPeriods, ...ended].slice(-MAX_ENDED_PERIODS)
-    const done = writesOrderedByLeaders(event, { leadership, endedPeriods }, context)
+    const done = writesAppliedForLeaders(event, { leadership, endedPeriods }, context)
     for (const op of current.length === 0 && repliesInTransit.size === 0 ? [] : completedOperationsOf(event, context)) {
-      if (op.outcome === 'ok') done.push(...repliesOf(op, repliesInTransit, current).map(reply => ({ ...reply, op })))
+      if (op.outcome === 'ok')
+        done.push(...servingLeaderRepliesOf(op, repliesInTransit, current).map(reply => ({ ...reply, op })))
       repliesInTransit = withoutOp(repliesInTransit, op.id)
     }
     let { findings, firstOperations } = state

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, timeInSeconds, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
@@ -9,7 +9,7 @@ import {
   completedOperationsOf,
   invokedRequestOf,
   lastWriterOf,
-  precedes,
+  succeededBefore,
   valueWrittenBy,
   writersOf,
 } from './run-notes.ts'
@@ -17,20 +17,16 @@ import { writtenKeys } from './written-keys.ts'
 
 interface StaleReads {
   /**
-   * For each key, the two acknowledged writes with the latest invocations. A read must not return a value older than
-   * these. The second write is needed if the first returns at the very moment at which the read is invoked.
+   * For each key, the two acknowledged writes that were invoked last. The second is for a read invoked at the very
+   * moment when the first returns: the two are concurrent, so the read may miss the first.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
-  /** For each open read, by its id, the write that it must not miss. */
+  /** For each pending read, by id: the last-invoked write acknowledged before it began. An older value is stale. */
   readonly mustSee: ReadonlyMap<string, Operation>
   readonly findings: FindingList
 }
 
-/**
- * Adds a write, and keeps the two that were invoked last. The second is a fallback, because a write that returned at
- * the very moment of a read's invocation does not count for that read.
- */
-const withWrite = (
+const withAcknowledgedWrite = (
   latestWrites: StaleReads['latestWrites'],
   write: Operation,
   key: string,
@@ -44,15 +40,15 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
   const value = canonicalJson(read.output)
   if (value === valueWrittenBy(overwriter, read.key)) return undefined
   const latest = lastWriterOf(context.history, read.key, value)
-  if (latest !== undefined && !precedes(latest, overwriter)) return undefined
-  const sources = writersOf(context.history, read.key, value)
-  // The read is stale only if every write that could be its source had finished before the overwrite started.
-  if (sources.some(source => !precedes(source, overwriter))) return undefined
-  // A value that nobody wrote is stale only if it is the initial value, which a key-value store returns as ''. Any
-  // other such value is wrong, but not stale.
-  if (sources.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
+  if (latest !== undefined && !succeededBefore(latest, overwriter)) return undefined
+  const writersOfValue = writersOf(context.history, read.key, value)
+  // The read is stale only if every write of the value that it returned had finished before `overwriter` began.
+  if (writersOfValue.some(source => !succeededBefore(source, overwriter))) return undefined
+  // A value that nobody wrote is wrong rather than stale, unless it is the initial value: `context.initial`, or '' in a
+  // key-value store.
+  if (writersOfValue.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
   if (mayResultFromAdds(read, overwriter, context.history)) return undefined
-  const source = sources.at(-1)
+  const source = writersOfValue.at(-1)
   const gone =
     source === undefined
       ? 'the initial value was gone by then'
@@ -67,14 +63,12 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
     ops: [read.id, overwriter.id, ...(source === undefined ? [] : [source.id])],
     final: true,
     evidence:
-      `${toDisplayName(read.client)} read ${toShortText(read.key)}=${formatValue(read.output)} ${timeInSeconds.at(read.returnedUs ?? context.nowUs)}, asked ${timeInSeconds.at(read.invokedUs)}. ` +
-      `${toDisplayName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${timeInSeconds.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
+      `${toDisplayName(read.client)} read ${toShortText(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
+      `${toDisplayName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }
 
-/**
- * Detects a read that returned a value although the write that overwrote it had returned before the read was invoked.
- */
+/** Detects a read of an overwritten value, where the newer write was acknowledged before the read was invoked. */
 export const staleReadDetector: Detector<StaleReads> = {
   name: 'stale-read',
   definition:
@@ -90,7 +84,7 @@ export const staleReadDetector: Detector<StaleReads> = {
     }
     for (const op of completedOperationsOf(event, context)) {
       for (const key of op.outcome === 'ok' ? writtenKeys(op) : [])
-        if (valueWrittenBy(op, key) !== undefined) latestWrites = withWrite(latestWrites, op, key)
+        if (valueWrittenBy(op, key) !== undefined) latestWrites = withAcknowledgedWrite(latestWrites, op, key)
       const overwriter = isRead(op) ? mustSee.get(op.id) : undefined
       if (overwriter === undefined) continue
       const rest = new Map(mustSee)

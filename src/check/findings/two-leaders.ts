@@ -1,10 +1,10 @@
 import type { Detector } from '../finding.ts'
-import { timeInSeconds, toDisplayName } from '../format.ts'
+import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type Leadership, NO_LEADERS, trackLeadership } from './leadership.ts'
 
 interface TwoLeaders {
-  readonly authorities: Leadership
+  readonly leadership: Leadership
   readonly findings: FindingList
 }
 
@@ -16,13 +16,13 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',
   definition:
     'Two nodes that have not crashed both believe that they are in charge of the same thing. This is harmless as long as only one of them can act on it.',
-  initial: { authorities: NO_LEADERS, findings: NO_FINDINGS },
+  initial: { leadership: NO_LEADERS, findings: NO_FINDINGS },
   observe(state, event, context) {
-    const authorities = trackLeadership(state.authorities, event, context)
-    if (authorities === state.authorities) return state
+    const leadership = trackLeadership(state.leadership, event, context)
+    if (leadership === state.leadership) return state
     let { findings } = state
-    for (const period of authorities.twoLeaderPeriods) {
-      if (state.authorities.twoLeaderPeriods.includes(period)) continue
+    for (const period of leadership.twoLeaderPeriods) {
+      if (state.leadership.twoLeaderPeriods.includes(period)) continue
       const { a, b, terms } = period
       const scopeText = period.scope === '*' ? '' : ` of ${period.scope}`
       findings = appendFinding(findings, {
@@ -32,10 +32,10 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         nodes: [a, b],
         ops: [],
         final: true,
-        evidence: `${toDisplayName(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${timeInSeconds.at(event.atUs)}.`,
+        evidence: `${toDisplayName(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${secondsFormat.at(event.atUs)}.`,
       })
     }
-    return { authorities, findings }
+    return { leadership, findings }
   },
   report: state => findingsToArray(state.findings),
 }

@@ -5,7 +5,7 @@ import type { Finding, FindingName } from '../finding.ts'
 import type { RunContext } from '../run-context.ts'
 import type { DetectorWithSkipHint } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { appliedNotesOf, completedOperationsOf } from './run-notes.ts'
+import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
   canTellSurvival,
   INITIAL_WRITE_SURVIVAL,
@@ -17,49 +17,34 @@ import {
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
-/**
- * A write whose fate a detector follows, to see whether it survives on the replicas. It is tracked either because it
- * completed or because a read saw it.
- */
+/** A write that a detector follows, to see whether the replicas keep it or lose it. */
 export interface TrackedWrite {
   readonly key: string
   readonly write: RequestId
   readonly invokedUs: number
-  /**
-   * When `triggerOp` returned or its client gave up. For an operation that is still pending, this is its invocation
-   * time.
-   */
-  readonly closedUs: number
-  /** The client of `triggerOp`. */
+  /** When `clientOp` returned or its client gave up. If neither has happened, its invocation time stands in. */
+  readonly clientOpEndedUs: number
+  /** The client that invoked `clientOp`. */
   readonly client: NodeId
-  /** The operation that started the tracking: the write itself, or a read that saw the write. */
-  readonly triggerOp: RequestId
+  /** The operation through which a client knows of the write: the write itself, or a read that saw it. */
+  readonly clientOp: RequestId
 }
 
-/** A tracked write, with a record of when its survival was last checked. */
 interface TrackedWriteState extends TrackedWrite {
-  /**
-   * A write's survival is checked once in each fault-free period. This is the start of the period in which it was last
-   * checked, or null if it has not been checked yet.
-   */
-  readonly checkedPeriodStartUs: number | null
+  /** A write is checked for loss once between faults. This is `faultFreeSinceUs` as of its last check, if any. */
+  readonly faultFreeSinceUsAtLastCheck: number | null
 }
 
-/** The state of a detector that `createWriteOutcomeDetector` makes. */
-export interface WriteOutcomes {
+export interface WriteOutcomeDetectorState {
   readonly survival: WriteSurvival
   readonly tracked: readonly TrackedWriteState[]
-  /**
-   * The earliest time at which the replicas have had long enough to settle, so that a tracked write can be checked for
-   * survival.
-   */
+  /** When the next tracked write is due to be checked for loss: the smallest `settledAtUs` of the unchecked writes. */
   readonly nextCheckUs: number
   /** Whether the detector has already seen the end of the run. */
   readonly ended: boolean
   /**
-   * Findings that later events may still disprove. A write that seems lost can reappear until all servers are up, with
-   * no fault and no message in flight. An unacknowledged write that seems to have survived can vanish until the run
-   * ends.
+   * Findings that later events may disprove. A lost write may reappear as long as the system is not quiescent
+   * (`isQuiescent`), and a kept write may vanish until the run ends.
    */
   readonly tentative: readonly Finding[]
   readonly final: FindingList
@@ -86,21 +71,18 @@ export interface WriteOutcomeDetectorOptions {
   describe(write: TrackedWrite, context: RunContext): string
 }
 
-/** Creates the entries for tracking an operation's own writes, one for each key that it writes. */
+/** One `TrackedWrite` for each key that `op` writes, with `op` itself as the `clientOp`. */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
     key,
     write: op.id,
-    triggerOp: op.id,
+    clientOp: op.id,
     client: op.client,
     invokedUs: op.invokedUs,
-    closedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs,
+    clientOpEndedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs,
   }))
 
-/**
- * Beyond this many tracked writes, the oldest are dropped and their survival is no longer checked. The limit is a
- * heuristic that keeps the state small.
- */
+/** A heuristic that keeps the state small. Beyond it, the oldest writes are dropped and no longer checked for loss. */
 const MAX_TRACKED_WRITES = 256
 
 const createFinding = (
@@ -116,13 +98,13 @@ const createFinding = (
   by: write.client,
   nodes: [],
   key: write.key,
-  ops: [...new Set([write.triggerOp, write.write])],
+  ops: [...new Set([write.clientOp, write.write])],
   final,
   evidence: options.describe(write, context),
 })
 
 const isAbout = (write: TrackedWrite) => (finding: Finding) =>
-  finding.key === write.key && finding.ops[0] === write.triggerOp && finding.ops.at(-1) === write.write
+  finding.key === write.key && finding.ops[0] === write.clientOp && finding.ops.at(-1) === write.write
 
 const earliestCheckUs = (
   survival: WriteSurvival,
@@ -131,18 +113,19 @@ const earliestCheckUs = (
 ): number => {
   let due = Number.POSITIVE_INFINITY
   for (const write of writes) {
-    if (write.checkedPeriodStartUs !== null && write.checkedPeriodStartUs === survival.faultFreeSinceUs) continue
-    due = Math.min(due, settledAtUs(survival, write.closedUs, context) ?? Number.POSITIVE_INFINITY)
+    if (write.faultFreeSinceUsAtLastCheck !== null && write.faultFreeSinceUsAtLastCheck === survival.faultFreeSinceUs)
+      continue
+    due = Math.min(due, settledAtUs(survival, write.clientOpEndedUs, context) ?? Number.POSITIVE_INFINITY)
   }
   return due
 }
 
 const checkTrackedWrites = (
   options: WriteOutcomeDetectorOptions,
-  state: WriteOutcomes,
+  state: WriteOutcomeDetectorState,
   context: RunContext,
   atIndex: number,
-): WriteOutcomes => {
+): WriteOutcomeDetectorState => {
   const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
   const survives = (write: TrackedWrite): boolean => {
     const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.survival, write.key, context)
@@ -153,7 +136,7 @@ const checkTrackedWrites = (
   let { tentative, final } = state
   const stillTracked: TrackedWriteState[] = []
   for (const write of state.tracked) {
-    const due = settledAtUs(state.survival, write.closedUs, context)
+    const due = settledAtUs(state.survival, write.clientOpEndedUs, context)
     if (due === undefined || due > context.nowUs) {
       stillTracked.push(write)
       continue
@@ -164,7 +147,9 @@ const checkTrackedWrites = (
     if (earlier !== undefined) tentative = tentative.filter(finding => finding !== earlier)
     const { faultFreeSinceUs } = state.survival
     stillTracked.push(
-      write.checkedPeriodStartUs === faultFreeSinceUs ? write : { ...write, checkedPeriodStartUs: faultFreeSinceUs },
+      write.faultFreeSinceUsAtLastCheck === faultFreeSinceUs
+        ? write
+        : { ...write, faultFreeSinceUsAtLastCheck: faultFreeSinceUs },
     )
     if (!isFinding) continue
     const base = earlier ?? createFinding(options, write, context, atIndex, isFinal)
@@ -186,7 +171,7 @@ const checkTrackedWrites = (
 
 const newlyTrackedWrites = (
   options: WriteOutcomeDetectorOptions,
-  state: WriteOutcomes,
+  state: WriteOutcomeDetectorState,
   event: TraceEvent,
   context: RunContext,
 ): readonly TrackedWriteState[] => {
@@ -196,8 +181,8 @@ const newlyTrackedWrites = (
   if (ops.length === 0) return []
   return ops
     .flatMap(op => options.writesToTrack(op, context))
-    .filter(write => !state.tracked.some(known => known.write === write.write && known.triggerOp === write.triggerOp))
-    .map(write => ({ ...write, checkedPeriodStartUs: null }))
+    .filter(write => !state.tracked.some(known => known.write === write.write && known.clientOp === write.clientOp))
+    .map(write => ({ ...write, faultFreeSinceUsAtLastCheck: null }))
 }
 
 /**
@@ -209,7 +194,7 @@ const newlyTrackedWrites = (
  */
 export const createWriteOutcomeDetector = (
   options: WriteOutcomeDetectorOptions,
-): DetectorWithSkipHint<WriteOutcomes> => ({
+): DetectorWithSkipHint<WriteOutcomeDetectorState> => ({
   name: options.name,
   definition: options.definition,
   initial: {
@@ -230,17 +215,16 @@ export const createWriteOutcomeDetector = (
     const faultsChanged = survival.faultFreeSinceUs !== state.survival.faultFreeSinceUs
     if (fresh.length > 0 || faultsChanged)
       next = { ...next, nextCheckUs: earliestCheckUs(survival, next.tracked, context) }
-    // A write that seemed lost may reappear, and vice versa, so tentative findings are checked again whenever a
-    // replica's data may have changed.
+    // A lost write may reappear and a kept one may vanish, so recheck whenever a replica's data may have changed.
     const copiesMayHaveChanged =
-      next.tentative.length > 0 && (appliedNotesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
+      next.tentative.length > 0 && (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
     const canFinalize = next.tentative.length > 0 && isQuiescent(context)
     const isDue =
       next.tracked.length > 0 &&
       (context.nowUs >= next.nextCheckUs || hasJustEnded || copiesMayHaveChanged || canFinalize)
     return isDue ? checkTrackedWrites(options, next, context, event.index) : next
   },
-  canSkipEventsUntilUs: ({ tentative, nextCheckUs }) => (tentative.length === 0 ? nextCheckUs : 0),
+  needsAllEventsFromUs: ({ tentative, nextCheckUs }) => (tentative.length === 0 ? nextCheckUs : 0),
   report: state =>
     state.tentative.length === 0
       ? findingsToArray(state.final)

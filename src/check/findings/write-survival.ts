@@ -2,77 +2,65 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { RunContext } from '../run-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { appliedNotesOf } from './run-notes.ts'
+import { appliedWritesOf } from './run-notes.ts'
 
-/** Records that a replica applied the write `op` on top of the write `predecessor`, for the first time at `atUs`. */
+/** Records that at `atUs` the replica `node` applied the write `op` while it held the earlier write `predecessor`. */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
-  /** The position of `op` in the log of `node`; null if that node has no log. */
+  /** The position of `op` in the replica's log; null if it has no log. */
   readonly index: number | null
-  /**
-   * Whether the node applied the write a second time, later in its log, because it mistook a retry for a new request.
-   * The write then legitimately supersedes everything before it in the log.
-   */
+  /** Whether the replica had already applied `op` earlier in its log, and took a retry for a new request. */
   readonly isReapplied: boolean
   /**
-   * Whether the write replaced its predecessor only after the write's response had reached the client. The write was
-   * then accepted without knowledge of the predecessor, so the predecessor was discarded rather than superseded (unless
-   * `isReapplied`).
+   * Whether this replica overwrote `predecessor` only after `op` had returned to its client, as when a write that was
+   * accepted elsewhere is replicated late.
    */
   readonly replacedAfterResponse: boolean
 }
 
 /**
- * The state needed to tell whether a write has survived or was lost. A write survives if a live replica holds it, or if
- * it was superseded by a write that survives.
+ * What detectors record in order to tell whether a write survives, that is, has not been lost. A write survives if a
+ * live replica holds it, or if it was superseded by a write that survives.
  *
- * A write B supersedes a write A if a replica applied B on top of A before B was acknowledged. If that happened only
- * afterwards, B was accepted elsewhere without knowledge of A, and A is lost. The timing does not matter if B never got
- * a response, if the replica applied B a second time, or if B was appended to A.
+ * B supersedes A if a replica overwrote A with B before B returned to its client: an ordinary overwrite. If the replica
+ * did so only afterwards, B was accepted elsewhere without knowledge of A, so A is lost. But B supersedes A at any time
+ * if B never returned, if B is an append (A is still there), or if a retry made B take effect again later in the log.
  */
 export interface WriteSurvival {
-  /** For each key, which writes the replicas applied on top of which, oldest first. */
+  /** For each key, the order in which replicas applied its writes, as edges, oldest first. */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
-  /**
-   * For each key, the time of the newest entry that was evicted from `predecessorsByKey`. The fate of writes up to that
-   * time is unknown.
-   */
+  /** For each key, the time of the last edge dropped to save memory. Writes up to then cannot be checked for loss. */
   readonly evictedUpToUs: ReadonlyMap<string, number>
-  /** When the last fault ended; 0 if there has been none, and null while a fault is active. */
+  /** When the last fault ended (0 if there was none, null during one). Replicas get time to settle from then on. */
   readonly faultFreeSinceUs: number | null
 }
 
-/** The state at the start of a run, when no write has been applied and no fault has occurred. */
 export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
 }
 
-/**
- * Bounds the record of which writes were applied on top of which. A higher limit would let older writes be checked for
- * loss, at the cost of a larger state.
- */
+/** A higher limit would let older writes be checked for loss, at the cost of a larger state. */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /**
- * Records which writes the replicas applied on top of which in this event, and whether a fault is active. Detectors
- * later use this record to tell lost writes from superseded ones. They all start from the same state, so it is computed
- * once for all of them.
+ * Records the writes that replicas applied in this event, and whether a fault is active. It is memoized because several
+ * detectors call it with the same state and event.
  */
 export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
-  for (const { key, op, predecessor, node, index: logIndex, keepsOldValue } of appliedNotesOf(event)) {
+  for (const { key, op, predecessor, node, index: logIndex, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
     const index = typeof logIndex === 'number' ? logIndex : null
     const isReapplied = known.some(
       edge => edge.op === op && edge.node === node && (edge.index ?? index ?? 0) < (index ?? 0),
     )
-    // Several replicas may apply the same pair of writes. Only the first is recorded, because the predecessor survives
-    // if any replica replaced it before the response to `op`.
+    // Of the replicas that apply the same pair of writes, only the first matters: `op` supersedes `predecessor` if any
+    // of them applied it before `op` returned.
     if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
@@ -89,21 +77,18 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
 })
 
 /**
- * The earliest time at which a write can be declared lost or kept. `closedUs` is when its operation returned or was
- * given up. The replicas get `context.settlingUs` to repair themselves, counted from `closedUs` or from the end of the
- * last fault, whichever is later. There is no wait once the run is over. Undefined while a fault is active.
+ * The earliest time at which a write can be declared lost or kept, given when its client stopped waiting (`endedUs`).
+ * The replicas get `context.settlingUs` after that, and after the last fault, to repair themselves. Once the run is
+ * over, every write is due at once. Undefined while a fault is active.
  */
-export const settledAtUs = (state: WriteSurvival, closedUs: number, context: RunContext): number | undefined => {
+export const settledAtUs = (state: WriteSurvival, endedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
   return context.ended
-    ? Math.min(context.nowUs, closedUs)
-    : Math.max(state.faultFreeSinceUs, closedUs) + context.settlingUs
+    ? Math.min(context.nowUs, endedUs)
+    : Math.max(state.faultFreeSinceUs, endedUs) + context.settlingUs
 }
 
-/**
- * The writes of `key` that have survived: the writes held by servers that are up, and all earlier writes that those
- * superseded, directly or indirectly.
- */
+/** The writes of `key` that are not lost: those that live servers hold, and all that those superseded, transitively. */
 export const survivingWritesOf = (state: WriteSurvival, key: string, context: RunContext): ReadonlySet<RequestId> => {
   const surviving = new Set<RequestId>()
   for (const node of context.servers) {
@@ -124,16 +109,13 @@ export const survivingWritesOf = (state: WriteSurvival, key: string, context: Ru
 }
 
 /**
- * Whether enough is known to tell if a write of `key`, invoked at `invokedUs`, has survived. That requires replicas
- * that report the writes they apply to this key, and a record of those reports that reaches back to `invokedUs`.
+ * Whether a write of `key` invoked at `invokedUs` can be checked for loss. The replicas must report the writes that
+ * they apply to this key, and the record of those reports must reach back that far.
  */
 export const canTellSurvival = (state: WriteSurvival, key: string, invokedUs: number): boolean =>
   state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
-/**
- * Whether all servers are up, no fault is active and no message is in flight, so that nothing unseen could bring a
- * write back.
- */
+/** Whether all servers are up, with no fault and no messages in flight between them, so no lost write can reappear. */
 export const isQuiescent = (context: RunContext): boolean =>
   context.serverMessagesInFlight === 0 &&
   !context.faulty &&

@@ -2,10 +2,7 @@ import type { Operation } from '../../kernel/operation.ts'
 import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/**
- * The keys that an operation tries to change, whether or not it succeeds. A cas whose comparison failed has none,
- * because it only observed the value.
- */
+/** The keys that an operation writes or tried to write. A cas whose comparison failed counts as a read and has none. */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
     case 'read':

@@ -21,9 +21,9 @@ export const ednToName = (value: Edn): string =>
 
 /**
  * An EDN value as JSON. Keywords keep their colon, except as keys of a map; sets become sorted lists; tags are dropped.
- * `itemOf` replaces this conversion for the items of an outermost list or set.
+ * If `value` itself is a list or a set, `convertItem` can take over the conversion of its items.
  */
-export const ednToJson = (value: Edn, itemOf?: (item: Edn) => Json): Json => {
+export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json => {
   switch (value.is) {
     case 'nil':
       return null
@@ -39,10 +39,10 @@ export const ednToJson = (value: Edn, itemOf?: (item: Edn) => Json): Json => {
     case 'keyword':
       return `:${value.text}`
     case 'list':
-      return value.items.map(item => (itemOf ?? ednToJson)(item))
+      return value.items.map(item => (convertItem ?? ednToJson)(item))
     case 'set':
       return value.items
-        .map(item => (itemOf ?? ednToJson)(item))
+        .map(item => (convertItem ?? ednToJson)(item))
         .sort((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1))
     case 'map': {
       const hasCollision = new Set(value.entries.map(([key]) => ednToName(key))).size < value.entries.length
@@ -87,13 +87,10 @@ export const ednText = (value: Edn): string => {
   }
 }
 
-/**
- * Converts the value of the `--initial` option to EDN. Text that starts with a colon is a keyword, on its own or in a
- * list.
- */
-export const jsonToEdn = (value: Json): Edn => {
+/** Converts the JSON of the `--initial` option to EDN. A string like ":a", alone or in a list, becomes a keyword. */
+export const initialValueToEdn = (value: Json): Edn => {
   if (typeof value === 'string' && value.startsWith(':')) return parseEdnAtom(value, 0)
-  if (Array.isArray(value)) return { is: 'list', items: value.map(jsonToEdn), line: 0 }
+  if (Array.isArray(value)) return { is: 'list', items: value.map(initialValueToEdn), line: 0 }
   const [read = EDN_NIL] = new EdnReader(canonicalJson(value), '--initial', 'json').values()
   return read
 }

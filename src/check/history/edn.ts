@@ -13,7 +13,9 @@ export type Edn =
   | { readonly is: 'map'; readonly entries: readonly (readonly [Edn, Edn])[]; readonly line: number }
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
-/** JSON is read as a dialect of EDN, because `JSON.parse` gives no line numbers and rounds 64-bit integers. */
+/**
+ * The input syntax of an `EdnReader`. It also reads JSON, because `JSON.parse` loses line numbers and 64-bit integers.
+ */
 export type EdnSyntax = 'edn' | 'json'
 
 /** Stands in for a value that the file omits. */

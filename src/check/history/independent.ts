@@ -18,41 +18,41 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
 }
 
 /**
- * Moves an operation's key out of its values and into `key`, if they are the `[key value]` tuples with which Jepsen
- * tests many independent keys at once. They count as such if a `#jepsen.independent` tag marks them, or if the user
- * says so with `independent`.
+ * Moves an operation's key from its `[key value]` tuples into the entries' `key` field. Jepsen records such tuples when
+ * it tests many independent keys at once. Values count as tuples if tagged `#jepsen.independent`, or with
+ * `independent`.
  * @throws BadHistory
  */
 export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
-  const call = splitTuple(pair.call, independent, file)
+  const invocation = splitTuple(pair.invocation, independent, file)
   const response = okCompletionOf(pair)
   const end = response && splitTuple(response, independent, file)
-  if (end?.key !== undefined && (call.key === undefined || ednText(end.key) !== ednText(call.key))) {
-    const called = `process ${toShortText(ednText(call.process))} called ${call.f} at line ${call.line}`
+  if (end?.key !== undefined && (invocation.key === undefined || ednText(end.key) !== ednText(invocation.key))) {
+    const called = `process ${toShortText(ednText(invocation.process))} called ${invocation.f} at line ${invocation.line}`
     throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
   }
-  return { ...pair, call, end: end ?? pair.end }
+  return { ...pair, invocation, completion: end ?? pair.completion }
 }
 
 /**
- * Rejects a history that seems to consist of `jepsen.independent` tuples `[key value]`, but has neither their EDN tag
- * nor the `--independent` option. The tuples would otherwise be checked as the values of one register. Two things give
- * them away: a read that is invoked with `[key nil]`, and `[key [old new]]` in a history in which every value starts
- * with a key.
+ * Rejects a history that seems to consist of Jepsen's `[key value]` tuples, but has neither their EDN tag nor the
+ * `--independent` option, and so would be checked as one register. A read invoked with `[key nil]` gives it away. So
+ * does a nested list, as in a cas of `[key [old new]]`, if every operation is invoked with a pair that starts with a
+ * key.
  * @throws BadHistory
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {
-  const allKeyed = pairs.every(({ call }) => {
-    const [key, ...rest] = listItemsOf(call.value) ?? []
+  const allKeyed = pairs.every(({ invocation }) => {
+    const [key, ...rest] = listItemsOf(invocation.value) ?? []
     return rest.length === 1 && isNonNil(key) && listItemsOf(key) === undefined
   })
-  for (const { kind, call } of pairs) {
-    const items = listItemsOf(call.value)
-    if (call.key !== undefined || items?.length !== 2) continue
+  for (const { kind, invocation } of pairs) {
+    const items = listItemsOf(invocation.value)
+    if (invocation.key !== undefined || items?.length !== 2) continue
     const isRead = kind === 'read' || kind === 'get'
     const isNested = allKeyed && (isRead || kind === 'cas' || kind === 'txn') && listItemsOf(items[1]) !== undefined
     if (!isNested && !(isRead && !isNonNil(items[1]))) continue
     const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`
-    throw new BadHistory(file, call.line, reason)
+    throw new BadHistory(file, invocation.line, reason)
   }
 }

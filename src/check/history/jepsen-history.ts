@@ -4,7 +4,7 @@ import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { mutexInputs, withoutResponse } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
-import { ednToJson, ednToName, jsonToEdn } from './edn-json.ts'
+import { ednToJson, ednToName, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, type JepsenEntry, listItemsOf } from './entry.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
@@ -28,21 +28,18 @@ interface Context {
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * If true, a read may return a collection of the values that were added. Its items are then converted to JSON one by
-   * one, so that each is spelled exactly as in its `add`.
+   * Whether the history tests a set or a counter. The items of a collection that is read then go through
+   * `valueConverter` one by one, so that each gets the same JSON as in its `add`.
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The objects (by `objectIdOf`) that are appended to. Their values bypass `valueConverter`, which may wrap a string
-   * in quotes to keep it distinct. Quoted parts would no longer concatenate to the string that is read.
+   * The objects (by `objectIdOf`) that are appended to. Their values bypass `valueConverter`, which may keep the quotes
+   * of "1" to tell it from the number 1. Appending "1" and "2" with their quotes would not give the "12" that is read.
    */
   readonly appendedObjects: ReadonlySet<string>
 }
 
-/**
- * In Knossos, a read of nil has an unknown result, so such steps are left out of a transaction. `nilSteps` counts them,
- * for the report of what was skipped.
- */
+/** `nilSteps` counts a transaction's reads of nil, which are left out because Knossos takes nil as "unknown". */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: EntryPair): boolean => kind === 'acquire' || kind === 'release'
@@ -60,13 +57,12 @@ const transactionFieldsOf = (
 ): OperationFields => {
   const allSteps = microOperationsOf(pair, file)
   const dropsNil = convention === 'knossos' && okCompletionOf(pair) !== undefined
-  const independentKey = pair.call.key
+  const independentKey = pair.invocation.key
   const steps = allSteps
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // With `jepsen.independent`, each key is a separate test with its own registers, so a register's name includes
-      // that key.
+      // With `jepsen.independent`, each `independentKey` has its own registers, so it is part of a register's name.
       key: keyConverter.convert(
         isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
       ),
@@ -75,9 +71,9 @@ const transactionFieldsOf = (
   return { kind: 'txn', input: steps, output: steps, nilSteps: allSteps.length - steps.length }
 }
 
-/** An operation's kind and input, and its output if it succeeds. */
+/** An operation's kind and input, and the output to record if its outcome is `ok`. */
 const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields => {
-  const { kind, call } = pair
+  const { kind, invocation } = pair
   const { valueConverter, appendedObjects, file } = context
   if (kind === 'txn') return transactionFieldsOf(pair, context)
   if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: mutexInputs[kind], output: true }
@@ -89,7 +85,7 @@ const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields =
   }
   // Some clients record what they wrote only in the completion, so its value takes precedence. Knossos does the same
   // (`complete` in knossos/history.clj).
-  const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : call
+  const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : invocation
   if (kind !== 'cas')
     return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }
   const [from, to, ...more] = listItemsOf(value) ?? []
@@ -109,25 +105,25 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
   const counts = new Map<string, number>()
   const dropped = { nilReads: 0, nilSteps: 0 }
   const history = pairs.map((pair): Operation => {
-    const { call, end, invoked, returned = null } = pair
-    const client = nodeId(context.clientConverter.convert(call.process))
+    const { invocation, completion, invokedAt, completedAt = null } = pair
+    const client = nodeId(context.clientConverter.convert(invocation.process))
     const ordinal = (counts.get(client) ?? 0) + 1
     counts.set(client, ordinal)
     const { kind, input, output, nilSteps = 0 } = operationFieldsOf(pair, context)
     dropped.nilSteps += nilSteps
-    const outcome = end?.type === 'ok' || end?.type === 'fail' ? end.type : 'unknown'
+    const outcome = completion?.type === 'ok' || completion?.type === 'fail' ? completion.type : 'unknown'
     const op: Operation = {
       id: requestId(client, ordinal),
       client,
       kind,
-      key: call.key === undefined ? '' : context.keyConverter.convert(call.key),
+      key: invocation.key === undefined ? '' : context.keyConverter.convert(invocation.key),
       input,
-      invokedUs: invoked,
+      invokedUs: invokedAt,
       outcome,
       output: outcome === 'ok' ? output : null,
-      returnedUs: outcome === 'unknown' ? null : returned,
+      returnedUs: outcome === 'unknown' ? null : completedAt,
     }
-    if (outcome !== 'ok' && end?.error !== undefined) return { ...op, reason: end.error }
+    if (outcome !== 'ok' && completion?.error !== undefined) return { ...op, reason: completion.error }
     if (outcome === 'fail' && (knossos || isMutex(pair))) return { ...op, reason: 'it did not take place' }
     if (!(knossos && outcome === 'ok' && isRead(op) && output === null)) return op
     dropped.nilReads += 1
@@ -152,7 +148,7 @@ export const convertJepsenHistory = (
   const nonMutex = mutex ? pairs.find(pair => !isMutex(pair)) : undefined
   if (nonMutex !== undefined) {
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
-    throw new BadHistory(file, nonMutex.call.line, reason)
+    throw new BadHistory(file, nonMutex.invocation.line, reason)
   }
   const appendedObjects = new Set(pairs.filter(({ kind }) => kind === 'append').map(objectIdOf))
   rejectUnmarkedTuples(pairs, file)
@@ -175,7 +171,7 @@ export const convertJepsenHistory = (
     skipped: { ...dropped, nemesis, withoutCall },
     ...(mutex ? { model: 'mutex' } : {}),
     ...(collided && initial !== undefined && appendedObjects.size === 0
-      ? { initial: stateOf(jsonToEdn(initial), context) }
+      ? { initial: stateOf(initialValueToEdn(initial), context) }
       : {}),
   }
 }

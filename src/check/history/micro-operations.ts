@@ -23,21 +23,20 @@ const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean
   })
 
 /**
- * Gives the kind `txn` to the reads and writes whose values are lists of steps like `[:r x nil]` (Jepsen's
- * micro-operations). Nothing changes if such lists are just the data that the test stores. That is assumed for any
- * history with an `add`, which tests a set or a counter rather than registers.
+ * Gives the kind `txn` to the reads and writes whose values are lists of micro-operations like `[:r x nil]`. Changes
+ * nothing if the history seems just to store such lists as data, or has an `add` and so tests a set or a counter.
  */
 export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
-  // A plain read that returns [[:w x 1]] is no transaction, so in this test lists that look like micro-operations are
-  // just stored data.
+  // A read that is invoked with nil and returns `[[:w x 1]]` cannot be a transaction, because it does not write. It has
+  // read that list as a value, so the history's other lists of this shape are taken to be values too.
   const areStepsData = pairs.some(
-    pair => pair.kind === 'read' && !isNonNil(pair.call.value) && hasStep(okCompletionOf(pair), isWriteStep),
+    pair => pair.kind === 'read' && !isNonNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
   if (areStepsData || pairs.some(({ kind }) => kind === 'add')) return pairs
   return pairs.map(pair =>
     (pair.kind === 'read' || pair.kind === 'write') &&
-    (hasStep(pair.call, isStep) || hasStep(okCompletionOf(pair), isStep))
+    (hasStep(pair.invocation, isStep) || hasStep(okCompletionOf(pair), isStep))
       ? { ...pair, kind: 'txn' }
       : pair,
   )
@@ -70,15 +69,15 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
  * BadHistory for anything but reads and writes of registers, or if call and completion have different steps.
  */
 export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
-  const { call, end } = pair
+  const { invocation, completion } = pair
   const response = okCompletionOf(pair)
-  if (!isNonNil(call.value) && end?.type === 'fail') return []
-  if (response === undefined) return stepsOf(call, file)
-  if (!isNonNil(call.value)) return stepsOf(response, file)
-  const callSteps = stepsOf(call, file)
+  if (!isNonNil(invocation.value) && completion?.type === 'fail') return []
+  if (response === undefined) return stepsOf(invocation, file)
+  if (!isNonNil(invocation.value)) return stepsOf(response, file)
+  const callSteps = stepsOf(invocation, file)
   if (!isNonNil(response.value) && callSteps.every(({ f }) => isWriteStep(f))) return callSteps
   const responseSteps = stepsOf(response, file)
   if (callSteps.length === 0 || signatureOf(callSteps) === signatureOf(responseSteps)) return responseSteps
-  const reason = `this transaction differs from its call at line ${call.line}; both must read and write the same keys`
+  const reason = `this transaction differs from its call at line ${invocation.line}; both must read and write the same keys`
   throw new BadHistory(file, response.line, reason)
 }

@@ -14,31 +14,27 @@ type RecordedKind = OperationKind | 'acquire' | 'release'
 const recordedKinds: readonly RecordedKind[] = [...OPERATION_KINDS, 'acquire', 'release']
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 
-/** A call with its completion, if the file has one. */
+/** One operation of a Jepsen history file: its invocation and, if the file has one, its completion. */
 export interface EntryPair {
   readonly kind: RecordedKind
-  readonly call: JepsenEntry
-  /**
-   * The logical time of the invocation: its line number. If any line of the file holds several entries, positions among
-   * the entries are used throughout instead.
-   */
-  readonly invoked: number
-  /** The completion, of type `ok`, `fail` or `info`. */
-  readonly end?: JepsenEntry | undefined
-  /** The logical time of the completion: a line number or a position among the entries, like `invoked`. */
-  readonly returned?: number
+  readonly invocation: JepsenEntry
+  /** The position of the invocation in the file, which serves as its time. `PairingResult.times` gives the unit. */
+  readonly invokedAt: number
+  /** Of type `ok`, `fail` or `info`. */
+  readonly completion?: JepsenEntry | undefined
+  /** The position of the completion, in the same unit as `invokedAt`. */
+  readonly completedAt?: number
 }
 
 interface PairingResult {
   readonly pairs: readonly EntryPair[]
   /**
-   * Only the order of the entries matters, so `invoked` and `returned` are line numbers ('lines') or positions among
-   * the entries ('records').
+   * The unit of the pairs' positions: line numbers, or ordinal numbers of entries ('records') if entries share a line.
    */
   readonly times: 'lines' | 'records'
-  /** How many entries of the nemesis, Jepsen's fault injector, were left out. */
+  /** How many entries of the nemesis, Jepsen's fault injector, were skipped. */
   readonly nemesis: number
-  /** The number of :info entries that complete no call. */
+  /** How many `:info` entries were skipped because their process had no open invocation. */
   readonly withoutCall: number
 }
 
@@ -77,22 +73,31 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
     const now = byLine ? line : order + 1
     if (type === 'invoke') {
       if (running)
-        fail(`process ${toShortText(process)} calls again while its call at line ${running.call.line} is open`)
+        fail(`process ${toShortText(process)} calls again while its call at line ${running.invocation.line} is open`)
       open.set(process, at)
-      pairs.push({ kind, call: entry, invoked: now })
+      pairs.push({ kind, invocation: entry, invokedAt: now })
     } else if (running === undefined) {
       fail(
         `process ${toShortText(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
       )
     } else if (running.kind !== kind) {
-      fail(`process ${toShortText(process)} called ${running.kind} at line ${running.call.line}, but this answers ${f}`)
+      fail(
+        `process ${toShortText(process)} called ${running.kind} at line ${running.invocation.line}, but this answers ${f}`,
+      )
     } else {
       open.delete(process)
-      pairs[at] = { kind, call: running.call, invoked: running.invoked, end: entry, returned: now }
+      pairs[at] = {
+        kind,
+        invocation: running.invocation,
+        invokedAt: running.invokedAt,
+        completion: entry,
+        completedAt: now,
+      }
     }
   }
   return { pairs, times: byLine ? 'lines' : 'records', nemesis: all.length - entries.length, withoutCall }
 }
 
 /** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */
-export const okCompletionOf = ({ end }: EntryPair): JepsenEntry | undefined => (end?.type === 'ok' ? end : undefined)
+export const okCompletionOf = ({ completion }: EntryPair): JepsenEntry | undefined =>
+  completion?.type === 'ok' ? completion : undefined

@@ -3,22 +3,17 @@ import type { History } from '../../kernel/operation.ts'
 import type { IgnoredByParserCounts } from '../ignored-counts.ts'
 import type { ModelName } from '../model.ts'
 
-/** A history parsed from a file, with the file's format and other metadata. */
 export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
-  /**
-   * The unit of the operations' times. For Jepsen's formats, a time is just a position in the file: the number of a
-   * line or of a record.
-   */
+  /** The unit of the operations' times. In Jepsen's formats, a time is just the number of a line or of a record. */
   readonly times: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ModelName
   readonly skipped?: IgnoredByParserCounts
   /**
-   * The value to use instead of the user's `--initial` value. If the file has values that would be equal as JSON, such
-   * as `:a` and `":a"`, they are kept as EDN source text, and the initial value must be converted in the same way.
-   * Otherwise this is absent.
+   * The user's `--initial` value, converted like the values in the file so that the two can be compared. Present only
+   * if some of those had to be kept as EDN source text to stay distinct, as `:a` and `":a"` do.
    */
   readonly initial?: Json
 }

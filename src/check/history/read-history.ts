@@ -27,10 +27,7 @@ export const historySizeError = (bytes: number, file: string): BadHistory | unde
  */
 const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 
-/**
- * Parses a history in any supported format, which it detects from the text. `file` only names it in errors. @throws
- * BadHistory
- */
+/** Parses a history, detecting its format from the text. `file` is used only in error messages. @throws BadHistory */
 export const readHistory = (text: string, file: string, options: ReadHistoryOptions = {}): ParsedHistory => {
   const sizeError = historySizeError(text.length, file)
   if (sizeError !== undefined) throw sizeError
@@ -50,7 +47,7 @@ const detectFormat = (text: string): ParsedHistory['format'] | undefined => {
     const jepsen = !/"format"\s*:\s*"netsplit/.test(text) && /":?(?:process|type)"\s*:/.test(text)
     return jepsen ? 'jepsen-json' : 'netsplit'
   }
-  // A log can start with a bracket too, as part of a timestamp.
+  // Test for a log before EDN, because a log can also start with a bracket, as part of a timestamp.
   if (looksLikeJepsenLog(text)) return 'jepsen-log'
   const first = /^[^\S\n]*(?!;|# )(\S)/m.exec(text)?.[1] ?? ''
   if ('[({#^,'.includes(first)) return 'jepsen-edn'

@@ -4,11 +4,11 @@ import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 import { ednToName } from './edn-json.ts'
 import { isNemesis, isNonNil, type JepsenEntry } from './entry.ts'
 
-/** The logger's name before an operation. Depending on the layout, a dash, a colon or just a space follows it. */
+/** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
 const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
 /** Process, type, function, and the value with an optional error (`op->str` in jepsen/util.clj). */
 const operation = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
-/** A line that starts like this is meant as an operation, so it must not be skipped. */
+/** A line that starts like this is meant as an operation. If it is malformed, that is an error and not log noise. */
 const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b|[^{]*:(?:invoke|ok|fail|info)\s+:)/
 const testStart = /\bjepsen\.core\b[\s:-]+Running test\b/
 const colour = /\p{Cc}\[[\d;]*m/gu

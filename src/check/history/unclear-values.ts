@@ -15,13 +15,13 @@ const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
 /** Identifies the object that an operation acts on: its key as canonical EDN, or the empty string if it has none. */
-export const objectIdOf = ({ call }: EntryPair): string => (call.key === undefined ? '' : ednText(call.key))
+export const objectIdOf = ({ invocation }: EntryPair): string =>
+  invocation.key === undefined ? '' : ednText(invocation.key)
 
 /**
- * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, and a collection
- * that was shortened with `...`. Appends are modelled as joining strings, so a key with appends must not hold a
- * collection either. `appendedObjects` has the `objectIdOf` of each such key.
- * @throws BadHistory
+ * Rejects values whose meaning the checker would have to guess, such as a write without a value, a collection shortened
+ * with `...`, or a collection in a key that is appended to (appends are modelled as joining strings). `appendedObjects`
+ * has the `objectIdOf` of each key that is appended to. @throws BadHistory
  */
 export const rejectUnclearValues = (
   pairs: readonly EntryPair[],
@@ -31,30 +31,30 @@ export const rejectUnclearValues = (
   const types = new Map<string, Edn['is']>()
   const kinds = new Set(pairs.map(({ kind }) => kind))
   const transactional = kinds.has('txn') && !kinds.has('write') && !kinds.has('cas')
-  const keyed = pairs.some(({ kind, call }) => kind === 'txn' && isNonNil(call.key))
+  const keyed = pairs.some(({ kind, invocation }) => kind === 'txn' && isNonNil(invocation.key))
   for (const pair of pairs) {
-    const { kind, call, end } = pair
+    const { kind, invocation, completion: end } = pair
     if (end?.type === 'fail') continue
     const completion = okCompletionOf(pair)
     const isRead = kind === 'read' || kind === 'get'
-    const { value, line } = isNonNil(completion?.value) ? completion : call
+    const { value, line } = isNonNil(completion?.value) ? completion : invocation
     if (value === undefined && (kind === 'write' || kind === 'put' || kind === 'append'))
       throw new BadHistory(file, line, `this ${kind} has no :value; add the value that it writes`)
     if (!isNonNil(value) || (isRead && completion === undefined)) continue
     if (isAbridged(value))
       throw new BadHistory(file, line, 'this value was shortened with "..."; print the history without *print-length*')
-    // Knossos copies the result of a read into its call, which is harmless. Any other collection there selects what to
-    // read, which the checker cannot interpret.
-    const argument = call.value ?? EDN_NIL
+    // A read invoked with a collection, such as a list of keys, selects what to read, which the checker cannot
+    // interpret. The exception is a copy of the read's result, which Knossos puts into the invocation.
+    const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && ednText(argument) !== ednText(value)) {
       const reason = `this ${kind} is called with ${toShortText(ednText(argument))}; call it with nil, or as a transaction [[:r key nil]]`
-      throw new BadHistory(file, call.line, reason)
+      throw new BadHistory(file, invocation.line, reason)
     }
-    if (kind === 'add' && isNonNil(call.value) && ednText(argument) !== ednText(value)) {
+    if (kind === 'add' && isNonNil(invocation.value) && ednText(argument) !== ednText(value)) {
       const reason = `this add is called with ${toShortText(ednText(argument))} but returns another value; record what was added in both entries`
       throw new BadHistory(file, line, reason)
     }
-    if (isRead && transactional && (call.key === undefined || keyed)) {
+    if (isRead && transactional && (invocation.key === undefined || keyed)) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new BadHistory(file, line, reason)
     }

@@ -24,8 +24,8 @@ const STEPS_PER_YIELD = 250
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
- * Tests whether smaller versions of a non-linearizable history are still non-linearizable, within a budget of its own.
- * Running out of budget can leave the counterexample larger, but never changes the verdict.
+ * Tests whether smaller versions of a non-linearizable history are still non-linearizable, in `MAX_TOTAL_STEPS` search
+ * steps altogether. Running out can leave the counterexample larger, but never changes the verdict.
  */
 class ViolationTester {
   #stepsLeft = MAX_TOTAL_STEPS
@@ -53,17 +53,14 @@ class ViolationTester {
       yield
       result = search.run(STEPS_PER_YIELD)
     }
-    // For an object that grows by appends or adds, building the `Lookahead` costs far more than the search itself. Each
-    // operation is then charged at a heuristic five steps.
+    // Setting up a search costs budget too: one step for each operation, or a heuristic five for sets and appendable
+    // strings (the models with `cannotGrowInto`), whose `Lookahead` costs far more to build than the search to run.
     this.#stepsLeft -= search.steps + operations.length * (this.#subhistory.model.cannotGrowInto === undefined ? 1 : 5)
     yield
     return result === 'none'
   }
 
-  /**
-   * Prefers the algorithm that refuted the whole history. Parts of a history resemble the whole, so the same algorithm
-   * is the quicker one for them too.
-   */
+  /** Prefers the algorithm that refuted the whole history, which is likely to be the quicker on its parts too. */
   #search(
     rankedOps: readonly RankedOperation[],
     startStates: readonly ObjectState[],
@@ -135,9 +132,9 @@ interface Segment {
 }
 
 /**
- * Drops the beginning of a non-linearizable history. Returns the shortest suffix that is non-linearizable whatever the
- * register held before, or a longer suffix if the budget runs out. If there is no such suffix, or the object's possible
- * states cannot be listed, nothing is dropped.
+ * Drops the beginning of `prefix`, the history up to the violation. Returns the shortest suffix that is
+ * non-linearizable whatever the register held before, or a longer one if the budget runs out. Nothing is dropped if
+ * there is no such suffix, or if the object's possible states cannot be listed.
  */
 function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
@@ -165,10 +162,10 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
  */
 function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
   let current = operations
-  // Operations tried later are likelier to stay in the counterexample. Reads go first, because a completed write is
-  // clearer evidence than a read. The culprit goes last, so that it stays if possible.
-  const rank = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
-  let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => rank(a) - rank(b))
+  // Responses are tried for removal in this order, and the later ones are likelier to stay. Reads come first, because a
+  // completed write is clearer evidence. The culprit, whose response is illegal, comes last.
+  const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
+  let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => removalOrder(a) - removalOrder(b))
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < needed.length && !tester.exhausted; ) {
       const group = new Set(needed.slice(at, at + size).map(op => op.id))
@@ -205,15 +202,15 @@ export function* findCounterexample(
   const needed =
     findSimpleConflict(last, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), last, tester))
-  // If several responses came at the same moment, any of them may be the culprit, so take one that survived shrinking.
+  // Shrinking may have dropped `last` if another response came at the same moment. Blame an operation that is left.
   const culprit = needed.find(op => op.id === last.id) ?? needed.at(-1) ?? last
   return createViolationEvidence(subhistory, culprit, needed, last, timeFormat)
 }
 
 /**
- * Builds the counterexample in which `culprit`, the operation with the illegal response, conflicts with those in
- * `conflicting`. It shows the history up to the response to `lastShown`. If the culprit read a value that only one
- * operation wrote, that write joins the conflict.
+ * Builds a counterexample, in which the illegal response of `culprit` conflicts with the operations in `conflicting`.
+ * If the culprit read a value that only one operation wrote, that write joins the conflict. The history is shown up to
+ * the response of `lastShown`, which is usually the culprit.
  */
 export const createViolationEvidence = (
   subhistory: Subhistory,

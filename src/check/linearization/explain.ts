@@ -5,8 +5,8 @@ import { explainAbortedRead } from '../aborted-read.ts'
 import {
   describeOperation,
   formatValue,
+  secondsFormat,
   type TimeFormat,
-  timeInSeconds,
   toDisplayName,
   toShortText,
 } from '../format.ts'
@@ -17,10 +17,7 @@ import type { Subhistory } from '../subhistory.ts'
 export const isOverwrite = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
-/**
- * The value that a write or a cas leaves if it takes effect. Unlike `valueWrittenBy`, it checks neither kind nor
- * outcome, and returns the value itself and not its canonical text.
- */
+/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (see `isOverwrite`). */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)
 
 const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
@@ -42,13 +39,13 @@ const stateFor = (read: Operation, value: Json): ObjectState =>
 
 const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => stateFor(read, read.output) === initial
 
-/** Whether `op` writes the value that `read` returned, and did not fail. */
+/** Whether `op` may have written the value that `read` returned. */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
   isOverwrite(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
 
 /**
- * Finds the latest write that proves `read` stale, which is the most common violation. Such a write finished before the
- * read was invoked, and started after all writes of the value that was read had finished.
+ * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
+ * and finished before the read began. Stale reads are the most common violation.
  *
  * Undefined if the history has appends, adds or transactions, which can produce a value in other ways.
  */
@@ -106,15 +103,15 @@ const explainStale = (read: Operation, overwriter: Operation, history: History, 
 }
 
 /**
- * Explains a violation of linearizability in sentences. `culprit` is the operation with the illegal response, and
- * `others` are those that it conflicts with. `prefix` is the subhistory up to the violation.
+ * Explains a violation of linearizability in sentences. `culprit` has the illegal response, and conflicts with
+ * `others`. `subhistory` is the object's whole history, and `prefix` the part up to the violation.
  */
 export const explainConflict = (
   culprit: Operation,
   others: History,
   prefix: History,
   subhistory: Subhistory,
-  timeFormat: TimeFormat = timeInSeconds,
+  timeFormat: TimeFormat = secondsFormat,
 ): string => {
   const where = subhistory.key === '' ? '' : ` (key ${toShortText(subhistory.key)})`
   const when = culprit.returnedUs === null ? '' : ` ${timeFormat.at(culprit.returnedUs)}`

@@ -2,8 +2,8 @@ import type { StateTransition } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * An operation that has a response. `bit` stands for it in the bit masks of a `PartialLinearization`. The bit is reused
- * for another operation once this one has completed.
+ * An operation that has a response. `bit` stands for it in the bit masks of a `PartialLinearization`. Operations that
+ * do not overlap in time may share a bit.
  */
 export interface CompletedOperation extends RankedOperation {
   readonly bit: bigint
@@ -15,14 +15,14 @@ export interface CompletedOperation extends RankedOperation {
  */
 export interface IndeterminateGroup {
   readonly transition: StateTransition
-  /** The `invocationRank` of each of the operations, in ascending order. */
+  /** The `invocationRank` of each of `operations`, in ascending order. */
   readonly invocationRanks: readonly number[]
   readonly operations: readonly RankedOperation[]
 }
 
 /**
  * One object's history, indexed for a search that goes through its responses in order of time. An operation must take
- * effect before its response, so each response forces the search to linearize one more operation.
+ * effect before its response, so the search can pass a response only once that operation is linearized.
  */
 export interface IndexedHistory {
   /** The operations that have a response, in order of response time. A `responseIndex` is an index into this list. */
@@ -32,7 +32,7 @@ export interface IndexedHistory {
    * of response time. So it starts with `completed[i]`.
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
-  /** `writeOnlyMaskAt[i]` is a bit mask of the writes and appends in `inProgressAt[i]`. */
+  /** `writeOnlyMaskAt[i]` has the `bit` of each operation in `inProgressAt[i]` that is a blind write or an append. */
   readonly writeOnlyMaskAt: readonly bigint[]
   readonly indeterminateGroups: readonly IndeterminateGroup[]
 }

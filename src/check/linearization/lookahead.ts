@@ -3,18 +3,14 @@ import type { CompletedOperation, IndexedHistory } from './indexed-history.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * Prunes the linearizability search of an object that grows (a string with appends, or a set), using what later reads
- * return. Without it, the search tries every order of the appends and notices a mistake only at the next read. It rules
- * out only what could not succeed, so it never changes a verdict.
- *
- * The search goes through the history's responses in order of time, and `responseIndex` is the response that it has
- * reached.
+ * Uses the results of later reads to prune the linearizability search of an appendable string or a set. Without it, the
+ * search would try every order of the appends and notice a mistake only at the next read. Pruning never changes the
+ * verdict. `responseIndex` is the response that the search has reached, going through them in order of time.
  */
 export interface Lookahead {
   /**
-   * A placeholder for all states that no later read can return, even after more appends. Such a state must be
-   * overwritten before anybody reads it, so the search treats them all as one. The placeholder differs from every value
-   * that was read.
+   * A placeholder for all states that no later read returns, even after more appends. Such a state must be overwritten
+   * before the next read, so the search treats them all as one.
    */
   readonly unreadableState: ObjectState
   /** Replaces `state` with the placeholder `unreadableState` if no read from the current response on can observe it. */
@@ -55,9 +51,9 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
 }
 
 /**
- * For each read, the blind writes (writes that replace any state) that could lead to its result. Such a write was
- * invoked before the read completed, and its value can grow into the value that was read. `bit` is the write's
- * `CompletedOperation.bit`, or 0 for a write without a response.
+ * For each read, the blind writes (those that replace any state) that could explain its result: the write was invoked
+ * before the read completed, and appends could turn its value into the one read, as with "ab" and "abc". `bit` is the
+ * write's `CompletedOperation.bit`, or 0 for a write without a response.
  */
 const candidateWritesByRead = (
   history: IndexedHistory,
@@ -87,10 +83,13 @@ const candidateWritesByRead = (
 }
 
 /**
- * Returns a memoized lookup of how long a state stays useful. It gives the response rank of the last read that returned
- * the state, or the state plus later appends or adds. It gives -1 if there is no such read.
+ * Returns a memoized function from a state to the `responseRank` of the last read that returned that state, possibly
+ * extended by appends or adds. It gives -1 if there is no such read.
  */
-const createLastUseLookup = (history: IndexedHistory, cannotGrowInto: NonNullable<ObjectModel['cannotGrowInto']>) => {
+const createLastReadRankLookup = (
+  history: IndexedHistory,
+  cannotGrowInto: NonNullable<ObjectModel['cannotGrowInto']>,
+) => {
   const reads = history.completed.filter(operation => operation.transition.observedState !== undefined).reverse()
   const cache = new Map<ObjectState, number>()
   return (state: ObjectState): number => {
@@ -103,10 +102,7 @@ const createLastUseLookup = (history: IndexedHistory, cannotGrowInto: NonNullabl
   }
 }
 
-/**
- * Creates the placeholder `Lookahead.unreadableState`: a string that is not a prefix of any value that was read. It is
- * made of lone surrogates, which well-formed text does not contain.
- */
+/** A string that is not a prefix of any value that was read. Its lone surrogates do not occur in well-formed text. */
 const createUnreadableState = (history: IndexedHistory): ObjectState => {
   let text = '\ud800'
   while (history.completed.some(operation => operation.transition.observedState?.startsWith(text))) text += '\ud800'
@@ -145,7 +141,7 @@ export const createLookahead = (
   const cannotGrowInto = model.cannotGrowInto
   if (cannotGrowInto === undefined) return undefined
   const next = nextReads(history)
-  const lastUse = createLastUseLookup(history, cannotGrowInto)
+  const lastReadRankOf = createLastReadRankLookup(history, cannotGrowInto)
   const unreadableState = createUnreadableState(history)
   const hasBlindWrites = operations.some(operation => operation.transition.overwritesWith !== undefined)
   const writesByRead = candidateWritesByRead(history, operations, cannotGrowInto)
@@ -158,8 +154,9 @@ export const createLookahead = (
   ): boolean => {
     if (!cannotGrowInto(state, read.transition.observedState as ObjectState)) return false
     const now = (history.completed[responseIndex] as CompletedOperation).responseRank
-    // The read now depends on a blind write that has yet to be linearized. A write without a response is always assumed
-    // to be such a write, because pruning too little is safe.
+    // No appends or adds lead from `state` to what `read` returned, so only a blind write that is still to be
+    // linearized can explain the read. A write without a response always counts as still to come: pruning too little is
+    // safe.
     const isStillToCome = (operation: RankedOperation, bit: bigint) =>
       operation.responseRank === Number.POSITIVE_INFINITY ||
       operation.invocationRank > now ||
@@ -170,7 +167,7 @@ export const createLookahead = (
     unreadableState,
     normalize(responseIndex, state) {
       if (!hasBlindWrites || responseIndex >= history.completed.length) return state
-      return lastUse(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
+      return lastReadRankOf(state) < (history.completed[responseIndex] as CompletedOperation).responseRank
         ? unreadableState
         : state
     },

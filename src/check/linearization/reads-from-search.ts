@@ -2,9 +2,9 @@ import type { ObjectState } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * The earliest response and the latest invocation among some operations, as ranks in time (see `RankedOperation`).
- * Gibbons and Korach call this a zone. If the response comes before the invocation, the operations together take up at
- * least the time in between.
+ * The earliest response and the latest invocation among some operations, as ranks (see `RankedOperation`). If that
+ * response comes first, every linearization spreads the operations over at least the time in between. Gibbons and
+ * Korach call this a zone.
  */
 interface TimeBounds {
   readonly earliestResponse: number
@@ -12,26 +12,20 @@ interface TimeBounds {
 }
 
 /**
- * Writes that must follow one another directly, because each after the first is a cas that read the previous write's
- * value. Most sequences have just one write. The time bounds cover the writes and all reads matched with them.
+ * A write, followed by the cas operations that each read the value of the one before. No other write can come between
+ * them in a linearization. Most chains are just one write. The bounds cover the writes and the reads that saw them.
  */
-interface WriteSequence extends TimeBounds {
+interface CasChain extends TimeBounds {
   readonly writes: readonly Write[]
 }
 
-/**
- * A write, the writing half of a cas, or the initial value. With the reads matched to it, this is what Gibbons and
- * Korach call a cluster.
- */
+/** A write or the writing half of a cas. The initial value is modelled as a write before all operations. */
 interface Write {
   readonly ownBounds: TimeBounds
-  /** The time bounds of this write together with the reads that have been matched with it so far. */
+  /** The bounds of this write and the reads matched with it so far (a cluster, in Gibbons and Korach). */
   boundsWithReads: TimeBounds
-  sequence: WriteSequence
-  /**
-   * The reading half, if this write belongs to a cas. It has at most one element, which is added once the `Read` has
-   * been created.
-   */
+  casChain: CasChain
+  /** The reading half if this write is part of a cas, and otherwise empty. */
   readonly casReads: Read[]
 }
 
@@ -39,10 +33,10 @@ interface Write {
 interface Read extends TimeBounds {
   /** The writes that this read may have seen and that have not been ruled out yet. */
   candidateWrites: readonly Write[]
-  /** The writing half, if this read belongs to a cas that swaps. */
+  /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
-  // Whether the search has nothing to decide for this read, because it has been matched with a write. A cas without a
-  // response also starts out resolved: it is assumed not to have happened, until some read is matched with its write.
+  // Whether the read needs no match (any more). The reading half of a cas without a response starts out resolved, as if
+  // the cas never happened, and becomes unresolved if a read is matched with its writing half.
   isResolved: boolean
 }
 
@@ -74,19 +68,16 @@ const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
 
 const createWrite = (ownBounds: TimeBounds): Write => {
   const writes: Write[] = []
-  const write: Write = { ownBounds, boundsWithReads: ownBounds, sequence: { ...ownBounds, writes }, casReads: [] }
+  const write: Write = { ownBounds, boundsWithReads: ownBounds, casChain: { ...ownBounds, writes }, casReads: [] }
   writes.push(write)
   return write
 }
 
-/** The most operations that `ReadsFromSearch` accepts. Comparing more than that in pairs takes too long. */
+/** The most operations that `ReadsFromSearch` accepts, because it takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
-/** The search budget is counted in steps. This many comparisons of time bounds take about as long as one step. */
+/** How many comparisons of two `TimeBounds` take about as long as examining one read, the search budget's unit. */
 const COMPARISONS_PER_STEP = 300
-/**
- * The work of examining one write that a read may have seen, expressed in comparisons so that it counts towards the
- * search budget.
- */
+/** The cost of examining one write that a read may have seen, in comparisons of `TimeBounds`. */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 const BYTES_PER_CANDIDATE_WRITE = 8
 
@@ -94,32 +85,28 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * Decides whether a register's history is linearizable by matching each read with the write that it saw (Gibbons and
  * Korach, "Testing Shared Memories", 1997).
  *
- * A write and its reads must be adjacent in a linearization. One such group must precede another if at least one of its
- * operations completed before an operation of the other was invoked. A linearization exists exactly when no two groups
- * must each precede the other.
+ * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. One
+ * chain must precede another if any of its operations completed before one of the other's was invoked. In such an
+ * order, any cycle implies a cycle of two, so it is enough to check chains in pairs.
  *
- * If a value was written several times, the search backtracks over the possible matches, starting with the read that
- * has the fewest. Overlapping operations and writes without a response, which slow down `WingGongSearch`, cost next to
- * nothing here.
+ * If a value was written several times, the search backtracks, starting with the read that has the fewest candidates.
+ * Overlapping operations and writes without a response, which slow down `WingGongSearch`, cost next to nothing here.
  */
 export class ReadsFromSearch {
-  /**
-   * The work done so far: one step each time a read is examined, and one for every `COMPARISONS_PER_STEP` comparisons
-   * of time bounds.
-   */
+  /** The work done so far: one step for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons. */
   steps = 0
   #unchargedComparisons = 0
   /** The approximate memory use, counting each read's list of the writes that it may have seen. */
   bytes = 0
   readonly #reads: Read[] = []
-  /** All writes that are known to have taken effect, grouped into sequences that no other write can interrupt. */
-  readonly #sequences = new Set<WriteSequence>()
+  /** The current chains of the writes that took effect: those with a response, and those that a read has seen. */
+  readonly #effectiveChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
   readonly #work = this.#search()
 
   /**
-   * Creates the search for a register that may start in any of the states in `starts`. Returns undefined if the history
-   * is too long, or has an operation other than a read, a blind write or a cas.
+   * Creates the search for a register that may start in any of the states in `starts`. Returns undefined if there are
+   * more than `MAX_OPERATIONS`, or any other than reads, blind writes and cas operations.
    */
   static for(operations: readonly RankedOperation[], starts: readonly ObjectState[]): ReadsFromSearch | undefined {
     const isRegisterHistory = operations.every(
@@ -146,23 +133,23 @@ export class ReadsFromSearch {
       const value = transition.overwritesWith ?? transition.swap?.to
       if (value === undefined) return undefined
       const write = addWrite(value, { earliestResponse: responseRank, latestInvocation: invocationRank })
-      if (responseRank !== Number.POSITIVE_INFINITY) this.#sequences.add(write.sequence)
+      if (responseRank !== Number.POSITIVE_INFINITY) this.#effectiveChains.add(write.casChain)
       return write
     })
     const writesByResponse = [...operations]
       .filter((_, at) => written[at] !== undefined)
       .sort((a, b) => a.responseRank - b.responseRank)
     let next = 0
-    let overwrittenBefore = Number.NEGATIVE_INFINITY
+    let overwrittenBeforeRank = Number.NEGATIVE_INFINITY
     for (const [at, { transition, invocationRank, responseRank }] of operations.entries()) {
-      // This operation cannot see a write that completed before `overwrittenBefore`. Another write began at that rank,
-      // and completed before this operation was invoked.
+      // Find the latest invocation among the writes that completed before this operation was invoked. Any write that
+      // completed before that invocation has been overwritten, so this operation cannot see it.
       for (
         let write = writesByResponse[next];
         write !== undefined && write.responseRank < invocationRank;
         write = writesByResponse[next]
       ) {
-        overwrittenBefore = Math.max(overwrittenBefore, write.invocationRank)
+        overwrittenBeforeRank = Math.max(overwrittenBeforeRank, write.invocationRank)
         next += 1
       }
       const observedState = transition.observedState ?? transition.swap?.from
@@ -176,7 +163,7 @@ export class ReadsFromSearch {
         write =>
           write !== casWrite &&
           write.ownBounds.latestInvocation < responseRank &&
-          write.ownBounds.earliestResponse >= overwrittenBefore,
+          write.ownBounds.earliestResponse >= overwrittenBeforeRank,
       )
       const isResolved = responseRank === Number.POSITIVE_INFINITY
       const read = {
@@ -209,9 +196,9 @@ export class ReadsFromSearch {
 
   *#search(): Generator<void, boolean> {
     const choicePoints: ChoicePoint[] = []
-    let changedSequences: ReadonlySet<WriteSequence> = this.#sequences
+    let changedChains: ReadonlySet<CasChain> = this.#effectiveChains
     for (;;) {
-      const next = yield* this.#propagate(changedSequences)
+      const next = yield* this.#propagate(changedChains)
       if (next === 'found') return true
       if (next !== 'none') choicePoints.push(next)
       while (choicePoints.at(-1)?.untriedWrites.length === 0) choicePoints.pop()
@@ -219,30 +206,30 @@ export class ReadsFromSearch {
       const write = last?.untriedWrites.pop()
       if (last === undefined || write === undefined) return false
       while (this.#undoLog.length > last.undoLogLength) this.#undoLog.pop()?.()
-      changedSequences = new Set([this.#match(last.read, write)])
+      changedChains = new Set([this.#match(last.read, write)])
     }
   }
 
   /**
-   * Rules out the matches of reads with writes that the changes to `changedSequences` have made impossible. A read with
-   * only one candidate left is matched with it, which may rule out more.
-   *
-   * Returns `found` if all reads are resolved, and `none` if a read has no candidate left. Otherwise it returns the
-   * read with the fewest candidates, as the next point to branch at.
+   * Rules out candidate writes that have become impossible because `changedChains` gained reads or writes, and so span
+   * more time. A read with one candidate left is matched with it, which may rule out more. Returns `found` if all reads
+   * are resolved, `none` if one has no candidate left, and otherwise the read with the fewest, to branch on.
    */
-  *#propagate(changedSequences: ReadonlySet<WriteSequence>): Generator<void, 'found' | 'none' | ChoicePoint> {
-    for (let lastChanged = changedSequences; ; ) {
+  *#propagate(changedChains: ReadonlySet<CasChain>): Generator<void, 'found' | 'none' | ChoicePoint> {
+    for (let lastChanged = changedChains; ; ) {
       let best: Read | undefined
-      const next = new Set<WriteSequence>()
+      const next = new Set<CasChain>()
       for (const read of this.#reads) {
         if (read.isResolved) continue
         yield
         this.#unchargedComparisons += COMPARISONS_PER_CANDIDATE_WRITE * read.candidateWrites.length
-        // A read that lies within the time bounds of a write and its other reads can be matched with that write at no
-        // cost, because the bounds stay the same. The write must be known to have taken effect.
+        // If a write is known to have taken effect and its bounds already cover this read, matching the two widens no
+        // bounds. It cannot cause a conflict, so no other candidate needs trying.
         if (
           read.casWrite === undefined &&
-          read.candidateWrites.some(write => this.#sequences.has(write.sequence) && covers(write.boundsWithReads, read))
+          read.candidateWrites.some(
+            write => this.#effectiveChains.has(write.casChain) && covers(write.boundsWithReads, read),
+          )
         ) {
           this.#setWithUndo(read, 'isResolved', true)
           continue
@@ -252,17 +239,16 @@ export class ReadsFromSearch {
         const [only] = candidateWrites
         if (only === undefined) return 'none'
         if (candidateWrites.length === 1) {
-          if (!this.#canMatch(read, only, this.#sequences)) return 'none'
+          if (!this.#canMatch(read, only, this.#effectiveChains)) return 'none'
           next.add(this.#match(read, only))
         } else if (best === undefined || candidateWrites.length < best.candidateWrites.length) best = read
       }
       lastChanged = next
       if (lastChanged.size > 0) continue
       if (best === undefined) return 'found'
-      // The search pops candidates from the end of the list, so it first tries the write whose time bounds the read
-      // widens least.
+      // Candidates are popped from the end. The first one tried widens its chain least, and so risks fewest conflicts.
       const read = best
-      const growth = ({ sequence }: Write) => lengthOf(union(sequence, read)) - lengthOf(sequence)
+      const growth = ({ casChain }: Write) => lengthOf(union(casChain, read)) - lengthOf(casChain)
       return {
         read,
         untriedWrites: [...read.candidateWrites].sort((a, b) => growth(b) - growth(a)),
@@ -272,59 +258,58 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can still be matched with `write`. The match was possible before `changedSequences` changed, so it
-   * usually needs checking against those alone.
+   * Like `#canMatch`, for a match that was possible before `changedChains` changed. Only those chains can be new
+   * obstacles, unless the chain of `write` or of `read` is itself among them.
    */
-  #canStillMatch(read: Read, write: Write, changedSequences: ReadonlySet<WriteSequence>): boolean {
+  #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
     const changed =
-      changedSequences.has(write.sequence) ||
-      (read.casWrite !== undefined && changedSequences.has(read.casWrite.sequence))
-    return this.#canMatch(read, write, changed ? this.#sequences : changedSequences)
+      changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
+    return this.#canMatch(read, write, changed ? this.#effectiveChains : changedChains)
   }
 
   /**
-   * Whether `read` can have seen `write`. The match must keep the write's own sequence in order, and must not make that
-   * sequence conflict with any in `others`.
+   * Whether `read` can have seen `write`. The operations in the write's `CasChain` must stay in real-time order, and
+   * the chain, once widened by the read, must not have to both precede and follow any of `others`.
    */
-  #canMatch(read: Read, write: Write, others: ReadonlySet<WriteSequence>): boolean {
-    const { sequence } = write
-    const tail = read.casWrite?.sequence
+  #canMatch(read: Read, write: Write, others: ReadonlySet<CasChain>): boolean {
+    const { casChain } = write
+    const tail = read.casWrite?.casChain
     if (tail !== undefined) {
-      if (tail === sequence || sequence.writes.at(-1) !== write || tail.earliestResponse < sequence.latestInvocation)
+      if (tail === casChain || casChain.writes.at(-1) !== write || tail.earliestResponse < casChain.latestInvocation)
         return false
-    } else if (sequence.writes.length > 1) {
-      const at = sequence.writes.indexOf(write)
+    } else if (casChain.writes.length > 1) {
+      const at = casChain.writes.indexOf(write)
       const isOutOfOrder = ({ boundsWithReads }: Write, nth: number) =>
         (nth < at && read.earliestResponse < boundsWithReads.latestInvocation) ||
         (nth > at && boundsWithReads.earliestResponse < read.latestInvocation)
-      if (sequence.writes.some(isOutOfOrder)) return false
+      if (casChain.writes.some(isOutOfOrder)) return false
     }
-    const bounds = union(sequence, tail ?? read)
+    const bounds = union(casChain, tail ?? read)
     this.#unchargedComparisons += others.size
     for (const other of others) {
-      // `others` may hold a sequence that has since been replaced with a longer one. The next pass of `#propagate`
-      // checks the replacement.
-      if (other !== sequence && other !== tail && conflicts(bounds, other) && this.#sequences.has(other)) return false
+      // The last test skips outdated chains, which `#match` has replaced. `#propagate` checks their replacements next.
+      if (other !== casChain && other !== tail && conflicts(bounds, other) && this.#effectiveChains.has(other))
+        return false
     }
     return true
   }
 
   /**
-   * Records that `read` saw `write`. If the read belongs to a cas, the cas's own write is appended to the sequence of
-   * `write`. Returns the updated sequence.
+   * Records that `read` saw `write`, and returns the `CasChain` that replaces the write's old one. If the read is the
+   * reading half of a cas, the chain that starts with the writing half is appended to it.
    */
-  #match(read: Read, write: Write): WriteSequence {
-    const { sequence } = write
-    const tail = read.casWrite?.sequence
-    if (!this.#sequences.has(sequence)) for (const casRead of write.casReads) this.#requireMatch(casRead)
+  #match(read: Read, write: Write): CasChain {
+    const { casChain } = write
+    const tail = read.casWrite?.casChain
+    if (!this.#effectiveChains.has(casChain)) for (const casRead of write.casReads) this.#requireMatch(casRead)
     if (tail === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
-    const writes = tail === undefined ? sequence.writes : [...sequence.writes, ...tail.writes]
-    const longer: WriteSequence = { ...union(sequence, tail ?? read), writes }
-    for (const write of writes) this.#setWithUndo(write, 'sequence', longer)
-    this.#removeSequence(sequence)
-    if (tail !== undefined) this.#removeSequence(tail)
-    this.#sequences.add(longer)
-    this.#undoLog.push(() => this.#sequences.delete(longer))
+    const writes = tail === undefined ? casChain.writes : [...casChain.writes, ...tail.writes]
+    const longer: CasChain = { ...union(casChain, tail ?? read), writes }
+    for (const write of writes) this.#setWithUndo(write, 'casChain', longer)
+    this.#removeChain(casChain)
+    if (tail !== undefined) this.#removeChain(tail)
+    this.#effectiveChains.add(longer)
+    this.#undoLog.push(() => this.#effectiveChains.delete(longer))
     this.#setWithUndo(read, 'isResolved', true)
     return longer
   }
@@ -337,14 +322,11 @@ export class ReadsFromSearch {
     this.#setWithUndo(read, 'isResolved', false)
     this.#narrowCandidates(
       read,
-      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#sequences)),
+      read.candidateWrites.filter(write => this.#canMatch(read, write, this.#effectiveChains)),
     )
   }
 
-  /**
-   * Replaces the list of writes that a read may have seen with a shorter list. The undo log keeps the old list, so
-   * memory use goes up.
-   */
+  /** Shortens a read's list of candidate writes. The undo log keeps the old list, so the new one adds to `bytes`. */
   #narrowCandidates(read: Read, candidateWrites: readonly Write[]): void {
     const bytes = BYTES_PER_CANDIDATE_WRITE * candidateWrites.length
     this.bytes += bytes
@@ -354,8 +336,8 @@ export class ReadsFromSearch {
     this.#setWithUndo(read, 'candidateWrites', candidateWrites)
   }
 
-  #removeSequence(sequence: WriteSequence): void {
-    if (this.#sequences.delete(sequence)) this.#undoLog.push(() => this.#sequences.add(sequence))
+  #removeChain(casChain: CasChain): void {
+    if (this.#effectiveChains.delete(casChain)) this.#undoLog.push(() => this.#effectiveChains.add(casChain))
   }
 
   #setWithUndo<T extends Read | Write, K extends keyof T>(target: T, name: K, value: T[K]): void {

@@ -28,21 +28,16 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 /**
  * A shortcut for checking the linearizability of registers with transactions, on which the search is slow. It replays
  * the operations in order of invocation, with every register starting in the state `start`. If every response is legal,
- * that order is a linearization. If not, and no operations overlap, there is no other order to try. A write without a
- * response takes effect only when a read needs it.
+ * that order is a linearization. If one is not and no operations overlap, there is no other order, so the history is
+ * not linearizable. A write without a response takes effect only when a read needs it.
  *
- * Returns one of:
- * - an empty list, if the history is linearizable;
- * - the operation with the illegal response, followed by the last writer of that register if there is one;
- * - undefined, if only a search can tell.
+ * Returns an empty list if the history is linearizable, and undefined if only a search can tell. Otherwise it returns
+ * the operation with the illegal response, followed by the last writer of that register if there is one.
  */
 export const findConflictByReplay = (operations: History, start: ObjectState): History | undefined => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
   const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? start
-  /**
-   * Applies an operation atomically and returns undefined. If one of its accesses is impossible, it changes nothing and
-   * returns that access.
-   */
+  /** Applies `op` atomically, or changes nothing and returns the first access whose result the registers contradict. */
   const tryApply = (op: Operation): RegisterAccess | undefined => {
     const written = new Map<string, ObjectState>()
     for (const access of registerAccessesOf(op)) {

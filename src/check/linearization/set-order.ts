@@ -26,21 +26,21 @@ export const findSetConflict = ({ operations, initial }: Subhistory): History =>
   let held: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previous: History = []
   let linearizedAtUs = Number.NEGATIVE_INFINITY
-  // The operations that keep the current read from being linearized earlier than `linearizedAtUs`.
-  let causes: History = []
+  // The operations whose invocation set `linearizedAtUs`: a read, or an add and the read that saw its element.
+  let delayingOps: History = []
   for (const { read } of reads) {
     const saw = elementsOf(read.output)
     for (const element of held) if (!saw.has(element)) return [read, ...previous]
-    if (read.invokedUs > linearizedAtUs) [linearizedAtUs, causes] = [read.invokedUs, [read]]
+    if (read.invokedUs > linearizedAtUs) [linearizedAtUs, delayingOps] = [read.invokedUs, [read]]
     for (const element of saw) {
       if (held.has(element)) continue
       const add = firstAdd.get(element)
       if (add === undefined || add.invokedUs > responseUsOf(read)) return [read]
-      if (add.invokedUs > linearizedAtUs) [linearizedAtUs, causes] = [add.invokedUs, [add, read]]
+      if (add.invokedUs > linearizedAtUs) [linearizedAtUs, delayingOps] = [add.invokedUs, [add, read]]
     }
-    if (linearizedAtUs > responseUsOf(read)) return [read, ...causes]
+    if (linearizedAtUs > responseUsOf(read)) return [read, ...delayingOps]
     for (let add = due.at(-1); add !== undefined && responseUsOf(add) < linearizedAtUs; add = due.at(-1)) {
-      if (!saw.has(canonicalJson(add.input))) return [...new Set([read, add, ...causes])]
+      if (!saw.has(canonicalJson(add.input))) return [...new Set([read, add, ...delayingOps])]
       due.pop()
     }
     held = saw

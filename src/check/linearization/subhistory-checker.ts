@@ -13,8 +13,8 @@ import { WingGongSearch } from './wing-gong-search.ts'
 const headStartFor = (rankedOps: readonly RankedOperation[]): number => 2_000 + 4 * rankedOps.length
 
 /**
- * Once both searches run, `ReadsFromSearch` gets this many steps for each step of `WingGongSearch`. A history that
- * `WingGongSearch` has not decided quickly on its own is likelier to suit the other algorithm.
+ * After the head start of `WingGongSearch`, `ReadsFromSearch` gets this many steps for each of its steps. A history
+ * that is still undecided by then is likelier to suit `ReadsFromSearch`.
  */
 const READS_FROM_STEPS_PER_WING_GONG_STEP = 4
 
@@ -58,7 +58,7 @@ export class SubhistoryChecker {
   readonly #indexedHistory: IndexedHistory | undefined
   readonly #wingGongSearch: WingGongSearch | undefined
   #readsFromSearch: ReadsFromSearch | undefined
-  /** The algorithm that proved that there is no linearization, if either has. */
+  /** The algorithm that proved that there is no linearization; undefined until one has. */
   refutedBy: 'wing-gong' | 'reads-from' | undefined
 
   constructor(subhistory: Subhistory) {
@@ -85,8 +85,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The operation whose response ends the longest prefix of the history that is known to be linearizable. The prefix
-   * never ends between two responses of the same moment.
+   * The operation whose response ends the longest prefix of the history that is known to be linearizable. Callers use
+   * its response time as the limit, so responses with equal times are either all in the prefix or all left out.
    */
   get endOfLinearizablePrefix(): Operation | undefined {
     const completed = this.#indexedHistory?.completed ?? []
@@ -97,9 +97,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The first operation whose response is illegal in every order, if that is known. It is the furthest response that a
-   * failed `WingGongSearch` reached. That does not hold for objects that grow, whose search uses a `Lookahead` and so
-   * gives up before it reaches the illegal response.
+   * The first operation whose response is illegal in every order: the furthest that a failed `WingGongSearch` reached.
+   * Undefined for sets and appendable strings (the models with `cannotGrowInto`), whose `Lookahead` stops it sooner.
    */
   get culprit(): Operation | undefined {
     const isExact = this.refutedBy === 'wing-gong' && this.#subhistory.model.cannotGrowInto === undefined

@@ -16,16 +16,19 @@ export interface PartialLinearization {
    */
   readonly linearizedMask: bigint
   /**
-   * A bit mask of the writes and appends in progress that the search may skip. A blind write has been linearized since
-   * they were invoked, so they can be assumed to have taken effect just before it and been overwritten. The search may
-   * still linearize them later instead, if a read needs their value.
+   * A bit mask of the writes and appends in progress that the search may skip, because a blind write was linearized
+   * after their invocation. Skipping one means that it took effect just before the blind write and was overwritten. The
+   * search may still linearize it later instead, if a read needs its value.
    */
   readonly skippableMask: bigint
-  /** How many operations without a response have been linearized, for each of `IndexedHistory.indeterminateGroups`. */
+  /**
+   * For each of `IndexedHistory.indeterminateGroups`, how many of its operations have been linearized. A group has
+   * operations without a response that all have the same effect, so a count is enough: the earliest are used first.
+   */
   readonly indeterminateCounts: readonly number[]
   /**
-   * Whether the last operation linearized is a write or an append that nothing has read yet. The search never follows
-   * it with a blind write, because skipping it (see `skippableMask`) has the same result.
+   * Whether the last operation linearized is a write or an append that nothing has read. No blind write is tried next,
+   * because linearizing the blind write alone gives the same state and makes the unread one skippable.
    */
   readonly endsInUnreadWrite: boolean
 }
@@ -33,20 +36,17 @@ export interface PartialLinearization {
 type Counts = readonly number[]
 const isAtMost = (a: Counts, b: Counts): boolean => a.every((count, at) => count <= (b[at] as number))
 
-/** The measured memory of a visited `PartialLinearization`, apart from the numbers in its `indeterminateCounts`. */
+/** The measured size of a visited `PartialLinearization`, without the numbers in its `indeterminateCounts`. */
 const BYTES_PER_PARTIAL_LINEARIZATION = 300
 const BYTES_PER_NUMBER = 8
 
 /**
- * The search budget is counted in steps, and a step extends one partial linearization. This many comparisons, with
- * visited partial linearizations or candidate operations, take about as long.
+ * The search budget is counted in steps, each of which extends one partial linearization. A comparison is one look at a
+ * visited partial linearization or a candidate operation, and this many take about as long as a step.
  */
 const COMPARISONS_PER_STEP = 64
 
-/**
- * Whether `a` leaves open every option that `b` does, so that `b` need not be explored. Both must have the same `state`
- * and `linearizedMask`.
- */
+/** Whether every continuation of `b` is also open to `a`. Both must have the same `state` and `linearizedMask`. */
 const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
   (b.skippableMask & ~a.skippableMask) === 0n &&
   (!a.endsInUnreadWrite || b.endsInUnreadWrite) &&
@@ -58,19 +58,15 @@ const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
  * linearizes the operation that responds, possibly after others that are in progress.
  *
  * Four rules keep the search small, and none changes the verdict:
- *
  * - A read-only operation that is legal in the current state is linearized at once, because it changes nothing.
  * - Of several operations with the same effect, the first to complete is linearized first.
  * - A write that nobody reads is assumed to take effect just before another write overwrites it.
- * - A partial linearization is dropped if the search has visited another that leaves open all the same options.
+ * - A partial linearization is dropped if one that was already visited allows all of its continuations.
  */
 export class WingGongSearch {
-  /** The comparisons that have not been added to `steps` yet (see `COMPARISONS_PER_STEP`). */
+  /** Scans of operations and of visited partial linearizations that have not been added to `steps` yet. */
   #unchargedComparisons = 0
-  /**
-   * The work done so far: one step for each partial linearization extended, and one for every `COMPARISONS_PER_STEP`
-   * comparisons.
-   */
+  /** The work done so far: one step for each partial linearization extended, plus `#chargeComparisons`. */
   steps = 0
   /** The approximate memory use of the partial linearizations visited so far. */
   bytes = 0
@@ -86,13 +82,12 @@ export class WingGongSearch {
   readonly #stateIds = new Map<ObjectState, number>()
   readonly #visited: Map<bigint, PartialLinearization[]>[] = []
   /**
-   * For each response index, a stack of the partial linearizations that have yet to be extended. The top one has
-   * linearized the fewest operations without a response (`indeterminateTotal`), and so has the most of them left to
-   * use.
+   * For each response in the history, a stack of the partial linearizations waiting to be extended there. The top one
+   * has used the fewest operations without a response (`indeterminateTotal`), leaving the most to explain later reads.
    */
   readonly #stacks: { readonly indeterminateTotal: number; readonly partial: PartialLinearization }[][] = []
   #deepestStack = -1
-  /** The results: linearizations in which the first `#responseCount` responses are all legal. */
+  /** The linearizations found so far that get past all `#responseCount` responses. */
   readonly #solutions: PartialLinearization[] = []
   /**
    * The `indeterminateCounts` arrays whose memory is already included in `bytes`. Many partial linearizations share one
@@ -101,7 +96,7 @@ export class WingGongSearch {
   readonly #countedArrays = new WeakSet<Counts>()
 
   /**
-   * Searches for a way to extend one of `starts` so that the first `responseCount` responses of the history are legal.
+   * Searches for a way to extend one of `starts` so that the object's model allows the first `responseCount` responses.
    */
   constructor(
     history: IndexedHistory,
@@ -142,8 +137,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Runs the search to its end, and returns all the linearizations that it finds, not just the first. A linearization
-   * is omitted if an earlier result `dominates` it. Returns undefined if this takes more than `steps` steps.
+   * Runs the search to its end, and returns every way that it finds to get past the responses, except those that offer
+   * no continuation beyond an earlier result's. Returns undefined if this takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (let left = steps; left > 0; left -= 1 + this.#chargeComparisons()) {
@@ -155,10 +150,7 @@ export class WingGongSearch {
     return undefined
   }
 
-  /**
-   * Adds the comparisons made since the last call to `steps`, and returns the number of steps added. Otherwise a single
-   * step could scan a very long list, and the budget would not limit the running time.
-   */
+  /** Converts pending comparisons to steps and returns how many, so that long scans count against the budget too. */
   #chargeComparisons(): number {
     const cost = Math.floor(this.#unchargedComparisons / COMPARISONS_PER_STEP)
     this.#unchargedComparisons -= cost * COMPARISONS_PER_STEP
@@ -225,9 +217,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Linearizes the operations in progress that can only gain by going first, so that the search need not branch on
-   * them:
-   *
+   * Linearizes the operations in progress for which going first never rules out a linearization, so that the search
+   * need not branch on them:
    * - a read-only operation that is legal in the current state, because it changes nothing;
    * - an add to a set, once all reads that lack its element have been linearized.
    */
@@ -266,7 +257,7 @@ export class WingGongSearch {
           indeterminateCounts = indeterminateCounts.with(at, 1)
         }
       }
-      // No read can observe this state, so all writes and appends in progress could take effect here unnoticed.
+      // This state must be overwritten before any read, so writes and appends could take effect here without a trace.
       if (state === this.#lookahead.unreadableState)
         skippableMask = (skippableMask | (this.#history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
     } else {
@@ -286,17 +277,17 @@ export class WingGongSearch {
       : { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite: partial.endsInUnreadWrite }
   }
 
-  // The state after `operation`, if it can only gain by going first (see `#linearizeEagerly`), and otherwise undefined.
+  // The state after `operation` if it is a read or an add that is safe to linearize now, and otherwise undefined.
   #applyEagerly(
     responseIndex: number,
     operation: CompletedOperation,
     state: ObjectState,
-    done: bigint,
+    linearizedMask: bigint,
   ): ObjectState | undefined {
     if (operation.transition.isReadOnly) return operation.transition.apply(state)
     if (
       operation.transition.addedElement === undefined ||
-      !this.#lookahead?.canLinearizeAdd(responseIndex, operation, done)
+      !this.#lookahead?.canLinearizeAdd(responseIndex, operation, linearizedMask)
     )
       return undefined
     return operation.transition.apply(state)
@@ -371,8 +362,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Tries linearizing each operation that has no response. It is passed over if an operation with the same effect is in
-   * progress and does have a response, because that operation must be linearized anyway.
+   * Tries linearizing one more operation from each group of those without a response. A group is passed over while an
+   * operation with the same effect and a response is waiting, because that one must be linearized anyway.
    */
   #expandIndeterminate(responseIndex: number, from: PartialLinearization): void {
     const inProgress = this.#history.inProgressAt[responseIndex] as readonly CompletedOperation[]
@@ -409,8 +400,8 @@ export class WingGongSearch {
 
   /**
    * Continues the search after one operation has been linearized. `responding` is the operation whose response the
-   * search has reached. If another operation was linearized ahead of it, `earlyTransition` is that operation's
-   * transition. Such a branch is pruned if nothing can observe the early operation.
+   * search has reached, and `earlyTransition` is the effect of another one that was linearized ahead of it, if any. An
+   * early write that nothing uses is pruned, because linearizing it later or skipping it loses nothing.
    */
   #continueFrom(
     responseIndex: number,
@@ -425,11 +416,11 @@ export class WingGongSearch {
     if (
       endsInUnreadWrite &&
       earlyTransition.overwritesWith !== undefined &&
-      !this.#canBeObserved(responseIndex, advanced)
+      !this.#canNextOperationUseState(responseIndex, advanced)
     )
       return
-    // No read can observe the result of this early write, so there is no point in linearizing it yet. It can wait until
-    // its own response, or until just before the next write that is read.
+    // This write went ahead of `responding`, but no read returns the resulting state, so it must be overwritten unseen.
+    // The branch that postpones the write covers that case: it can still be linearized or skipped later.
     if (endsInUnreadWrite && state === this.#lookahead?.unreadableState) return
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
     if ((linearizedMask & responding.bit) !== 0n)
@@ -443,11 +434,11 @@ export class WingGongSearch {
     else this.#visit(responseIndex, { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite })
   }
 
-  /**
-   * Whether an operation that depends on the current state, such as a read, a cas or an append, could be linearized
-   * next.
-   */
-  #canBeObserved(responseIndex: number, { state, linearizedMask, indeterminateCounts }: PartialLinearization): boolean {
+  /** Whether an operation that depends on the current state, such as a read, a cas or an append, could go next. */
+  #canNextOperationUseState(
+    responseIndex: number,
+    { state, linearizedMask, indeterminateCounts }: PartialLinearization,
+  ): boolean {
     const inProgress = this.#history.inProgressAt[responseIndex] as readonly CompletedOperation[]
     const canUseState = (operation: CompletedOperation) =>
       operation.transition.overwritesWith === undefined &&

@@ -50,11 +50,11 @@ export const checkCommand = defineCommand({
   handler: async ({ file, model, initial, independent = false, consistency, format, ...args }, context) => {
     const seconds = parseSeconds(args.seconds)
     const text = await readSingleInput(file, MAX_HISTORY_BYTES, context)
-    const [{ checkHistoryInSlices }, { formatReportJson, formatReportText }] = await Promise.all([
+    const [{ checkHistoryInterruptibly }, { formatReportJson, formatReportText }] = await Promise.all([
       import('../../check/check-history.ts'),
       import('../../check/report.ts'),
     ])
-    const work = checkHistoryInSlices({
+    const work = checkHistoryInterruptibly({
       text,
       file: file === '-' ? 'standard input' : file,
       independent,
@@ -73,10 +73,7 @@ export const checkCommand = defineCommand({
   },
 })
 
-/**
- * Parses `--initial` as JSON (`0`, `null`, `"a"`). It stays a string if it is not valid JSON, or with `--model kv`,
- * because that model holds only strings.
- */
+/** Parses `--initial` as JSON. It stays a string if that fails, or if the model is `kv`, which holds only strings. */
 const parseInitialValue = (text: string, model: string | undefined): Json => {
   if (model === 'kv') return text
   try {

@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
-import { requireLessonSource } from '../names.ts'
+import { requireLearnTarget } from '../names.ts'
 import {
   choiceOption,
   flagOption,
@@ -27,7 +27,7 @@ const printClassReport = async (
 ): Promise<void> => {
   const { about, format, names } = options
   const fullCourse = await context.course()
-  if (about !== undefined) requireLessonSource('track or lesson', about, fullCourse)
+  if (about !== undefined) requireLearnTarget('track or lesson', about, fullCourse)
   const { resolveChosenCourse } = await import('../../course/workshop/chosen-course.ts')
   const { readGroupProgress } = await import('../workshop/group.ts')
   const { buildClassReport } = await import('./class/class-report.ts')

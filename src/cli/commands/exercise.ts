@@ -38,20 +38,20 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
 }
 
 /**
- * Calls `check` with the last value of `--check`, because the last value of any repeated option wins. Warns if the user
- * seems to have meant several files, so that one verdict is not mistaken for a verdict on all of them.
+ * Judges only the last of the files given with `--check`. Warns if there were several, or a folder or glob pattern, so
+ * that one verdict is not mistaken for a verdict on every file.
  */
-const withLastFile = async (
+const judgeLastFile = async (
   files: readonly string[],
   json: boolean,
   context: CommandContext,
-  check: (file: string) => Promise<void>,
+  judge: (file: string) => Promise<void>,
 ): Promise<void> => {
   const file = files.at(-1) ?? ''
   const fileCount = new Set(files).size
   if (fileCount > 1 && !json) context.stdout.write(`Judging only ${quotedPath(file)}.\n\n`)
   try {
-    await check(file)
+    await judge(file)
   } finally {
     if (fileCount > 1)
       context.warn(`--check judged only ${quotedPath(file)}, the last of ${fileCount} files; ${JUDGE_MANY_HINT}`)
@@ -79,7 +79,7 @@ export const exerciseCommand = defineCommand({
     ['$0 exercise pay-once --check mine.ts', 'Judge a file from a script'],
   ],
   complete: exerciseIdsOf,
-  explainSurplus: argv => (argv.some(word => /^--check(=|$)/.test(word)) ? ONE_FILE_MESSAGE : undefined),
+  explainExtraArguments: argv => (argv.some(word => /^--check(=|$)/.test(word)) ? ONE_FILE_MESSAGE : undefined),
   handler: async ({ id, dir, file, check, json = false, ...args }, context) => {
     const course = await context.course()
     const folder = dir || undefined
@@ -98,7 +98,7 @@ export const exerciseCommand = defineCommand({
     const exercise = course.exercises().find(candidate => candidate.id === id)
     if (exercise !== undefined && check !== undefined) {
       const { checkSolution } = await import('./exercise/check-solution.ts')
-      return withLastFile(check, json, context, last => checkSolution(exercise, last, { seed, runs, json }, context))
+      return judgeLastFile(check, json, context, last => checkSolution(exercise, last, { seed, runs, json }, context))
     }
     if (json) throw new UsageError('--json needs --list or --check FILE; add one of them')
     if (exercise !== undefined && file === undefined) {

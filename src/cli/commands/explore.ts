@@ -47,8 +47,7 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLab } = await import('./explore/explore-lab.ts')
-    // A run code has its own seed, knob settings and commands. Unlike `run` and `sweep`, which report an error,
-    // `explore` then ignores --seed, --set and --do.
+    // A run code includes its seed, knob settings and commands, so with one, --seed, --set and --do are ignored.
     const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
     const report = await runWithTimeLimit(exploreLab(run, options), seconds, context)
     if (args.format === 'json') context.stdout.write(formatExploreJson(report, options.countOrders))
@@ -66,7 +65,7 @@ const parseCount = (text: string, name: string): number => {
   throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
 }
 
-/** The JSON fields when there are too many event orders to count: the total, and how many of them show the finding. */
+/** The JSON fields of `--count` when the events have too many interleavings to count. */
 const UNKNOWN_ORDER_COUNTS = { orders: null, showing: null }
 
 const formatOrderCounts = ({ orderCounts, finding, wasOnlyShrunk }: ExploreReport): string => {
@@ -78,8 +77,8 @@ const formatOrderCounts = ({ orderCounts, finding, wasOnlyShrunk }: ExploreRepor
 }
 
 /**
- * The output of `netsplit explore --format json`, on one line. `--count` adds the number of possible event orders
- * (`orders`) and how many of them show the finding (`showing`).
+ * The output of `netsplit explore --format json`, on one line. `--count` adds `orders`, the number of interleavings of
+ * the events, and `showing`, the number of those in which the finding occurs.
  */
 const formatExploreJson = (
   { exploredStates, depth, complete, found, orderCounts, whyImpossible }: ExploreReport,

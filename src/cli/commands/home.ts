@@ -18,10 +18,7 @@ export const homeCommand = defineCommand({
   },
 })
 
-/**
- * What `netsplit` prints when it has no terminal: the course's contents, and how to start. `routeList` is the output of
- * `formatRouteList`.
- */
+/** What `netsplit` prints without a terminal: the course's contents, and how to start. */
 export const formatOverview = (tracks: readonly TrackRow[], unicode: boolean, routeList = ''): string =>
   [
     'netsplit, a terminal tutor for distributed systems',

@@ -8,7 +8,7 @@ import type { AppStart } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { notesCommandLine } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
-import { redirectRetiredLessonId, requireLessonSource } from '../names.ts'
+import { redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
 import { flagOption, requiredPositional, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -35,9 +35,12 @@ export const learnCommand = defineCommand({
   handler: async ({ lesson, from, page, fresh, workshop, projector }, context) => {
     const course = await context.course()
     const name = redirectRetiredLessonId(lesson, course)
-    requireLessonSource('lesson', name, course)
+    requireLearnTarget('lesson', name, course)
     requireTerminal('learn', context, `read it with ${notesCommandLine(name, course, context.courseFolder)}`)
-    const target = await resolveLearnTarget({ name, from, pageName: page, isWorkshop: workshop || projector }, course)
+    const target = await resolveLearnTarget(
+      { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector },
+      course,
+    )
     const start: AppStart = {
       ...target.start,
       ...(fresh && { fresh }),
@@ -49,34 +52,33 @@ export const learnCommand = defineCommand({
 })
 
 interface LearnRequest {
-  /**
-   * The argument of `learn`: the id of a lesson, a track or a route, or the path of a lesson, a folder or a workshop
-   * file.
-   */
+  /** The id of a lesson, a track or a route, or the path of a lesson, a folder or a workshop file. */
   readonly name: string
   /** The lesson (id or number) or exercise (id) to start at. */
   readonly from?: string | undefined
-  /** The id or number of the page to start at. */
-  readonly pageName?: string | undefined
-  /** Whether the lessons are taken in a workshop (`--workshop` or `--projector`). */
+  readonly pageIdOrNumber?: string | undefined
+  /** True with `--workshop` or `--projector`. */
   readonly isWorkshop?: boolean | undefined
 }
 
 /**
  * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
  *
- * Outside a workshop, the id of a lesson or route opens within `course`. A track, a path or a workshop opens as a
- * separate course, which comes with a watcher that reloads it when its files change.
+ * Outside a workshop, a lesson or route opens within `course`. Anything else, such as a track or a folder on disk,
+ * opens as a separate course, with a `watcher` that reloads it when its files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
   course: Course,
 ): Promise<{ readonly course: Course; readonly start: AppStart; readonly watcher?: CourseWatcher }> => {
-  const { name, from = name, pageName, isWorkshop } = request
+  const { name, from = name, pageIdOrNumber, isWorkshop } = request
   if (!isWorkshop && from === name && allLessons(course.index).some(({ id }) => id === name))
     return {
       course,
-      start: pageName === undefined ? { kind: 'lesson', lesson: name } : startAtPage(course.lesson(name), pageName),
+      start:
+        pageIdOrNumber === undefined
+          ? { kind: 'lesson', lesson: name }
+          : startAtPage(course.lesson(name), pageIdOrNumber),
     }
   const { resolveChosenCourse, contentPathOf } = await import('../../course/workshop/chosen-course.ts')
   const read = (): ChosenCourse => resolveChosenCourse(name, course)
@@ -92,8 +94,8 @@ export const resolveLearnTarget = async (
 }
 
 const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStart => {
-  const { name: id, from, pageName } = request
-  if (from === undefined && pageName === undefined) return { kind: 'route', id }
+  const { name: id, from, pageIdOrNumber } = request
+  if (from === undefined && pageIdOrNumber === undefined) return { kind: 'route', id }
   const start = startInCourse(routeCourse, request)
   if (start.kind !== 'lesson') return start
   const { lesson, page = 1 } = start
@@ -101,30 +103,32 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
   return { kind: 'route', id, ...(first && { from: { lesson, page: first.id } }) }
 }
 
-const startInCourse = (course: ChosenCourse, { from, pageName }: LearnRequest): AppStart => {
+const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStart => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  // `after` is the id of the preceding lesson, so it is empty for an exercise that comes before all lessons.
+  // A workshop may list its exercises, each with the lesson that it comes `after`. That is empty before any lesson.
   const openingExercise = prescribedExercises.find(({ after }) => after === '')
   const id = from ?? openingExercise?.id ?? '1'
   const lesson = lessons[Number(id) - 1] ?? id
   if (lessons.includes(lesson))
-    return pageName === undefined ? { kind: 'lesson', lesson } : startAtPage(course.lesson(lesson), pageName)
+    return pageIdOrNumber === undefined
+      ? { kind: 'lesson', lesson }
+      : startAtPage(course.lesson(lesson), pageIdOrNumber)
   if (!index.exercises.some(exercise => exercise.id === id)) {
     const numbers = lessons.length > 0 ? `a number from 1 to ${lessons.length}, or ` : ''
     throw new UsageError(
       `--from takes ${numbers}one of ${[...lessons, ...prescribedExercises.map(exercise => exercise.id)].join(', ')}`,
     )
   }
-  if (pageName !== undefined)
+  if (pageIdOrNumber !== undefined)
     throw new UsageError(`the exercise ${id} has no pages; leave out --page, or name a lesson with --from`)
   return { kind: 'exercise', id }
 }
 
-const startAtPage = (lesson: Lesson, pageName: string): AppStart => {
-  const page = findPage(lesson, pageName)
+const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStart => {
+  const page = findPage(lesson, pageIdOrNumber)
   if (page !== undefined && !page.skipped)
     return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }
   const choices = formatPageChoices(lesson.pages.filter(({ skipped }) => !skipped))
-  throw new UsageError(`${lesson.id} has no page ${pageName}; --page takes one of ${choices}`)
+  throw new UsageError(`${lesson.id} has no page ${pageIdOrNumber}; --page takes one of ${choices}`)
 }

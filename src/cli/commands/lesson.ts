@@ -87,9 +87,9 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
-    const misplaced = precedingLessonErrors(path, openCompiledCourse(contentFolder)).map(({ message }) => message)
-    // The set removes a duplicate: both checks report an exercise.yaml that cannot be read.
-    const problems = [...new Set([...misplaced, ...(await checkExercise(path))])]
+    const orderProblems = precedingLessonErrors(path, openCompiledCourse(contentFolder)).map(({ message }) => message)
+    // `precedingLessonErrors` and `checkExercise` both report an unreadable exercise.yaml, hence the set.
+    const problems = [...new Set([...orderProblems, ...(await checkExercise(path))])]
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)
     problemCount += problems.length

@@ -27,8 +27,8 @@ export const listCommand = defineCommand({
 })
 
 /**
- * The lesson's pages in reading order, for `netsplit list --json`. A page keeps its `number` when other pages are added
- * or moved, so the number can differ from its position. `core` says whether a short workshop shows the page.
+ * The lesson's pages in reading order, for `netsplit list --json`. `number` can differ from the position, because an
+ * author may fix it so that it survives reordering. `core` says whether a short workshop shows the page.
  */
 const pageRows = (lesson: Lesson) => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))

@@ -1,7 +1,7 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
 import { notesCommandLine } from '../command-lines.ts'
-import { rejectBrokenRoute, requireKnownName, trackAndLessonIds } from '../names.ts'
+import { requireKnownName, throwIfBrokenRoute, trackAndLessonIds } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -17,7 +17,7 @@ export const notesCommand = defineCommand({
   complete: trackAndLessonIds,
   handler: async ({ track = null, full }, context) => {
     const course = await context.course()
-    rejectBrokenRoute(track, course)
+    throwIfBrokenRoute(track, course)
     const route = findRoute(course.index, track)
     if (route !== undefined) {
       const example = notesCommandLine(route.stops[0]?.lesson ?? '', course, context.courseFolder)

@@ -57,8 +57,8 @@ const readEvents = (context: CommandContext): readonly StoredEvent[] => {
 }
 
 /**
- * Opens the progress store for writing. It is imported lazily, because only `import` and `reset` need it. Pass the
- * status of a write to the returned `requireSaved`, which throws UsageError if it failed.
+ * Opens the progress store for writing. Its module is loaded lazily, because showing and exporting do not need it. Pass
+ * the status of a write to the returned `requireSaved`, which throws UsageError if the write failed.
  */
 const openStore = async (context: CommandContext) => {
   const { ProgressStore } = await import('../../progress/progress-store.ts')
@@ -77,8 +77,8 @@ const showProgress = async (json: boolean, context: CommandContext): Promise<voi
   const recommendations = recommendationsOf((await context.course()).index, progress)
   if (json) return context.stdout.write(`${JSON.stringify(recommendations, null, 2)}\n`)
   const tracks = await loadTrackRows(context)
-  const path = journalPath(configDirectory(context.env))
-  context.stdout.write(formatProgress({ progress, recommendations, tracks, path, events: events.length }))
+  const progressFile = journalPath(configDirectory(context.env))
+  context.stdout.write(formatProgress({ progress, recommendations, tracks, progressFile, eventCount: events.length }))
 }
 
 const exportTo = async (file: string, force: boolean, context: CommandContext): Promise<void> => {
@@ -88,9 +88,9 @@ const exportTo = async (file: string, force: boolean, context: CommandContext): 
     context.stdout.write(text)
     return
   }
-  const { writeAtomically } = await import('../../progress/write-atomically.ts')
+  const { writeFileDurably } = await import('../../progress/write-file-durably.ts')
   try {
-    await writeAtomically(file, text, force)
+    await writeFileDurably(file, text, force)
   } catch (error) {
     throw new UsageError(`nothing was exported: ${quotedPath(file)} ${whyNotWritten(error)}`)
   }
@@ -106,11 +106,11 @@ const whyNotWritten = (error: unknown): string => {
 const importFrom = async (files: readonly string[], context: CommandContext): Promise<void> => {
   const progressExports = await readProgressExports(files, MAX_JOURNAL_BYTES, context)
   const events = liveEvents(progressExports.flatMap(progressExport => progressExport.events))
-  const damaged = progressExports.reduce((sum, progressExport) => sum + progressExport.damaged, 0)
+  const damaged = progressExports.reduce((sum, progressExport) => sum + progressExport.damagedLineCount, 0)
   const { store, requireSaved } = await openStore(context)
   const known = new Set(store.events.map(event => event.id))
   const newEvents = events.filter(event => !known.has(event.id))
-  requireSaved(await store.add(newEvents))
+  requireSaved(await store.appendStamped(newEvents))
   const skipped = damaged === 0 ? '' : ` ${formatCount(damaged, 'damaged line')} had to be skipped.`
   const alreadyKnown = events.length - newEvents.length
   context.stdout.write(

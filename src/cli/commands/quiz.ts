@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
-import { redirectRetiredLessonId, rejectBrokenRoute, requireKnownName, trackAndLessonIds } from '../names.ts'
+import { redirectRetiredLessonId, requireKnownName, throwIfBrokenRoute, trackAndLessonIds } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 
 export const quizCommand = defineCommand({
@@ -18,7 +18,7 @@ export const quizCommand = defineCommand({
     const course = await context.course()
     const topic = args.topic === undefined ? null : redirectRetiredLessonId(args.topic, course)
     const { topicIds } = await import('../../course/quiz/quiz-topic.ts')
-    rejectBrokenRoute(topic, course)
+    throwIfBrokenRoute(topic, course)
     if (topic !== null) requireKnownName('topic', topic, topicIds(course.index), 'netsplit list')
     requireTerminal('quiz', context)
     await context.showTutor({ kind: 'quiz', topic, ...(args.all && { all: true }) })

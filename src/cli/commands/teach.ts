@@ -1,6 +1,6 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
-import { requireLessonSource, trackAndLessonIds } from '../names.ts'
+import { requireLearnTarget, trackAndLessonIds } from '../names.ts'
 import { choiceOption, parsePositiveInteger, requiredPositional, stringOption, variadicPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 import { toPrintableText } from '../workshop/plain-text.ts'
@@ -29,7 +29,7 @@ export const teachCommand = defineCommand({
     const minutes = parsePositiveInteger(args.minutes, 'minutes', 600, 90)
     const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
-    requireLessonSource('track or lesson', track, fullCourse)
+    requireLearnTarget('track or lesson', track, fullCourse)
     const { resolveChosenCourse, titleOfCourse } = await import('../../course/workshop/chosen-course.ts')
     const { readGroupProgress } = await import('../workshop/group.ts')
     const { workshopMinutesForWholeCourse, planWorkshop } = await import('../../course/workshop/plan.ts')
@@ -41,8 +41,7 @@ export const teachCommand = defineCommand({
     const course = resolveChosenCourse(track, fullCourse)
     const group = await readGroupProgress(times, context)
     const earlierEvents = group.map(({ events }) => events)
-    // A route is meant to be taken from beginning to end, so by default the workshop lasts as long as the whole route
-    // needs.
+    // A route is meant to be taken in full, so by default the workshop lasts as long as the route needs.
     const coversFullRoute = args.minutes === undefined && findRoute(fullCourse.index, track) !== undefined
     const plan = planWorkshop(
       course,

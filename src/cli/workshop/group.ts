@@ -21,11 +21,9 @@ import { describeInput } from '../read-input.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 import { studentNamesFromPaths } from './names-from-paths.ts'
 
-/**
- * One participant of a workshop or class, with the progress from their files (written by `netsplit progress export`).
- */
-export interface GroupMember {
-  /** Derived from the path of their file, because an export contains no name. */
+/** One person in a workshop or class, as read from the files that they wrote with `netsplit progress export`. */
+export interface WorkshopParticipant {
+  /** Derived from the path of their progress file, because its contents include no name. */
   readonly name: string
   /** Oldest first. */
   readonly events: readonly ProgressEvent[]
@@ -45,7 +43,7 @@ type PersonFiles = readonly [ProgressFile, ...ProgressFile[]]
 
 type Warn = (notice: string) => void
 
-/** The size limit for one progress file: several times its size after the whole course. */
+/** The size limit for one progress file. Finishing the whole course produces a file several times smaller. */
 const MAX_EXPORT_BYTES = 4 * 2 ** 20
 
 const mayBeExport = (file: string): boolean =>
@@ -54,9 +52,8 @@ const mayBeExport = (file: string): boolean =>
 /**
  * Lists the progress files in a folder or for a glob pattern. Returns null if `path` is a plain file.
  *
- * A folder without .jsonl files of its own is taken to have one subfolder per person. Otherwise the subfolders are
- * skipped, because they may hold another group. The warning about that advises naming them too, so it is left out if
- * the command line already has several paths.
+ * A folder without .jsonl files of its own is taken to have one subfolder per person. Otherwise its subfolders are
+ * skipped, because they may belong to another class.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = findExportFiles(path)
@@ -69,6 +66,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
+    // With several paths on the command line, the user may already have named the subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInput(path)}, which has exports of its own; to include them, name them too`,
@@ -82,7 +80,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
 }
 
 const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
-  const { file, damaged } = found
+  const { file, damagedLineCount } = found
   const eventIdentities = new Set(chronologicalEvents(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedEvent(event))
   if (unknown[0] !== undefined) {
@@ -91,16 +89,17 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
     if (eventIdentities.size === 0) throw new UsageError(`${problem}, and no others; ${remedy}`)
     warn(`${problem}, so only the rest is used; ${remedy}`)
   }
-  if (damaged > 0) warn(`${describeInput(file)} has ${formatCount(damaged, 'damaged line')}; the rest is used`)
+  if (damagedLineCount > 0)
+    warn(`${describeInput(file)} has ${formatCount(damagedLineCount, 'damaged line')}; the rest is used`)
   return { ...found, eventIdentities }
 }
 
 /**
- * Whether `superset` has all events of `subset`. One missing event is tolerated for each damaged line in `superset`,
- * since that line may have held it. However, a majority of `subset`'s events must always be present.
+ * Whether `superset` has all events of `subset`, which is then redundant. Each damaged line in `superset` excuses one
+ * missing event, since it may have held that event. Damage can never excuse half of the events or more.
  */
 const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean => {
-  const maxMissing = Math.min(superset.damaged, (subset.eventIdentities.size - 1) / 2)
+  const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
   let missing = 0
   for (const identity of subset.eventIdentities)
     if (!superset.eventIdentities.has(identity) && ++missing > maxMissing) return false
@@ -108,12 +107,13 @@ const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean
 }
 
 /**
- * Drops each progress file whose events are all in another file, such as a duplicate or a person's earlier export. If
- * the classroom's computers were cloned from one image, this also drops the file of a computer that nobody used.
+ * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. Cloned
+ * classroom computers share their first events, so this also rightly drops the file of one that nobody used.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  const size = ({ eventIdentities, damaged }: ProgressFile): number => eventIdentities.size + damaged / 2
+  const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
+    eventIdentities.size + damagedLineCount / 2
   for (const candidate of all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)) {
     const [container, secondContainer] = kept.filter(larger => containsEventsOf(larger, candidate))
     if (container === undefined) kept.push(candidate)
@@ -128,9 +128,9 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
 }
 
 /**
- * Groups the progress files by person. The events in two files cannot show whether they are one person's or two
- * people's, so the paths decide. Normally each file is one person. But if only the folder tells two files apart, as in
- * ada/progress.jsonl and bob/progress.jsonl, each folder is one person.
+ * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
+ * each file is one person. But when two folders each hold a single file of the same name, as in ada/progress.jsonl and
+ * bob/progress.jsonl, every folder is one person.
  */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
@@ -158,7 +158,7 @@ const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => 
  * files, folders or glob patterns. Warns on stderr about damaged files, and about files that do not count as a separate
  * person, such as duplicates.
  */
-export const readGroupProgress = async (paths: readonly string[], io: Io): Promise<readonly GroupMember[]> => {
+export const readGroupProgress = async (paths: readonly string[], io: Io): Promise<readonly WorkshopParticipant[]> => {
   const warn: Warn = notice => io.stderr.write(`netsplit: ${notice}\n`)
   const found = await readProgressExports(paths, MAX_EXPORT_BYTES, io, path => progressFilesAt(path, paths, warn))
   const all = found.map(progressExport => identifyEvents(progressExport, warn))

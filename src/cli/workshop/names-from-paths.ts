@@ -13,10 +13,7 @@ const partsOf = (file: string): PathParts => {
   return [...dir.split(sep).map(normaliseStudentName), name]
 }
 
-/**
- * Whether the name identifies no student. "progress" is what netsplit calls its own file, and what its help suggests
- * for an export.
- */
+/** Whether a file or folder name identifies no student. netsplit itself calls its files "progress". */
 const isAnonymous = (name: string): boolean => name.toLowerCase() === 'progress'
 
 const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length

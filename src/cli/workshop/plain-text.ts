@@ -23,7 +23,7 @@ export const underlinedHeading = (text: string, rule = '-'): string => `${text}\
 export const formatWorkshopTime = (minute: number): string =>
   `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`
 
-/** The text without control characters, and in ASCII unless `unicode` is set. */
+/** Removes control characters, and replaces symbols with ASCII ones unless `unicode` is set. */
 export const toPrintableText = (text: string, unicode: boolean): string =>
   sanitize(text)
     .split('\n')

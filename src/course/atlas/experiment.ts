@@ -19,9 +19,9 @@ export interface ExperimentResult {
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** What the client gets back, as shown to the learner: `OK`, `no answer`, `$200, stale`. */
+  /** The response as shown to the learner, as in "Alice gets…": `OK`, `no answer`, `$200, stale`. */
   readonly gets: string
-  /** How to colour the outcome: `bad` for a stale or lost value, and `unknown` for any request that did not succeed. */
+  /** The colour: `bad` for a stale or lost value, and `unknown` for any unsuccessful request, even a refused one. */
   readonly tone: 'ok' | 'unknown' | 'bad'
   /** How long the request took; null unless it succeeded. */
   readonly tookMs: number | null
@@ -29,9 +29,9 @@ export interface ExperimentResult {
   readonly atUs: number
 }
 
-/** A finished experiment on one configuration of a real system. */
+/** A finished partition experiment or fault-free experiment, on the simulation of one system configuration. */
 export interface AtlasExperiment {
-  /** The run, at its end. */
+  /** The experiment's run, with playback positioned at its end. */
   readonly session: Session
   readonly results: readonly ExperimentResult[]
 }
@@ -39,11 +39,11 @@ export interface AtlasExperiment {
 interface ClientRequest {
   readonly phase: ExperimentResult['phase']
   readonly who: 'Alice' | 'Bob'
-  /** The new value of the stored price. Absent for a read. */
+  /** Clients share one stored value, a price in dollars. Absent for a read. */
   readonly priceToWrite?: number
 }
 
-/** The requests of the partition experiment, timed from the start of the partition. */
+/** The requests of the partition experiment, timed from the start of the partition. Alice's write must come first. */
 const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => [
   { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
   { phase: 'cut', who: 'Alice', atMs: 200 },
@@ -58,8 +58,8 @@ const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
- * The script that isolates n1, has both sides write and read, and heals the network once every request has finished or
- * timed out. `waitMs` is how long the system's timeouts take to expire. Without `aliceWrites`, Alice only reads.
+ * The script of the partition experiment. It isolates n1, which serves Alice, and has both sides write and read. It
+ * heals the network once every request has ended. `waitMs` is how long the system's timeouts take to expire.
  */
 export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
   const requests = partitionRequests(waitMs).slice(aliceWrites ? 0 : 1)
@@ -86,7 +86,7 @@ const describeOutcome = (op: Operation | undefined, run: Session): Pick<Experime
   return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
 }
 
-/** For a request that gets no reply, the stage shows the run this long after the request was sent. */
+/** A request that gets no response is illustrated by the moment this long after it was sent. */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const resultOf = (
@@ -111,18 +111,16 @@ const runOf = (lab: Lab, script: string, untilUs: number): Session =>
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
   const cutMs = lab.openAtMs + 1
-  // In every atlas lab, pressing `e` runs `partitionScript` (see parse-atlas.ts).
+  // Every atlas lab binds `partitionScript` to the key `e` (see parse-atlas.ts). This script presses it at `cutMs`.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
-  // The requests are timed by how long the system's timeouts take to expire. `presetLab` also uses that duration as the
-  // lab's opening time, so it can be read from `openAtMs`.
+  // `presetLab` sets `openAtMs` to the `waitMs` of the partition script, so this reproduces the script's times.
   const results = partitionRequests(lab.openAtMs).map(request => {
     const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + request.atMs) * 1000)
     return resultOf(request, op, session)
   })
   const ids = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => ids.includes(id)).map(({ input }) => input)
-  // If Alice and Bob still read different values, nothing is lost yet. But reconciling the replicas would have to
-  // discard one of the writes.
+  // If Alice and Bob still read different values at the end, any later reconciliation must discard one write.
   const staysDiverged = results.at(-1)?.gets !== results.at(-2)?.gets
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   const loss: ExperimentResult = {
@@ -137,8 +135,8 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
 }
 
 /**
- * Runs the atlas's experiment without faults. One client writes, and right after the acknowledgement Alice and Bob both
- * read.
+ * Measures latency and staleness without faults. Alice writes (or Bob, if her server is read-only), and both read right
+ * after the acknowledgement.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
@@ -148,7 +146,7 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // Wait for Bob's second write (`#2`), because the lab's own script has already had him write the initial value.
+  // The reads wait for this condition. Bob's write would be his second (`#2`), as he also wrote the initial value.
   const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const script = requests.map(
     (request, index) =>
@@ -162,8 +160,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
 }
 
 /**
- * Formats an outcome with its latency: `OK (20 ms)`. In the partition experiment, the latency is given only for writes
- * that took a second or more: `OK after 3 s`.
+ * Formats a response with its latency: `OK (20 ms)`. The partition experiment shows the latency only of writes that
+ * took a second or more: `OK after 3 s`.
  */
 export const formatExperimentResult = ({ phase, gets, tookMs }: ExperimentResult): string => {
   if (tookMs === null) return gets

@@ -2,10 +2,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { Block, Inline } from '../lesson/prose.ts'
 import type { AtlasSystem } from './system.ts'
 
-/**
- * Links every mention of a real system in a lesson's pages to its atlas entry, except in code and in text that is
- * already a link to a term.
- */
+/** Links each mention of a real system in a lesson to its atlas entry, except in code and in glossary links. */
 export const withSystemLinks = (lesson: Lesson, atlas: readonly AtlasSystem[]): Lesson => {
   if (atlas.length === 0) return lesson
   const ids = new Map(atlas.map(({ mentionedAs, id }) => [mentionedAs, id]))

@@ -11,17 +11,16 @@ import type { AtlasSystem } from './system.ts'
 
 const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, title: true, about: true })
 
-/** How a real system is simulated (`model` in its YAML file). */
+/** How the atlas simulates a real system. The YAML key is `model`. */
 const simulationSchema = z.strictObject({
   /**
-   * How long after the start of a partition all of the system's timeouts have expired. The lab's length and the
-   * clients' timeouts are proportional to it.
+   * How long to wait in a partition until all the system's timeouts have expired. The lab's other times scale with it.
    */
   waitMs: z.int().positive().multipleOf(1000),
   /** The servers (default: three, configured by the entry `store` of `roles`). */
   nodes: labSchema.shape.nodes.optional(),
   roles: labSchema.shape.roles,
-  // False if the server n1 is read-only, as a DNS cache is. Its client, Alice, then only reads.
+  // In every atlas lab, the client Alice uses the server n1. False if n1 is read-only, as a DNS cache is.
   aliceWrites: z.boolean().default(true),
 })
 
@@ -30,9 +29,9 @@ const presetSchema = z.strictObject({
   setting: z.string(),
   label: z.string(),
   says: z.string(),
-  /** Protocol options for this preset. They override the `config` of the first entry in `roles`. */
+  /** Protocol options for this configuration. They override the `config` of the first role in the `model`. */
   set: z.record(z.string(), z.json()).default({}),
-  /** Simulates this preset with servers and protocols of its own, instead of the system's. */
+  /** Replaces the system's `model` (its simulated servers and protocols) for this configuration. */
   model: simulationSchema.optional(),
 })
 
@@ -48,10 +47,7 @@ const systemSchema = z.strictObject({
   settings: z.record(z.string(), z.string()),
   failure: z.strictObject({ says: z.string(), source: z.string() }),
   leftOut: z.string(),
-  /**
-   * Set if the real product was run through the atlas's experiments: its version, and how its results differed from the
-   * simulated ones (`says`).
-   */
+  /** Set if the real product was tested too: its version, and what the atlas `says` about the differences. */
   comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
   model: simulationSchema,
@@ -74,8 +70,8 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
 }
 
 /**
- * Builds the lab for one configuration of a system. Before the lab opens, Bob writes the stored value's initial $200.
- * Pressing `e` runs the partition experiment.
+ * Builds the lab for one configuration of a system. The store holds a price, which Bob sets to $200 before the learner
+ * sees the run. The key `e` runs `partitionScript`.
  */
 const presetLab = (
   shared: z.infer<typeof sharedSchema>,

@@ -2,7 +2,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
 /** One configuration of a real system, modelled as a lab. */
 export interface AtlasPreset {
-  /** The configuration of the real system that the preset models, as it is shown to the learner. */
+  /** The configuration's display name, in the real system's terms. */
   readonly setting: string
   /** The preset's CAP or PACELC classification, as far as one applies. */
   readonly label: string
@@ -15,7 +15,7 @@ export interface AtlasPreset {
 export interface AtlasSystem {
   readonly id: string
   readonly name: string
-  /** Occurrences of this name in a lesson link to the system. */
+  /** The name that is turned into a link to this system wherever a lesson mentions it. */
   readonly mentionedAs: string
   readonly about: string
   readonly duringPartition: string
@@ -24,18 +24,14 @@ export interface AtlasSystem {
   readonly settings: { readonly [name: string]: string }
   /** A way in which the system can go wrong, and the source that reports it. */
   readonly failure: { readonly says: string; readonly source: string }
-  /** Tells the learner which aspects of the real system the simulation omits or simplifies. */
+  /** Prose about what the simulation omits or simplifies. */
   readonly leftOut: string
-  /**
-   * The version of the real product that was run through the atlas's experiments, and how it behaved (`says`). Null if
-   * the simulation is based only on the documentation.
-   */
+  /** The real product's tested version, and what the atlas `says` of its behaviour. Null if it was not tested. */
   readonly comparedWith: { readonly version: string; readonly says: string } | null
   readonly sources: readonly string[]
   readonly presets: readonly AtlasPreset[]
 }
 
-/** The presets (configurations) of all systems in the atlas. */
 export const presetsOf = (atlas: readonly AtlasSystem[]): readonly AtlasPreset[] =>
   atlas.flatMap(({ presets }) => presets)
 
@@ -48,13 +44,10 @@ export const ATLAS_HEADINGS = {
   leftOut: 'What the model leaves out',
 } as const
 
-export const MODEL_ASSUMPTIONS_NOTE =
+export const SIMULATION_ASSUMPTIONS_NOTE =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
-/**
- * A caveat shown with the results of the atlas's partition experiment. "cut" labels the rows for the requests that are
- * sent right after the partition starts.
- */
+/** Shown with the partition experiment's results, in which "cut" labels the requests at the partition's start. */
 export const OVERLAPPING_REQUESTS_NOTE =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
 
@@ -75,9 +68,8 @@ export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => 
   return [PACELC_NOTE, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
-/** Tells the learner how the real products were tested, to compare them with their simulations. */
+/** Tells the learner how the real products were put through the atlas's partition and fault-free experiments. */
 export const COMPARISON_METHOD_NOTE =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 
-/** The heading of the section that compares a system's simulation with this version of the real product. */
 export const comparisonHeading = ({ name }: AtlasSystem, version: string): string => `Compared with ${name} ${version}`

@@ -9,7 +9,7 @@ export interface OptionalPage {
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /** Whether the page answers a prediction, in which case its title would give the answer away. */
+  /** Whether the page reveals the answer to a prediction, which its title would give away. */
   readonly isAnswer: boolean
 }
 
@@ -22,8 +22,8 @@ export interface TeachingPage {
   readonly position: number
 }
 
-/** By question id, the page that covers the question's material. */
-export type TeachingPages = { readonly [item: string]: TeachingPage }
+/** For each quiz question, by id, the page that teaches its material. */
+export type TeachingPages = { readonly [questionId: string]: TeachingPage }
 
 export interface LessonSummary {
   /** `track/lesson`, for example `cap/cp-or-ap`. */
@@ -31,22 +31,21 @@ export interface LessonSummary {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** The number of pages that are not optional. */
+  /** The number of pages, not counting optional ones. */
   readonly pages: number
   readonly optionalPages: readonly OptionalPage[]
   /**
-   * Set only if some of the lesson's pages may be hidden (`Lesson.isRenumbered`). Holds the positions, from 1, that the
-   * visible pages have in the full lesson. With `[1, 4, 5]`, the learner's page 2 is really page 4.
+   * Set if a route or workshop may hide pages: the visible pages' positions in the full lesson, from 1. With `[1, 4,
+   * 5]`, the learner's page 2 is really page 4.
    */
   readonly positions?: readonly number[]
   /** A one-sentence summary, shown beside the list. */
   readonly about: string
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
-  /** The ids of the lab's goals. */
   readonly goals: readonly string[]
   readonly hasPuzzle: boolean
-  /** The ids of the quiz questions. */
+  /** The ids of the quiz's questions (`QuizItem`s). */
   readonly quizItems: readonly string[]
   /** The ids of the lab's predictions. */
   readonly predictions: readonly string[]
@@ -60,30 +59,20 @@ export interface Track {
   readonly id: string
   readonly title: string
   readonly about?: string | undefined
-  /**
-   * The ids of the questions in the track's own `quiz.yaml`, which belong to no lesson. Their answers are saved under
-   * the track's id.
-   */
+  /** The ids of the questions in the track's own `quiz.yaml`. Their answers are saved under the track's id. */
   readonly quizItems?: readonly string[]
-  /**
-   * Those of `quizItems` that describe a failure and ask which lesson's subject explains it. The right option is that
-   * lesson's title.
-   */
+  /** The ids of the track's questions that describe a failure, and have lesson titles as their options. */
   readonly whichLessonQuestions?: readonly string[]
   /** The page that covers the material of each of `quizItems`. */
   readonly taughtOn?: TeachingPages
   readonly lessons: readonly LessonSummary[]
 }
 
-/** A showcase run, identified by a lesson and the goal whose solution it plays. */
+/** A demo in `netsplit gallery`: a replay of the solution to one goal of a lesson. */
 export type GalleryEntry = CourseFile['gallery'][number]
 
-/** The index of the whole course, which is loaded at start-up. */
 export interface CourseIndex {
-  /**
-   * Whether the course has been narrowed to the lessons and exercises that a workshop plan selects. The Enter key then
-   * leads through them in order.
-   */
+  /** Whether only a workshop plan's lessons and exercises are listed. Enter then leads through them in order. */
   readonly isWorkshopSelection?: boolean
   readonly tracks: readonly Track[]
   readonly routes: readonly Route[]
@@ -97,10 +86,7 @@ export interface CourseIndex {
 export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly LessonSummary[] =>
   course.tracks.flatMap(track => track.lessons)
 
-/**
- * The questions of one lesson, or those of a track's own `quiz.yaml`. Both have the same shape, so that quizzes can
- * treat them alike.
- */
+/** The questions of one lesson, or those of a track's own `quiz.yaml`. */
 export type QuestionSet = Pick<LessonSummary, 'id' | 'title' | 'quizItems' | 'predictions' | 'taughtOn'>
 
 /**

@@ -8,13 +8,12 @@ export const glossarySchema = z.strictObject({
         term: z.string().min(1),
         /** Abbreviations and other names by which `netsplit explain` finds the term. */
         aliases: z.array(z.string().min(1)).optional(),
-        /** What the glossary says about the term: a definition of one to three sentences. */
+        /** The definition, in one to three sentences. */
         says: z.string().min(1),
         /** An example or an everyday comparison. */
         example: z.string().min(1).optional(),
         /**
-         * The page that teaches the term (default: one that has the term as its title, or else the first that links to
-         * it).
+         * The page that teaches the term (default: one with the term as its title, or else the first to link to it).
          */
         page: z
           .string()

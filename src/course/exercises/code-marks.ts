@@ -9,16 +9,10 @@ const SPACE_PLACEHOLDER = '\ue000'
 /** Inline code that is longer than this may be wrapped. Moving it whole to the next line would leave a large gap. */
 const MAX_UNWRAPPED_CODE_LENGTH = 40
 
-/**
- * Splits a line of an exercise's text into alternating prose and inline code. The code is at the odd indices, without
- * its backticks.
- */
+/** Splits a line into alternating prose and inline code. The code is at the odd indices, without its backticks. */
 export const splitInlineCode = (text: string): readonly string[] => text.split(INLINE_CODE)
 
-/**
- * Replaces the spaces in short inline code with a placeholder, so that wrapping keeps it on one line.
- * `restoreCodeSpaces` undoes this.
- */
+/** Replaces the spaces in short inline code with a placeholder, so that wrapping keeps the code on one line. */
 export const protectCodeSpaces = (text: string): string =>
   text.replace(INLINE_CODE, code =>
     code.length > MAX_UNWRAPPED_CODE_LENGTH ? code : code.replaceAll(' ', SPACE_PLACEHOLDER),

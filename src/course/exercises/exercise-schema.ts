@@ -30,7 +30,7 @@ const panel = z.strictObject({
   solidUpTo: text.optional().describe('The inspected number of items that are drawn solid; the others are dashed'),
 })
 
-/** The schema of exercise.yaml. An exercise in several parts has one such file for each part, or project stage. */
+/** The schema of exercise.yaml. A project (a series of exercises that extend one program) has one per exercise. */
 export const exerciseSchema = z.strictObject({
   title: text.max(40),
   about: text.describe('One sentence for lists'),

@@ -9,14 +9,13 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
   readonly mapPositions: MapPositions
   /**
-   * In a multi-part exercise, the parts before this one, in order. This part's judge.ts may import their judge.ts
-   * files.
+   * If the exercise belongs to a project (a series of exercises, or stages, that extend one program): the stages before
+   * it, in order. Its judge.ts may import theirs.
    */
   readonly earlierProjectStages: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
-   * `starter` is the code that the learner begins with, `solution` the reference solution, `machines` the code of the
-   * machines that do not run the learner's, `judge` the exercise's judge.ts, and `messages` the typings of its
-   * messages.
+   * `starter` is the code that the learner begins with, and `solution` the reference solution. `machines` implements
+   * the other machines, `judge` checks the runs, and `messages` holds the message typings.
    */
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>>
 }
@@ -32,18 +31,15 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
   return { id, title, about, after, minutes, rules, continues, project }
 }
 
-/** The part that follows the exercise `id` in a multi-part exercise. */
+/** The exercise that continues the exercise `id`. Such a series is a project, and each exercise is a project stage. */
 export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
-/**
- * The tips for a broken rule: the rule's own if it has any, and otherwise, or without a rule, the exercise's general
- * tips.
- */
+/** The tips for a learner whose code broke `rule`, one of the exercise's invariants. Falls back to general tips. */
 export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, rule: string | null | undefined): readonly string[] =>
   lookup(ruleTips, rule ?? '') ?? tips
 
-/** The name of the learner's file without its extension. All parts of a multi-part exercise use the same file. */
+/** The name of the learner's file without its extension. All stages of a project use the same file. */
 export const exerciseFileName = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
@@ -51,11 +47,11 @@ export interface SampleSolution extends TextFile {
   readonly breaks: string | null
 }
 
-/** In exercise.yaml, a machine with `runs: solution` runs the learner's file. */
+/** In exercise.yaml, `runs: solution` means that a machine runs the learner's solution, not the reference one. */
 export const LEARNER_PROGRAM = 'solution'
 
 /**
- * The judge reports a failure by the id of the exercise's rule that was broken. It reports this reserved id if the
- * learner's code throws, hangs or misuses the API.
+ * Reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API: a slip in the code,
+ * not a flaw in the algorithm. The value appears in saved progress and in exercise files.
  */
 export const CODE_ERROR_RULE = 'slip'

@@ -4,9 +4,9 @@ import { type Exercise, exerciseFileName } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 /**
- * Parses the exercise.yaml of a later part of a multi-part exercise. Most YAML keys that it omits are inherited from
- * `previous`, the part before it. The texts that describe a single part, such as `title` and `task`, are not. Tables
- * such as `rules` are merged entry by entry, and the learner's `file` always stays the same.
+ * Parses the exercise.yaml of a project stage: an exercise that continues `previous`. Omitted YAML keys are inherited,
+ * except those specific to one stage, such as `title` and `task`. Tables such as `rules` are merged entry by entry, and
+ * the learner's `file` always stays the same.
  */
 export const parseLaterProjectStage = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const { id, mapPositions, files, earlierProjectStages, title, about, task, tips, reasons, starter, ...inherited } =

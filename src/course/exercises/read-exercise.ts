@@ -55,10 +55,7 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
   }
 }
 
-/**
- * Reads the exercise that `yaml` names under `continues`, from a sibling folder. `visitedIds` are the exercises that
- * are already being read, to detect cycles.
- */
+/** Reads the exercise that this one `continues`, from a sibling folder. `visitedIds` detects cycles. */
 const readPreviousProjectStage = (
   folder: string,
   yaml: YamlFile,
@@ -99,11 +96,8 @@ const readWithEarlierProjectStages = (folder: string, visitedIds: readonly strin
   return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierProjectStages }
 }
 
-/**
- * Throws ContentError if the exercise in this folder has an `after` (the lesson that leads to it) that is not in
- * `lessonIds`.
- */
-export const checkPrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
+/** Throws ContentError if the exercise's `after` key names a lesson that is not in `lessonIds`. */
+export const checkPrecedingLessonExists = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const { after } = validateYaml(yaml, exerciseSchema.pick({ after: true }).loose())

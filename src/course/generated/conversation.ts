@@ -5,20 +5,16 @@ import { labOf } from '../loading/lab-runner.ts'
 import { runForQuestion } from './run-for-question.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
-/**
- * The generated questions about causal order show three people who message each other by phone. Each phone is a node,
- * named after its owner.
- */
+/** Questions about causal order show three people messaging each other. Each phone is a node, named after its owner. */
 export const PHONE_OWNERS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
 /**
- * A lab of three nodes with skewed clocks, which the questions about causal order present as phones. The network loses
- * the fraction `loss` of their messages.
+ * The lab for questions about causal order: three phones with skewed clocks. `loss` is the fraction of messages lost.
  */
-export const createPhonesLab = (random: SeededRandom, loss: number): Lab =>
+export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =>
   labOf({
     id: 'drawn/conversation',
     title: 'Three phones',
@@ -31,8 +27,8 @@ export const createPhonesLab = (random: SeededRandom, loss: number): Lab =>
   })
 
 /**
- * Simulates a random run in a lab from `createPhonesLab`. The nodes send three messages, and make four local writes,
- * named A to D, which involve no message. Each event's `stamp` is the time on its own node's skewed clock.
+ * Simulates a random run of three phones, and returns the events for a space-time diagram. There are three messages and
+ * four local writes, A to D. Each event's `stamp` is the time on its own phone's skewed clock.
  */
 export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly LaneEvent[] => {
   let lastInvolved = random.choose(PHONE_OWNERS)
@@ -51,17 +47,11 @@ export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): reado
 export interface WritePair {
   readonly first: LaneEvent
   readonly second: LaneEvent
-  /**
-   * The people on the causal chain from the first write to the second, including both writers. Empty if the writes are
-   * concurrent.
-   */
+  /** The people on the causal path between the writes, including both writers. Empty if the writes are concurrent. */
   readonly path: readonly string[]
 }
 
-/**
- * All pairs of writes (events of kind `local`) in a run. A pair's causal path is found by tracking how knowledge of the
- * first write spreads through messages.
- */
+/** All pairs of writes in a space-time diagram. A write involves no message, so its event has the kind `local`. */
 export const writePairsOf = (events: readonly LaneEvent[]): readonly WritePair[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
@@ -78,7 +68,6 @@ export const writePairsOf = (events: readonly LaneEvent[]): readonly WritePair[]
     return pairs
   })
 
-/** Explains why two writes are causally ordered or concurrent. */
 export const explainCausalOrder = ({ first: { name: a }, second: { name: b }, path }: WritePair): string => {
   if (path.length === 0) return `No chain of messages leads from ${a} to ${b}, or back.`
   if (path.length === 1) return `${path[0]} did both, so ${a} happened before ${b}.`

@@ -1,24 +1,23 @@
-import { concurrentItemGenerator } from './concurrent-item.ts'
-import type { GeneratedItem, ItemGenerator } from './generated-item.ts'
+import { concurrentEventsQuestionGenerator } from './concurrent-question.ts'
+import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import type { GeneratedQuestionKind } from './kinds.ts'
-import { linearizableItemGenerator } from './linearizable-item.ts'
-import { logItemGenerator } from './log-item.ts'
-import { whatReadsItemGenerator } from './what-reads-item.ts'
-import { whatSurvivesItemGenerator } from './what-survives-item.ts'
-import { whoAcceptsItemGenerator } from './who-accepts-item.ts'
+import { linearizabilityQuestionGenerator } from './linearizable-question.ts'
+import { phoneLogQuestionGenerator } from './phone-log-question.ts'
+import { readValueQuestionGenerator } from './what-reads-question.ts'
+import { survivingWriteQuestionGenerator } from './what-survives-question.ts'
+import { partitionedWriteQuestionGenerator } from './who-accepts-question.ts'
 
-/** One generator for each kind of generated quiz question ("item"). */
-export const ITEM_GENERATORS: readonly ItemGenerator[] = [
-  linearizableItemGenerator,
-  whoAcceptsItemGenerator,
-  whatReadsItemGenerator,
-  whatSurvivesItemGenerator,
-  concurrentItemGenerator,
-  logItemGenerator,
+export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
+  linearizabilityQuestionGenerator,
+  partitionedWriteQuestionGenerator,
+  readValueQuestionGenerator,
+  survivingWriteQuestionGenerator,
+  concurrentEventsQuestionGenerator,
+  phoneLogQuestionGenerator,
 ]
 
-export const generateQuizItem = (kind: GeneratedQuestionKind, seed: number): GeneratedItem => {
-  const generator = ITEM_GENERATORS.find(({ name }) => name === kind)
+export const generateQuizQuestion = (kind: GeneratedQuestionKind, seed: number): GeneratedQuestion => {
+  const generator = QUESTION_GENERATORS.find(({ name }) => name === kind)
   if (!generator) throw new Error(`nothing draws questions of the kind ${kind}`)
   return generator.generate(seed)
 }

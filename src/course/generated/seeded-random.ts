@@ -1,6 +1,8 @@
 import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 
-/** A stream number that no simulation uses, so that these random numbers are independent of those in any run. */
+/**
+ * Selects a sequence of random numbers that no simulation uses (see `RANDOM_STREAMS`), so runs are independent of it.
+ */
 const RANDOM_STREAM = 1000
 
 /**
@@ -9,17 +11,17 @@ const RANDOM_STREAM = 1000
  */
 export class SeededRandom {
   readonly #seed: number
-  readonly #subject: ReturnType<typeof randomSubstreamOf>
+  readonly #substream: ReturnType<typeof randomSubstreamOf>
   #ordinal = 0
 
   constructor(seed: number, name: string) {
     this.#seed = seed
-    this.#subject = randomSubstreamOf(name)
+    this.#substream = randomSubstreamOf(name)
   }
 
   /** A number strictly between 0 and 1. */
   next(): number {
-    const value = sampleUniform(this.#seed, RANDOM_STREAM, this.#subject, this.#ordinal)
+    const value = sampleUniform(this.#seed, RANDOM_STREAM, this.#substream, this.#ordinal)
     this.#ordinal += 1
     return value
   }

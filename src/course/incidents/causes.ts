@@ -1,32 +1,24 @@
-import { BACKUP_CHANGE, type RemedyName } from './shop.ts'
+import { type RemedyName, START_BACKUP_ACTION } from './shop.ts'
 
 /**
  * The root cause of an incident in the simulated online shop. In its texts and scripts, `$db` stands for the affected
  * database node, such as `db2`, and `$others` for the remaining ones.
  */
 export interface IncidentCause {
-  /** The text by which the learner chooses this cause. */
+  /** The cause's name in the menu of diagnoses. */
   readonly label: string
   /** The part of the shop in which customers notice the problem. */
   readonly affects: 'carts' | 'payments'
   /** The commands that inject the fault. */
   readonly faultScript: string
-  /** Set only for an intermittent fault: the commands that end each occurrence. */
+  /** Makes the fault intermittent: it is injected periodically, and these commands end it shortly afterwards. */
   readonly intermittentEndScript?: string
-  /**
-   * Set if the cause is a deliberate change to the shop: its line in the "Recent changes" that the learner can look at.
-   */
+  /** Set if an operator's action caused the incident: its line in the evidence table "Recent changes". */
   readonly changeLogEntry?: string
-  /**
-   * The recommended remedy, which the last hint and the instructor's sheet name. Whether a remedy actually helps is
-   * decided by the simulation.
-   */
+  /** The remedy that the last hint and the instructor's sheet recommend. The simulation decides what really helps. */
   readonly remedy: RemedyName
   readonly explanation: string
-  /**
-   * What the evidence would show if this were the cause, for a learner who chose it by mistake. Completes a sentence
-   * that starts with "Then".
-   */
+  /** What the evidence would show if this were the cause. Completes "Then …", for a learner who guessed wrongly. */
   readonly expectedEvidence: string
   /** How to prevent it from happening again. */
   readonly prevent: string
@@ -38,10 +30,7 @@ export interface IncidentCause {
   readonly lesson: string
 }
 
-/**
- * Every cause that an incident can have. In the game day (the lesson in which the learner is on call for a shop), an
- * incident's number is the position of its cause in this list, from 1, so add new causes at the end.
- */
+/** Every cause that an incident can have. Add new ones at the end: `netsplit incident 3` opens the third. */
 export const INCIDENT_CAUSES: readonly IncidentCause[] = [
   {
     label: 'A db has crashed',
@@ -101,8 +90,8 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
   {
     label: 'A shared line is full',
     affects: 'carts',
-    faultScript: BACKUP_CHANGE.script,
-    changeLogEntry: BACKUP_CHANGE.description,
+    faultScript: START_BACKUP_ACTION.script,
+    changeLogEntry: START_BACKUP_ACTION.description,
     remedy: 'throttle',
     explanation:
       "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",

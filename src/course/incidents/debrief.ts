@@ -15,8 +15,8 @@ export const failedButCharged = ({ symptoms, appliedTimesMs }: CustomerRequest):
   symptoms.includes('payment failed') && appliedTimesMs.length > 0
 
 /**
- * Describes the most serious kind of lasting damage in the run, which no remedy undoes, and what to do about it: `The
- * bank overcharged for 2 payments. Refund the money.`
+ * Describes the worst damage that outlasts the fix, and how to make amends: `The bank overcharged for 2 payments.
+ * Refund the money.`
  */
 export const describeLastingDamage = ({ requests }: IncidentSimulation): string => {
   const refunds = requests.filter(

@@ -6,13 +6,13 @@ import { type IncidentSimulation, inMetricsWindow, METRICS_WINDOW_MS } from './i
 import type { TelemetryEntry } from './telemetry.ts'
 
 /**
- * A table of logs, metrics, a trace or recent changes, which the learner opens to diagnose an incident. It is at most
- * 46 columns wide.
+ * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
+ * its rows within 46 columns.
  */
 export interface IncidentEvidence {
   readonly title: string
   readonly headerRow?: string
-  /** `isAnomalous` marks a row that a monitoring tool would highlight. */
+  /** The table's lines, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
   /** Explains how to read the rows. */
   readonly legend: string
@@ -156,18 +156,18 @@ const traceOf = (
 }
 
 /**
- * The trace of one of up to three requests that went wrong, or of a good one for comparison. `repeatCount` selects
- * which.
+ * A request's distributed trace. Successive values of `traceIndex` cycle through up to three bad requests, and then a
+ * good one for comparison.
  */
-const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, repeatCount: number): IncidentEvidence => {
+const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, traceIndex: number): IncidentEvidence => {
   const bad = inMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
   const client = requests.findLast(({ symptoms }) => symptoms.length > 0)?.operation.client
   const good = requests.findLast(({ symptoms, operation }) => symptoms.length === 0 && operation.client === client)
   const samples = [...bad.slice(0, 3), good]
-  const { operation, missedWrite, symptoms = [] } = samples[repeatCount % samples.length] ?? {}
+  const { operation, missedWrite, symptoms = [] } = samples[traceIndex % samples.length] ?? {}
   const rows = [missedWrite, operation].flatMap(op => (op === undefined ? [] : traceOf(op, telemetry)))
   return {
-    title: `Trace ${(repeatCount % samples.length) + 1} of ${samples.length}: ${symptoms.join(', ') || 'a good request'}`,
+    title: `Trace ${(traceIndex % samples.length) + 1} of ${samples.length}: ${symptoms.join(', ') || 'a good request'}`,
     rows,
     legend: 'Each machine stamps its own steps. Press the same key for the next trace.',
   }
@@ -182,8 +182,8 @@ const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
 })
 
 /**
- * The kinds of evidence that the learner can open. `repeatCount` is how often they have opened the same kind again.
- * Only traces use it, to show another customer request each time.
+ * The kinds of evidence that the learner can open. `repeatCount` is 0 when a kind is opened, and grows each time its
+ * key is pressed again. The request traces use it to show another customer request.
  */
 export const EVIDENCE_SOURCES: readonly {
   readonly label: string

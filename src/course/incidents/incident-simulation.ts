@@ -7,15 +7,12 @@ import { advanceRun, advanceRunClock } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import type { Incident } from './incident.ts'
-import { REMEDIES, type RemedyName, type ShopChange, shopLab, substituteDb } from './shop.ts'
+import { type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
 import { type CustomerRequest, completedRequestsOf, type TelemetryEntry, telemetryOf } from './telemetry.ts'
 
-/**
- * An incident is simulated in rounds of this length. One round runs before the learner is alerted, and another after
- * each change that they make.
- */
+/** How much time is simulated at a go: once before the learner is alerted, and again after each of their actions. */
 export const INCIDENT_ROUND_MS = 14_000
-/** Metrics, and whether the incident is over, are computed from this much of the latest simulated time. */
+/** The length of the sliding window over which metrics are computed and recovery is judged. */
 export const METRICS_WINDOW_MS = 6000
 
 /**
@@ -31,7 +28,7 @@ export interface IncidentSimulation {
   readonly requests: readonly CustomerRequest[]
   /** What the learner sees under "Recent changes", including their own. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
-  /** The reversible remedies that are in force. Choosing one again undoes it. */
+  /** The remedies (fixes for a root cause) that are in force and can be undone, by choosing them again. */
   readonly activeRemedies: readonly RemedyName[]
   /** The db that is out of rotation, so that `web` sends it no requests; null if there is none. */
   readonly drainedDb: string | null
@@ -40,7 +37,7 @@ export interface IncidentSimulation {
 /** Schedules every command of a script for `ms`: `crash(db1)` becomes `crash(db1)@500`. */
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
-/** Repeats `commands` every `everyMs`, for `INCIDENT_ROUND_MS` from `fromMs`. */
+/** Calls `commands` with the time and number of each tick of `everyMs`, in the `INCIDENT_ROUND_MS` after `fromMs`. */
 const periodicCommands = (
   fromMs: number,
   everyMs: number,
@@ -81,7 +78,7 @@ const recurringCommands = (
   ),
 ]
 
-/** Adds the commands to the run, and advances it by `INCIDENT_ROUND_MS`. */
+/** Adds the commands to the run, and simulates the next `INCIDENT_ROUND_MS`. */
 const simulateRound = (simulation: IncidentSimulation, commands: readonly string[]): IncidentSimulation => {
   const run = copyRun(simulation.run)
   const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
@@ -109,7 +106,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
     { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, activeRemedies: [], drainedDb: null },
     [
       ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
-      // An intermittent fault is scheduled by `recurringCommands` instead.
+      // Only an intermittent fault has a script that ends it. `recurringCommands` schedules such a fault instead.
       cause.intermittentEndScript === undefined
         ? scheduleAt(substituteDb(cause.faultScript, affectedDb, dbs), faultStartMs)
         : '',
@@ -117,7 +114,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
   )
 }
 
-const applyChanges = (simulation: IncidentSimulation, applied: readonly ShopChange[]): IncidentSimulation => {
+const applyActions = (simulation: IncidentSimulation, applied: readonly OperatorAction[]): IncidentSimulation => {
   const { nowMs } = simulation
   const changeLog = [
     ...simulation.changeLog,
@@ -129,39 +126,38 @@ const applyChanges = (simulation: IncidentSimulation, applied: readonly ShopChan
   )
 }
 
-const undrainChanges = ({ drainedDb }: IncidentSimulation): readonly ShopChange[] =>
+const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAction[] =>
   drainedDb === null ? [] : [{ description: `Put ${drainedDb} back into rotation`, script: 'set(drained=none)' }]
 
-/** The change to make when the learner chooses this remedy: the remedy itself, or its undo if it is already active. */
-export const changeForRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): ShopChange => {
-  const remedy: ShopChange = REMEDIES[name]
+/** What the operator does when the learner chooses this remedy: the remedy itself, or its undo if it is in force. */
+export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
+  const remedy: OperatorAction = REMEDIES[name]
   return (activeRemedies.includes(name) && remedy.undo) || remedy
 }
 
 /**
- * Applies a remedy, or undoes it if it is active, and simulates another `INCIDENT_ROUND_MS`. A drained db is put back
- * into rotation first, so that the run shows whether the cause is gone. `db` is the remedy's target, if it needs one.
+ * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A drained db is put back
+ * into rotation first, as it could hide that the fault remains. `db` is the remedy's target, if it needs one.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
-  const remedy = changeForRemedy(simulation, name)
+  const action = actionForRemedy(simulation, name)
   const behindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
-  const commands = substituteDb(remedy.script, db, simulation.incident.dbs).replace('$behind', String(behindMs))
-  const activeRemedies = remedy.undo
+  const commands = substituteDb(action.script, db, simulation.incident.dbs).replace('$behind', String(behindMs))
+  const activeRemedies = action.undo
     ? [...simulation.activeRemedies, name]
     : simulation.activeRemedies.filter(active => active !== name)
-  return applyChanges({ ...simulation, activeRemedies, drainedDb: null }, [
-    ...undrainChanges(simulation),
-    { description: substituteDb(remedy.description, db), script: commands },
+  return applyActions({ ...simulation, activeRemedies, drainedDb: null }, [
+    ...undrainActions(simulation),
+    { description: substituteDb(action.description, db), script: commands },
   ])
 }
 
-/** A change that may relieve the symptoms, and needs no diagnosis. `drains` is the db that it takes out of rotation. */
-type Mitigation = ShopChange & { readonly drains?: string }
-
 /**
- * The mitigations that the learner can try without knowing the cause: take a db out of rotation, or roll back a recent
- * change.
+ * An operator's action that may relieve symptoms without a diagnosis. `drains` is a db that it takes out of rotation.
  */
+type Mitigation = OperatorAction & { readonly drains?: string }
+
+/** What the learner can try without knowing the cause: take a db out of rotation, or roll back a recent change. */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => [
   ...incident.dbs.map(db => ({ description: `Take ${db} out of rotation`, script: `set(drained=${db})`, drains: db })),
   ...incident.falseLeads
@@ -170,14 +166,14 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
 ]
 
 /**
- * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. At most one db is out of rotation, so draining
- * another puts the previous one back.
+ * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. The lab's `drained` knob names a single db, so
+ * draining another puts the previous one back.
  */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
   const drainedDb = mitigation.drains ?? simulation.drainedDb
-  return applyChanges(
+  return applyActions(
     { ...simulation, drainedDb },
-    drainedDb === simulation.drainedDb ? [mitigation] : [...undrainChanges(simulation), mitigation],
+    drainedDb === simulation.drainedDb ? [mitigation] : [...undrainActions(simulation), mitigation],
   )
 }
 
@@ -185,9 +181,6 @@ export const applyMitigation = (simulation: IncidentSimulation, mitigation: Miti
 export const inMetricsWindow = <T extends { readonly atMs: number }>(list: readonly T[], nowMs: number): readonly T[] =>
   list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
-/**
- * Whether the incident is over for the customers: every request that completed in the last `METRICS_WINDOW_MS` went
- * well.
- */
+/** Whether every customer request that ended in the last `METRICS_WINDOW_MS` went well. */
 export const hasRecovered = ({ requests, nowMs }: IncidentSimulation): boolean =>
   inMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

@@ -1,35 +1,26 @@
 import { DAY_MS } from '../../kernel/time.ts'
 import { SeededRandom } from '../generated/seeded-random.ts'
 import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
-import { changeForDb, FALSE_LEADS, REMEDIES, type ShopChange, substituteDb } from './shop.ts'
+import { actionForDb, FALSE_LEADS, type OperatorAction, REMEDIES, substituteDb } from './shop.ts'
 
 /**
  * A fault in a simulated online shop, which the learner has to diagnose and fix. It is derived from the id alone, so
  * everybody gets the same incident.
  */
 export interface Incident {
-  /**
-   * The incident's number (the position of its cause in `INCIDENT_CAUSES`, from 1), or the date of a daily incident:
-   * `3`, `2027-01-31`.
-   */
+  /** The number for `netsplit incident` (`3`), or the date for `netsplit today` (`2027-01-31`). */
   readonly id: string
   readonly seed: number
   readonly cause: IncidentCause
   readonly dbs: readonly string[]
-  /**
-   * The database node that replaces the placeholder `$db` in the cause's texts and scripts. Causes that affect no
-   * database ignore it.
-   */
+  /** The faulty database node, which `$db` stands for in `cause`. Causes that involve no database ignore it. */
   readonly affectedDb: string
   readonly faultStartMs: number
   readonly cartIntervalMs: number
   readonly paymentIntervalMs: number
-  /** Harmless changes that are made shortly before the fault, to mislead the learner. */
-  readonly falseLeads: readonly (ShopChange & { readonly atMs: number })[]
-  /**
-   * The causes that the learner chooses from, shuffled: all that affect the same part of the shop, including the true
-   * one.
-   */
+  /** Harmless operator actions, such as a release, that shortly precede the fault and so mislead the learner. */
+  readonly falseLeads: readonly (OperatorAction & { readonly atMs: number })[]
+  /** The shuffled menu of diagnoses: every cause that affects the same feature (carts or payments) as the true one. */
   readonly candidateCauses: readonly IncidentCause[]
 }
 
@@ -44,10 +35,7 @@ export const isIncidentDate = (id: string): boolean =>
 export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
-/**
- * `variant`, from 0 to 3, makes incidents with the same cause differ, in the affected db and in how often customers
- * pay.
- */
+/** `variant`, from 0 to 3, selects the faulty db and the rate of payments, so that incidents with one cause differ. */
 const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
   const random = new SeededRandom(seed, 'incident')
@@ -56,9 +44,9 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
   const faultStartMs = random.between(40, 55) * 100
   const leads = random.shuffle(FALSE_LEADS).filter(({ description }) => description !== cause.changeLogEntry)
   const falseLeads = leads.slice(0, 2).map(lead => {
-    // Keep false leads away from the affected db. Otherwise no evidence could rule them out as the cause.
+    // Apply each decoy action to a healthy db. On the faulty db, no evidence could rule it out as the cause.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
-    return { atMs: faultStartMs - random.between(1, 20) * 100, ...changeForDb(lead, otherDb) }
+    return { atMs: faultStartMs - random.between(1, 20) * 100, ...actionForDb(lead, otherDb) }
   })
   return {
     id,
@@ -77,9 +65,8 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
 /**
  * The incident for a date. The days cycle through all causes, in a new order each cycle.
  *
- * A cause recurs after five days at the earliest, because the two halves of the list are shuffled separately: the other
- * half, of at least five causes, always comes in between. The cause then returns in the next of its four variants, so
- * the same cause and variant recur only after more than a month.
+ * The two halves of the list are shuffled separately, so at least five other causes come between two uses of one. Each
+ * use takes the next of four variants (which db is faulty), so a cause and variant recur after more than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS
@@ -90,10 +77,7 @@ const dailyIncident = (date: string): Incident => {
   return generateIncident(date, day, INCIDENT_CAUSES[index], (cycle + index) % 4)
 }
 
-/**
- * The incident with this id: the number of a fixed incident, or the date of a daily one (`netsplit today`). Throws if
- * there is none.
- */
+/** The incident with this number (`netsplit incident`) or date (`netsplit today`). Throws if there is none. */
 export const incidentOf = (id: string): Incident =>
   isIncidentDate(id)
     ? dailyIncident(id)

@@ -8,7 +8,7 @@ const toggleKnob = (set: { readonly [option: string]: number | boolean | string 
  * The simulated online shop in which every incident happens, with these database nodes and no fault.
  *
  * The `web` node sends cart requests to the dbs round-robin. A db replies from its own replica, and forwards writes to
- * the others. The `pay` node calls the bank, and retries after a timeout. Each knob is set by some `ShopChange`.
+ * the others. The `pay` node calls the bank, and retries after a timeout. The knobs implement `OperatorAction`s.
  */
 export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
@@ -57,23 +57,20 @@ export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   untilMs: 1e9,
 })
 
-/**
- * An operator's action on the simulated online shop of the incidents, such as a restart or a release. It is either the
- * learner's attempt at a fix, or part of the incident's setup.
- */
-export interface ShopChange {
+/** Something done to the incidents' online shop, such as a restart or a release, by the learner or by a colleague. */
+export interface OperatorAction {
   readonly description: string
   /**
-   * The commands that make the change. `$db` stands for the database node that it is applied to, `$others` for the
-   * remaining ones, and `$behind` for how many ms that node's clock is behind.
+   * The lab commands that carry out the action. `$db` stands for the target database node, and `$others` for the rest.
+   * `$behind` is how many ms the target's clock lags the true time, for the remedy that corrects it.
    */
   readonly script: string
-  readonly undo?: ShopChange
+  readonly undo?: OperatorAction
 }
 
 /**
- * The fixes that the learner can try in every incident, whatever its cause. Their effects last for the rest of the
- * incident, so those that can do harm have an `undo`.
+ * The fixes for root causes, all offered in every incident. (A mitigation only relieves symptoms.) Their effects last,
+ * so those that can do harm have an `undo`, with which the learner takes them back.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
@@ -96,37 +93,34 @@ export const REMEDIES = {
     undo: { description: 'Remove backoff and budget', script: 'set(budget=off)' },
   },
   lookup: { description: "Look up the bank's address", script: 'address(bank bank)' },
-} as const satisfies { readonly [name: string]: ShopChange }
+} as const satisfies { readonly [name: string]: OperatorAction }
 
 export type RemedyName = keyof typeof REMEDIES
 
 export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 
-/** Whether the learner has to choose a db to apply this remedy to. */
+/** Whether the learner has to choose one of the shop's database nodes as this remedy's target. */
 export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
-/**
- * Fills in the placeholders of a text or script: `$db` becomes `db`, and `$others` the rest of `dbs`. Pass `dbs` if the
- * text may contain `$others`.
- */
+/** Replaces `$db` with `db`, and `$others` with the rest of `dbs`, which is needed only for that placeholder. */
 export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/** Targets a change at one database node, by filling in `$db` in its description, script and `undo`. */
-export const changeForDb = (change: ShopChange, db: string): ShopChange => ({
-  description: substituteDb(change.description, db),
-  script: substituteDb(change.script, db),
-  ...(change.undo && { undo: changeForDb(change.undo, db) }),
+/** Targets an action at one database node, by filling in `$db` in its description, script and `undo`. */
+export const actionForDb = (action: OperatorAction, db: string): OperatorAction => ({
+  description: substituteDb(action.description, db),
+  script: substituteDb(action.script, db),
+  ...(action.undo && { undo: actionForDb(action.undo, db) }),
 })
 
 /**
- * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled it causes an
- * incident. Throttled it is harmless, and only misleads (see `FALSE_LEADS`).
+ * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes an
+ * incident. Throttled, it is one of the harmless `FALSE_LEADS`.
  */
-export const BACKUP_CHANGE = { description: 'The daily backup starts', script: 'write(backup all)' }
+export const START_BACKUP_ACTION = { description: 'The daily backup starts', script: 'write(backup all)' }
 
-/** Harmless changes that really happen shortly before the alert, and so look like possible causes. */
-export const FALSE_LEADS: readonly ShopChange[] = [
+/** Harmless actions that colleagues take shortly before the alert, and that therefore look like possible causes. */
+export const FALSE_LEADS: readonly OperatorAction[] = [
   {
     description: 'Lena releases a new version of pay',
     script: 'set(release=on)',
@@ -148,5 +142,5 @@ export const FALSE_LEADS: readonly ShopChange[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  { description: BACKUP_CHANGE.description, script: `set(throttle=on) ${BACKUP_CHANGE.script}` },
+  { description: START_BACKUP_ACTION.description, script: `set(throttle=on) ${START_BACKUP_ACTION.script}` },
 ]

@@ -19,14 +19,13 @@ export type TelemetryEntry = {
   readonly op: Json | undefined
 } & (
   | { readonly kind: 'sent' | 'received'; readonly message: MessageRecord }
-  /** `peer` is the other machine that the note is about, or empty. */
+  /** A log line from the protocol (`out.note`). `peer` is the other machine that it is about, or empty. */
   | { readonly kind: 'note'; readonly text: string; readonly peer: string }
 )
 
 /**
- * The telemetry that an event produces. `world` supplies the machines' clocks. `inboxIds` holds the messages that wait
- * in a node's inbox, which were logged on arrival and must not be logged again on delivery. This function updates it,
- * so pass the same set for consecutive events.
+ * The telemetry that an event produces. `world` supplies the machines' clocks. Pass the same `inboxIds` for consecutive
+ * events: the function keeps in that set the messages logged on arrival, so as not to log them again on delivery.
  */
 export const telemetryOf = (
   { index, atUs, cause, effects }: TraceEvent,
@@ -55,12 +54,12 @@ export const telemetryOf = (
   const sent = new Set<string>()
   for (const effect of effects) {
     if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
-    // Log every message that this event sent (`sentAt` is an event index). That includes one that the network dropped
-    // at once, because the sender cannot tell the difference.
+    // Log each message sent by this event (`sentAt` is an event index, not a time). A message that the network dropped
+    // at once counts too, because the sender cannot know of the loss.
     if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
     sent.add(effect.message.id)
     const { from } = effect.message
-    // A busy node logs the send when its processing ends, so that the telemetry shows the time spent inside it.
+    // A busy sender logs the message when its processing ends, so that the telemetry shows the processing time.
     logMessage('sent', from, Math.max(atUs, world.nodes[from]?.busyUntilUs ?? 0), effect.message)
   }
   return entries
@@ -91,9 +90,7 @@ export interface CustomerRequest {
 /** A successful cart request or payment that takes longer than this counts as slow. */
 export const SLOW_THRESHOLD_MS = { cart: 120, payment: 2000 }
 
-/**
- * The acknowledged write that a read missed, if any. Relies on each write having a higher value than the previous one.
- */
+/** The acknowledged write that a read missed, if any. Assumes that written values only increase. */
 const findMissedWrite = (read: Operation, history: History): Operation | undefined => {
   if (!isRead(read) || read.outcome !== 'ok') return undefined
   const latest = history.findLast(
@@ -104,8 +101,8 @@ const findMissedWrite = (read: Operation, history: History): Operation | undefin
 }
 
 /**
- * The customer requests of a history that got a reply or were given up. Each comes with what the customer noticed, such
- * as a slow cart or a double charge. The telemetry reveals how often each request was applied.
+ * The customer requests that got a response or were given up, with the symptoms that the customer noticed. `telemetry`
+ * reveals how many times each was applied, and so any double charge.
  */
 export const completedRequestsOf = (
   history: History,

@@ -10,19 +10,14 @@ import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 
 /** A lab that the commands `lab` and `run` accept by name. */
 export interface LabListing {
-  /**
-   * A lesson's id, the name of a sandbox lab for playing with one protocol (kind `protocol`), or the id of the lab of a
-   * real system in the atlas (kind `system`).
-   */
+  /** The name to type. For a lesson's lab, it is the lesson's id. */
   readonly name: string
+  /** Whether the lab belongs to a lesson, is a protocol's sandbox, or models a real system in the atlas. */
   readonly kind: 'lesson' | 'protocol' | 'system'
   readonly title: string
 }
 
-/**
- * The labs of all lessons, then the sandbox labs (one per protocol), then the labs of the atlas's real systems. The
- * labs of puzzles are not included.
- */
+/** The labs of the lessons (but not of their puzzles), then the protocols' sandboxes, then the atlas's labs. */
 export const listLabs = (course: Course): readonly LabListing[] => [
   ...allLessons(course.index).map((lesson): LabListing => ({ name: lesson.id, kind: 'lesson', title: lesson.title })),
   ...course.labs.map(({ name, lab }): LabListing => ({ name, kind: 'protocol', title: lab.title })),
@@ -30,9 +25,8 @@ export const listLabs = (course: Course): readonly LabListing[] => [
 ]
 
 /**
- * Finds a lab by name. Besides the names in `listLabs`, it accepts those of puzzles, and that of the only lesson that
- * has been removed (`RETIRED_LESSON`), because users' scripts may still run its lab. Throws ContentError, with a
- * suggestion, if there is no such lab.
+ * Finds a lab from `listLabs`, or a puzzle's lab. It also finds the lab of `RETIRED_LESSON`, which users' scripts may
+ * still run. Throws ContentError, with a suggestion, if there is no such lab.
  */
 export const findLab = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)

@@ -1,15 +1,15 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import { checkRunCode, labChangedNotice, parseRunCode, type RunCode } from '../../lab/session/run-code.ts'
+import { checkRunCodeFitsLab, labChangedNotice, parseRunCode, type RunCode } from '../../lab/session/run-code.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 import { checkLegacyRunCode, findShippedLegacyLab } from '../migrations/run-codes.ts'
 import { openLab } from './open-lab.ts'
 
 /**
- * The lab in which to play a run code. A lab whose hash matches the code is preferred: the current lab of that name, or
- * else a legacy lab that ships for old run codes. Failing both, it is the current lab, although that has changed.
+ * The lab in which to play a run code. It prefers a lab with the hash in the run code: the current lab of that name, or
+ * else a bundled legacy lab. Failing both, it returns the current lab, which may play the run differently.
  */
-const labOfCode = async (course: Course, code: RunCode): Promise<Lab> => {
+const labForRunCode = async (course: Course, code: RunCode): Promise<Lab> => {
   const current = await openLab(course, code.lab).catch((error: unknown) => {
     if (error instanceof ContentError) return error
     throw error
@@ -30,7 +30,7 @@ export const resolveRunCode = async (
   text: string,
 ): Promise<Omit<RunCode, 'lab'> & { readonly lab: Lab; readonly notice: string | null }> => {
   const code = parseRunCode(text)
-  const lab = await labOfCode(course, code)
-  checkRunCode(code, lab)
+  const lab = await labForRunCode(course, code)
+  checkRunCodeFitsLab(code, lab)
   return { ...code, lab, notice: labChangedNotice(code, lab) }
 }

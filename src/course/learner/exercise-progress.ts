@@ -5,8 +5,7 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The id of the exercise's rule that the latest failing attempt broke, or `CODE_ERROR_RULE` for an error in the code.
-   * Null if no attempt has failed.
+   * The rule that stopped the latest failing attempt from passing: its id, or `CODE_ERROR_RULE`. Null if none failed.
    */
   readonly stoppedBy: string | null
 }

@@ -5,10 +5,10 @@ import type { ProgressEvent } from './progress-event.ts'
 export const CLOCK_TOLERANCE_MS = 60_000
 
 /**
- * Redates events from the future, which would otherwise count as the latest until that date. The journal is
- * append-only, so such an event is dated just after the events that precede it.
+ * Redates events from the future, which would otherwise count as the latest until that date. The journal's order is the
+ * true order, as it is append-only, so each such event is dated just after its predecessors.
  *
- * If no event precedes it, it is dated a day before all others. A wrong answer that it records is then due for review.
+ * An event without a predecessor is dated a day before all others, which makes a wrong answer due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
   const limit = new Date(nowMs + CLOCK_TOLERANCE_MS).toISOString()

@@ -4,14 +4,12 @@ import type { Answer, Certainty } from '../quiz/grade.ts'
 /** The version of the event format that this netsplit writes. Events with a higher `v` are kept but ignored. */
 export const EVENT_VERSION = 1
 
-/**
- * A progress event before it gets its id, time and version. Lessons, questions (`item`), goals and pages are identified
- * by stable ids.
- */
+/** A progress event before it gets its id, time and version. */
 export type NewProgressEvent =
   | {
       readonly kind: 'answered'
       readonly lesson: string
+      /** The question's id. */
       readonly item: string
       readonly answer: Answer
       readonly right: boolean
@@ -19,8 +17,8 @@ export type NewProgressEvent =
       /** 1 for the first time that this question was answered, 2 for the second, and so on. */
       readonly attempt: number
       /**
-       * Where the question was asked: the id of a quiz topic, a round such as `cap#2` (the second round on `cap`),
-       * `review`, or `retry` for a mistake that was asked again straight away. Absent if it was asked within a lesson.
+       * Where the question was asked; absent within a lesson. One of: a quiz topic (`cap`), a numbered set of questions
+       * on a topic (`cap#2`), `review`, or `retry` for a mistake that was asked again straight away.
        */
       readonly quiz?: string
     }
@@ -29,21 +27,18 @@ export type NewProgressEvent =
       readonly lesson: string
       readonly prediction: string
       readonly option: string
-      /**
-       * Part of the stored format, but always `CERTAINTY_FAIRLY_SURE` in new events: the learner is not asked how sure
-       * they are of a prediction.
-       */
+      /** Required by the stored format. Predictions do not ask for it, so new events have `CERTAINTY_FAIRLY_SURE`. */
       readonly certainty: Certainty
-      /** In a workshop: 1 before the discussion with a neighbour, 2 after it. */
+      /** Which of a workshop's two votes this is: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
     }
   | {
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** The id of the option that, according to the learner, describes what happened in the run. */
+      /** The id of the option that the learner, having watched the run, believes came true. */
       readonly option: string
-      /** The id of the option that came true. Absent if the run does not decide between the options. */
+      /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string
     }
   /** `code` is the run code of the run that reached the goal. */
@@ -54,12 +49,11 @@ export type NewProgressEvent =
       readonly moves: number
       /** The run code of the run that solved the puzzle. */
       readonly code: string
-      /** Whether the learner had watched the solution first. */
+      /** Whether the learner had watched the author's solution before solving the puzzle. */
       readonly watched?: boolean
     }
   /**
-   * `rule` is the rule that the learner's code broke, `CODE_ERROR_RULE` if the code threw or did not compile, and null
-   * if it passed.
+   * `rule` is the invariant that the code broke, `CODE_ERROR_RULE` if it threw or did not compile, or null for a pass.
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
   /**
@@ -78,10 +72,7 @@ export type NewProgressEvent =
       readonly kind: 'position'
       readonly lesson: string
       readonly page: string
-      /**
-       * Whether only a selection of the lesson's pages was being shown. If so, the full lesson does not resume at this
-       * page.
-       */
+      /** Whether only a selection of the lesson's pages was shown. If so, the full lesson does not resume here. */
       readonly excerpt?: boolean
       /** The id of the route on which the page was read. */
       readonly route?: string
@@ -89,7 +80,7 @@ export type NewProgressEvent =
 
 /** The fields that every event has. */
 export type EventMetadata = {
-  /** Identifies the event. It is chosen at random. */
+  /** Chosen at random. */
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
@@ -182,10 +173,7 @@ const checks: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new 
 
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
-/**
- * Whether this version of netsplit can interpret a stored event: its `v` is not too new, its kind is known, and its
- * fields are valid. Other events are kept but ignored.
- */
+/** Whether this netsplit can interpret a stored event: its format version, kind and fields are all known and valid. */
 export const isSupportedEvent = (event: StoredEvent): event is ProgressEvent & StoredEvent => {
   if (typeof event.v !== 'number' || event.v > EVENT_VERSION) return false
   if (typeof event.at !== 'string' || !ISO_TIME.test(event.at)) return false

@@ -5,26 +5,21 @@ import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-pr
 import { withPlausibleTimes } from './plausible-times.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progress-event.ts'
 
-/**
- * How far a learner has come in a lesson. It stays `new` if they have only answered the lesson's questions in a quiz.
- */
+/** How far a learner has come in a lesson. Answering its questions in a quiz does not start it. */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
-/**
- * What the learner predicted for one run, and how it turned out. Only their first choice is scored, because a later one
- * may be made after seeing the run.
- */
+/** What the learner predicted for one run, and how it turned out. Options are identified by their ids. */
 export interface PredictionState {
-  /** The id of the option that the learner chose first. */
+  /** The learner's first choice. Only this one is scored, because a later one may be made after seeing the run. */
   readonly option: string
-  /** The id of the option chosen last. It differs from `option` if the learner went back and changed their mind. */
+  /** Differs from the first choice if the learner went back and changed their mind. */
   readonly latestChoice: string
-  /** In a workshop: 1 if the learner last voted before the discussion with a neighbour, 2 if after it. */
+  /** A workshop votes on a prediction twice: 1 is the vote before the discussion with a neighbour, 2 the one after. */
   readonly lastVoteRound?: number
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
-  /** The option that the learner last reported seeing in the run; null until they report one. */
+  /** The learner's latest answer when asked, after the run, which option came true; null until they answer. */
   readonly observed: string | null
   /** The option that the run proved right; null while that is unknown. */
   readonly truth: string | null
@@ -51,9 +46,7 @@ export interface LessonProgress {
    * selection of its pages, or reading it on a route, does not change this.
    */
   readonly page: string | null
-  /**
-   * The id of the page at which to resume when only a selection of the lesson's pages is shown, as in a short workshop.
-   */
+  /** The id of the page at which to resume a shortened copy of the lesson, as shown in a short workshop. */
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
@@ -64,22 +57,19 @@ export interface LessonProgress {
   readonly answers: ReadonlyMap<string, AnswerState>
   /** By goal id, how many of the goal's tips the learner has opened. */
   readonly tipsOpened: ReadonlyMap<string, number>
-  /** By incident id, the shareable summary of the learner's first solution. */
+  /** By incident id, the spoiler-free score card (`formatIncidentResult`) from the first time that it was solved. */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
   readonly puzzleMoves: number | null
   /** Whether the puzzle was solved before its solution was watched. */
   readonly solvedUnaided: boolean
-  /** The latest reflection that the learner wrote about the lesson; null for none. */
+  /** The latest free text that the learner wrote to reflect on the lesson; null for none. */
   readonly reflection: string | null
   readonly startedAt: string | null
   readonly finishedAt: string | null
 }
 
-/**
- * For one level of self-reported certainty: how many questions the learner answered with it on their first attempt, and
- * how many of those answers were right.
- */
+/** How many questions were first answered with one level of stated certainty, and how many of them correctly. */
 export interface CalibrationCount {
   readonly asked: number
   readonly right: number
@@ -90,10 +80,7 @@ export type Calibration = { readonly [C in Certainty]: CalibrationCount }
 
 /** A learner's progress, computed by folding the journal's events. */
 export interface Progress {
-  /**
-   * Lessons that were started, or whose questions were answered. Use `lessonProgress` to get an empty record for any
-   * other lesson.
-   */
+  /** Only lessons with recorded activity. `lessonProgress` looks one up, and falls back to an empty record. */
   readonly lessons: ReadonlyMap<string, LessonProgress>
   readonly exercises: ReadonlyMap<string, ExerciseProgress>
   /** The lesson page to resume on; null before the first one is opened. Pages read on a route do not change it. */
@@ -103,10 +90,7 @@ export interface Progress {
   /** The route of the page that was opened last; null if that was not on a route. */
   readonly currentRoute: string | null
   readonly calibration: Calibration
-  /**
-   * How many stored events this version of netsplit cannot interpret (see `isSupportedEvent`). They are kept, but
-   * ignored.
-   */
+  /** How many stored events fail `isSupportedEvent`. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
 

@@ -11,7 +11,7 @@ import { checkQuestionPage } from '../quiz/parse-quiz.ts'
 import type { QuizItem } from '../quiz/quiz-item.ts'
 import { checkCorePages } from './core-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
-import { labViewNames } from './lab-view.ts'
+import { shownNames } from './lab-view.ts'
 import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { checkOptionalPages, inReadingOrder, withOptionalQuestions } from './main-path.ts'
@@ -25,15 +25,12 @@ export interface LessonParts {
   readonly frontMatter: FrontMatter
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
-  /** From `puzzle.yaml`, if the lesson has that file. */
+  /** The puzzle's own lab, from `puzzle.yaml`, if the lesson has that file. */
   readonly puzzleLab: LabDefinition | undefined
   readonly quiz: readonly QuizItem[]
   /** The YAML of the front matter and of the quiz, for the positions of errors. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /**
-   * The text that begins a page setting's line in `lesson.md`: `start:` for the setting `start`, unless the lesson is
-   * in the legacy format. It is used to find the line of an error.
-   */
+  /** How a page setting's line begins in this lesson's format, such as `start:`. Used to locate errors. */
   settingPrefix(setting: string): string
 }
 
@@ -81,7 +78,7 @@ const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = labViewNames(page.views, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = shownNames(page.views, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, unknownNameMessage(what, name, choices[kind]))
   }
@@ -104,9 +101,7 @@ const checkPredictionOrder = (pages: readonly Page[], file: string): void => {
   }
 }
 
-/**
- * Checks that each page's `start:` and `at:` parse. They are parsed again when the page opens, and must not fail then.
- */
+/** Checks the syntax of each page's `start:` script and `at:` condition, so that opening the page cannot fail. */
 const checkRunSettings = (
   pages: readonly Page[],
   names: LabNames,

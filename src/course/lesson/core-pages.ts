@@ -6,9 +6,9 @@ import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
-import { isTakeaway } from './takeaway.ts'
+import { isSummaryPage } from './summary-page.ts'
 
-/** The pages that a short workshop may show: all but the optional pages and the puzzle. */
+/** The pages eligible as core pages (those shown in a short workshop): all but the optional ones and the puzzle. */
 export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
@@ -26,14 +26,11 @@ export const corePagesOf = ({ core, pages }: Lesson): readonly ExcerptPage[] => 
   const candidates = corePageCandidates(pages)
   const firstTaskIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
-    firstTaskIndex < 0 || at <= firstTaskIndex || isTakeaway(page) ? { page: page.id } : [],
+    firstTaskIndex < 0 || at <= firstTaskIndex || isSummaryPage(page) ? { page: page.id } : [],
   )
 }
 
-/**
- * Checks the front matter's `core` list, of the pages that a short workshop shows. Throws ContentError if it names a
- * page twice, or names the puzzle, an optional page or an unknown one.
- */
+/** Throws ContentError unless the front matter's `core` list names distinct pages from `corePageCandidates`. */
 export const checkCorePages = ({ core = [] }: FrontMatter, pages: readonly Page[], frontMatterYaml: YamlFile): void => {
   const known = corePageCandidates(pages).map(({ id }) => id)
   const pageIds = toExcerptPages(core).map(({ page }) => page)

@@ -1,14 +1,9 @@
-/**
- * A page of an excerpt: a selection of a lesson's pages, as shown on a route or in a short workshop. `page` is the
- * page's id.
- */
+/** One of the pages that a route or a short workshop selects from a lesson, with optional bridging text. */
 export interface ExcerptPage {
+  /** The page's id. */
   readonly page: string
-  /**
-   * An introduction that sets the scene, in place of the pages that were skipped before this one. It is plain text,
-   * shown above the prose.
-   */
+  /** Plain text above the page's prose, which sets the scene in place of the skipped pages before it. */
   readonly scene?: string | undefined
-  /** A conclusion, in place of the pages that are skipped after this one. It is plain text, shown below the prose. */
+  /** Plain text below the page's prose, which the route's author writes in place of the skipped pages after it. */
   readonly closing?: string | undefined
 }

@@ -6,8 +6,8 @@ import type { Page } from './page.ts'
 import type { Block } from './prose.ts'
 
 /**
- * Whether this page, whose index in the lesson is `at`, is among the page indexes in `chosen`. A prediction page and
- * the answer page after it go together: choosing either selects both.
+ * Whether a workshop or route shows the page at index `at`, given the indexes that it lists in `chosen`. A prediction
+ * page and the answer page after it go together: choosing either selects both.
  */
 export const isPageChosen = ({ task }: Page, at: number, chosen: readonly number[]): boolean =>
   chosen.includes(at) ||
@@ -15,8 +15,8 @@ export const isPageChosen = ({ task }: Page, at: number, chosen: readonly number
   (task.kind === 'answer' && chosen.includes(at - 1))
 
 /**
- * Moves each group of consecutive optional pages that contains one of `promoted` onto the main path, and estimates the
- * lesson's `minutes` anew. The resulting pages are in file order, not in reading order.
+ * Makes the `promoted` pages non-optional, along with the consecutive optional pages around each, and re-estimates
+ * `minutes`. The pages come back in file order; `inReadingOrder` moves the remaining optional ones to the end.
  */
 export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Lesson => {
   const pages = lesson.pages
@@ -33,8 +33,8 @@ const paragraph = (text: string | undefined): readonly Block[] =>
   text === undefined ? [] : [{ kind: 'paragraph', text: [{ text }] }]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order. Each gets its introduction and
- * conclusion from `selection`, and is no longer optional.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order. Each gets its bridging text (`scene`
+ * and `closing`). Selected optional pages join the pages that everybody reads.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
  * still includes the skipped pages; use `pageTimes` for the selected ones.

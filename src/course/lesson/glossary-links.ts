@@ -1,7 +1,7 @@
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import { type Block, linkTargetsOf } from './prose.ts'
 
-/** A message for each term that the blocks link to, but that the glossary does not have. */
+/** An error message for each term that these blocks of prose link to, but that the glossary lacks. */
 export const unknownTermMessages = (blocks: readonly Block[], glossary: readonly GlossaryEntry[]): readonly string[] =>
   linkTargetsOf(blocks)
     .filter(term => !glossary.some(({ id }) => id === term))

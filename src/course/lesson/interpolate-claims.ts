@@ -22,9 +22,9 @@ const formatNumber = (value: number | string): string => {
 }
 
 /**
- * Replaces each reference such as `{{lost.percent}}` in a lesson's text with a number measured by simulation: here, the
- * statistic `percent` of the lab's claim `lost`. If `measureClaim` returns text instead, such as "(not measured)" for a
- * legacy lesson, that is inserted unchanged. `firstLine` is the line of `file` on which `text` starts.
+ * Replaces each placeholder in a lesson's text with a simulated result. For example, `{{lost.percent}}` is the
+ * statistic `percent` from verifying the lab's claim `lost`. Text from `measureClaim`, such as "(not measured)", is
+ * inserted unchanged. `firstLine` is the line of `file` on which `text` starts.
  */
 export const interpolateClaims = (
   text: string,

@@ -1,15 +1,17 @@
-/** An entry of a page's `show:` setting that names a card set, chart or panel of the lab, such as `panel=queue`. */
-export type LabViewReference = `${'cards' | 'chart' | 'panel'}=${string}`
+/**
+ * An entry of a page's `show:` setting that names something in the lab: a panel (`panel=queue`), a chart, or an
+ * alternative set of texts for the nodes' cards.
+ */
+export type NamedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 
-export const isLabViewReference = (showEntry: string): showEntry is LabViewReference =>
+export const isNamedShowEntry = (showEntry: string): showEntry is NamedShowEntry =>
   /^(cards|chart|panel)=/.test(showEntry)
 
-/**
- * The names of the lab's card sets, charts or panels that a page shows. For `show: map panel=queue` and the kind
- * `panel`, this is `['queue']`.
- */
-export const labViewNames = (views: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
-  views.filter(view => view.startsWith(`${kind}=`)).map(view => view.slice(kind.length + 1))
+/** The names of one kind in a page's `show:` entries: `map panel=queue` has the `panel` names `['queue']`. */
+export const shownNames = (showEntries: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
+  showEntries.filter(view => view.startsWith(`${kind}=`)).map(view => view.slice(kind.length + 1))
 
-/** What the stage shows if a page names no views and does not keep those of the previous page. */
+/**
+ * What the stage shows without a `show:` setting. A page of only prose or questions keeps the previous page's stage.
+ */
 export const DEFAULT_VIEWS = ['map', 'story'] as const

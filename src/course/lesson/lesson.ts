@@ -3,7 +3,7 @@ import type { QuizItem } from '../quiz/quiz-item.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
 
-/** A lesson, parsed and checked; plain JSON, as the build compiles it. */
+/** A parsed and checked lesson. It must be plain JSON, because the build stores it in that form. */
 export interface Lesson extends FrontMatter {
   readonly track: string
   /** In reading order: the pages that everybody reads, then the optional pages. */
@@ -13,25 +13,20 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether this is a copy of the lesson that skips some non-optional pages. Reading it never finishes the lesson, and
-   * the learner's place in it is saved separately.
+   * Whether this copy skips some non-optional pages. Reading it does not mark the lesson as finished, and the learner's
+   * place in it is saved separately.
    */
   readonly isShortened?: boolean
-  /**
-   * Whether pages marked `skipped` are left out of the page numbers that the learner sees, so that these have no gaps.
-   * `Page.number` does not change.
-   */
+  /** Whether the displayed page numbers ignore the pages that a route or workshop skips. `Page.number` is unchanged. */
   readonly isRenumbered?: boolean
-  /** Set if this is a copy of the lesson made for a route: that route's id. */
+  /** Set if this copy holds a route's selection of the lesson's pages: that route's id. */
   readonly route?: string
 }
 
 /** The name of the lab of a lesson's puzzle, on the command line and in run codes. `lesson` is the lesson's id. */
 export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
-/**
- * The page that a workshop file or `--page` names, by its `Page.number` (which need not be its position) or by its id.
- */
+/** Finds a page by its id or its `Page.number`, which an author may set to differ from the page's position. */
 export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
   pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
 

@@ -11,14 +11,12 @@ export const inReadingOrder = (pages: readonly Page[]): readonly Page[] => {
   return pages.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/**
- * The `Page.number` of the generated page of optional questions. Authors can use only 1 to 99, so it is never taken.
- */
+/** The `Page.number` of the generated page of optional questions. Authors can use only 1 to 99. */
 const OPTIONAL_QUESTIONS_NUMBER = 100
 
 /**
- * Appends an optional page, "More questions", that asks the quiz's optional questions. It is a copy of the lesson's
- * regular quiz page, so nothing is added if that page is missing or no question is optional.
+ * Appends a page, "More questions", for the quiz's optional questions, if there are any. The new page takes its
+ * settings from the regular quiz page, so nothing is added to a lesson without one.
  */
 export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizItem[]): readonly Page[] => {
   const questions = pages.find(({ task }) => task.kind === 'questions')
@@ -47,8 +45,8 @@ const problemOf = (page: Page, previous: Page | undefined): string | null => {
 }
 
 /**
- * Checks that a learner can skip the optional pages, or read them later. For example, an optional page and a regular
- * one must not share a run. Throws ContentError if not, or if every page is optional. `pages` must be in file order.
+ * Throws ContentError unless the optional pages can be skipped or read later. For example, a regular page must not
+ * continue the run of an optional one. Also throws if every page is optional. `pages` must be in file order.
  */
 export const checkOptionalPages = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {
@@ -63,8 +61,8 @@ export const checkOptionalPages = (pages: readonly Page[], file: string): void =
 }
 
 /**
- * The 1-based position of the page at `index`, for "page 3 of 9". The main path and the optional pages are counted
- * separately. `pages` must be in reading order.
+ * The 1-based position of the page at `index`, for "page 3 of 9". Regular and optional pages are counted separately.
+ * `pages` must be in reading order.
  */
 export const pagePosition = (
   pages: readonly Page[],
@@ -77,8 +75,8 @@ export const pagePosition = (
 }
 
 /**
- * Whether `a` and `b` are the same page, or are both optional with no main-path page between them in the file. The page
- * of optional questions is generated and has no place in the file, so it is a group of its own.
+ * Whether `a` and `b` are the same page, or are both optional with no regular page between them in the file. Such pages
+ * may continue each other's run. The generated "More questions" page is grouped with no other.
  */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean =>
   a === b ||

@@ -8,8 +8,8 @@ export interface MarkdownLocation {
   readonly file: string
   readonly line: number
   /**
-   * Whether this is inside a quote or a list. For backward compatibility, unsupported Markdown is not rejected there,
-   * but rendered as well as possible.
+   * Whether the token is inside a quote or a list. Unsupported Markdown is tolerated there, so that existing lessons
+   * still load.
    */
   readonly isNested?: boolean
 }
@@ -29,11 +29,11 @@ export const locateTokens = (
 
 /**
  * Converts inline tokens from the `marked` parser to styled text. It supports `**strong**`, `*emphasis*`, `` `code` ``,
- * `[words](glossary:entry)` and `[words](stage:name)`. `style` is that of the enclosing token, and the innermost style
- * wins.
+ * `[words](glossary:entry)`, and `[words](stage:n1)`, which highlights n1 on the stage. `style` is that of the
+ * enclosing token, and the innermost style wins.
  *
- * Other syntax throws ContentError. Inside emphasis, a quote or a list it becomes plain text instead, for backward
- * compatibility.
+ * Other syntax throws ContentError, except inside emphasis, a quote or a list, where it becomes plain text so that
+ * existing lessons still load.
  */
 export const parseInlines = (tokens: readonly Token[], start: MarkdownLocation, style?: Inline['style']): Inline[] =>
   locateTokens(tokens, start).flatMap(([token, where]): Inline[] => {
@@ -52,10 +52,10 @@ export const parseInlines = (tokens: readonly Token[], start: MarkdownLocation, 
       case 'br':
         return [styled(' ', style)]
       case 'checkbox':
-        // The list item renders its own checkbox.
+        // The `[x]` of a task list, which `listBlocks` adds itself.
         return []
       case 'link':
-        if (token.href.startsWith(STAGE_LINK)) return [parseStageLink(token, where)]
+        if (token.href.startsWith(HIGHLIGHT_LINK_PREFIX)) return [parseHighlightLink(token, where)]
         return isNested && !GLOSSARY_LINK.test(token.href)
           ? [styled(linkAsText(token), style)]
           : [parseGlossaryLink(token, where)]
@@ -130,13 +130,11 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): Inline =
   return { text: words.join('') || term, style: 'term', term }
 }
 
-const STAGE_LINK = 'stage:'
+const HIGHLIGHT_LINK_PREFIX = 'stage:'
 
-/**
- * Parses a link that highlights something on the stage. Both `[the leader](stage:n1)` and `[n1](stage:)` highlight n1.
- */
-const parseStageLink = (link: Tokens.Link, where: MarkdownLocation): Inline => {
+/** Parses a link that highlights something on the stage: `[the leader](stage:n1)`, or just `[n1](stage:)`. */
+const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): Inline => {
   const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
   const text = words.join('')
-  return { text, style: 'highlight', highlight: link.href.slice(STAGE_LINK.length) || text }
+  return { text, style: 'highlight', highlight: link.href.slice(HIGHLIGHT_LINK_PREFIX.length) || text }
 }

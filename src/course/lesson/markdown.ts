@@ -9,9 +9,7 @@ import type { Block, Inline } from './prose.ts'
  */
 const MAX_TEXT_LENGTH = 5000
 
-/**
- * The margin of nested quotes and lists is cut off at this width, because a wider one would leave no room for the text.
- */
+/** The margin of nested quotes and lists is cut off at this width, to leave room for the text. */
 const MAX_MARGIN_COLUMNS = 12
 
 const nestingTooDeepError = (where: MarkdownLocation): ContentError =>
@@ -26,7 +24,7 @@ const tokensOf = (text: string, where: MarkdownLocation): readonly Token[] => {
   try {
     return lexer(text)
   } catch (error) {
-    // marked recurses for each level of lists and quotes, and can overflow the stack.
+    // The `marked` lexer recurses for each level of lists and quotes, and can overflow the stack.
     if (!(error instanceof RangeError)) throw error
     throw nestingTooDeepError(where)
   }
@@ -97,8 +95,8 @@ const cellCount = (row: string): number =>
     .split('|').length
 
 /**
- * Converts a Markdown list. An item of a `list` block holds only one paragraph, so anything after that becomes indented
- * blocks of its own, and the list then continues in a new block.
+ * Converts a Markdown list. A `list` block holds one paragraph per item. An item with more content therefore splits the
+ * list in two, and the extra content goes in between, indented.
  */
 const listBlocks = ({ ordered, start, items }: Tokens.List, first: MarkdownLocation, margin: string): Block[] => {
   const blocks: Block[] = []

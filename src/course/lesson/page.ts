@@ -1,7 +1,7 @@
 import { idFromText, STABLE_ID } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { DEFAULT_VIEWS, isLabViewReference, type LabViewReference, labViewNames } from './lab-view.ts'
+import { DEFAULT_VIEWS, isNamedShowEntry, type NamedShowEntry, shownNames } from './lab-view.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { Block } from './prose.ts'
 
@@ -14,12 +14,9 @@ export type PageTask =
   | { readonly kind: 'predict'; readonly prediction: string }
   /** Read the answer to the previous page's prediction: what happened in the run, and why. */
   | { readonly kind: 'answer'; readonly prediction: string }
-  /** Solve these incidents of the simulated shop, named by their numbers, each on a screen of its own. */
+  /** Solve these incidents (simulated outages that the learner must diagnose), given by their numbers. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[] }
-  /**
-   * Answer the lesson's quiz questions one by one. A page with `optional` asks the optional questions, and any other
-   * asks the rest.
-   */
+  /** Answer the lesson's quiz questions one by one: the optional ones if `optional` is set, or else the others. */
   | { readonly kind: 'questions'; readonly optional?: boolean }
   /** Solve the puzzle, which has a lab of its own. */
   | { readonly kind: 'puzzle' }
@@ -31,14 +28,11 @@ export type PageTask =
  * - `tradeoff`: latency plotted against stale reads.
  * - `logs`: the story, sorted by each machine's own clock.
  * - `ids`: the story, grouped by request.
- * - `causes`: the story, marking what may have led to the current sentence.
+ * - `causes`: the story, marking the lines that may have led to the current line.
  */
 export const STAGE_VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
-/**
- * An entry of a page's `show:`: a built-in view such as `map`, or something that the lab defines, such as
- * `panel=queue`.
- */
-export type ViewName = (typeof STAGE_VIEWS)[number] | LabViewReference
+/** An entry of a page's `show:`: a built-in view such as `map`, or one that the lab defines, such as `panel=queue`. */
+export type ViewName = (typeof STAGE_VIEWS)[number] | NamedShowEntry
 
 /** One page of a lesson: its title, task, stage setup and prose. */
 export interface Page {
@@ -54,11 +48,11 @@ export interface Page {
   readonly views: readonly ViewName[]
   /** The keyboard keys that this page offers. Each triggers one of the lab's actions or turns one of its knobs. */
   readonly keys: readonly string[]
-  /** Knobs and commands that start a new run, as in `policy=AP p@500`; null to continue the previous page's run. */
+  /** How to start a new run: `policy=AP p@500` sets a knob and presses p at 500 ms. Null continues the last run. */
   readonly start: string | null
-  /** A condition: the stage jumps to the moment when it first holds. Null leaves the run at its current time. */
+  /** The page opens at the moment when this condition, such as `alice ok`, first holds. Null for no such jump. */
   readonly at: string | null
-  /** Whether heartbeats and the like are shown too (`chatter` in the page's `show:`). */
+  /** Whether routine messages, such as heartbeats, are shown too. The page's `show:` spells this `chatter`. */
   readonly showsBackgroundTraffic: boolean
   readonly blocks: readonly Block[]
   /** The page's "More" section: extra detail, which the learner opens from the `?` menu. */
@@ -67,13 +61,12 @@ export interface Page {
   readonly line: number
   /** Whether the page is off the main path, and offered as "going deeper" at the end of the lesson. */
   readonly optional?: boolean
-  /** The line number of the page's `show:` setting in `lesson.md`, if it has one. */
-  readonly showSettingLine?: number | undefined
-  /** The settings that have no effect, because a later line of the page sets them again. */
+  readonly lineOfShowSetting?: number | undefined
+  /** The page's `name: value` lines in `lesson.md` that have no effect, because a later line repeats the name. */
   readonly overriddenSettings?: readonly SettingLine[]
-  /** Whether a workshop or an excerpt leaves the page out. */
+  /** Whether the page is left out by a workshop or route that shows only part of the lesson. */
   readonly skipped?: boolean
-  /** The code that the learner must type to open the page, if a workshop file has locked it. It is not a run code. */
+  /** The unlock code that the learner must type to open the page, if a workshop file has locked it. */
   readonly code?: string
 }
 
@@ -90,8 +83,8 @@ interface SettingLine {
 type PageSettings = ReadonlyMap<string, SettingLine>
 
 /**
- * The settings that can follow a page's title, one per line. docs/labs.md lists them. In these texts, the "main path"
- * means the pages that are not optional.
+ * The settings that can follow a page's title, one per line, with the descriptions that docs/labs.md lists. The "main
+ * path" is the pages that are not optional.
  */
 export const PAGE_SETTINGS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
@@ -159,7 +152,7 @@ export const parsePages = (text: string, file: string, firstLine: number): Page[
   return assignIdsAndNumbers(pages, file)
 }
 
-/** A page whose `id` and `number` are set only if the author wrote them. */
+/** A page before it gets a default `id` and `number`. They are set only if it has an `id:` or `number:` line. */
 type PageDraft = Omit<Page, 'id' | 'number'> & Partial<Pick<Page, 'id' | 'number'>>
 
 const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[] => {
@@ -243,7 +236,7 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
   const explicitViews = splitWords(value)
-    .filter(word => word !== 'chatter' && !isLabViewReference(word))
+    .filter(word => word !== 'chatter' && !isNamedShowEntry(word))
     .map(word => {
       const view = STAGE_VIEWS.find(name => name === word)
       if (view === undefined)
@@ -253,17 +246,17 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
         )
       return view
     })
-  const hasPanel = labViewNames(splitWords(value), 'panel').length > 0
+  const hasPanel = shownNames(splitWords(value), 'panel').length > 0
   const views: readonly ViewName[] =
     explicitViews.length > 0 || hasPanel
       ? explicitViews
       : isProseOnly && previous !== undefined
         ? previous.views
         : DEFAULT_VIEWS
-  const labViews = splitWords(value).filter(isLabViewReference)
+  const labViews = splitWords(value).filter(isNamedShowEntry)
   return labViews.length === 0
     ? views
-    : [...views.filter(view => !isLabViewReference(view) || view.startsWith('panel=')), ...labViews]
+    : [...views.filter(view => !isNamedShowEntry(view) || view.startsWith('panel=')), ...labViews]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {
@@ -293,7 +286,7 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     blocks,
     more,
     line,
-    ...(settings.has('show') && { showSettingLine: settings.get('show')?.line }),
+    ...(settings.has('show') && { lineOfShowSetting: settings.get('show')?.line }),
     ...(overriddenSettings.length > 0 && { overriddenSettings }),
   }
 }

@@ -10,8 +10,8 @@ import { withErrorLocation } from './interpolate-claims.ts'
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
 /**
- * Validates a lab and checks that it can be run. A bar in a chart may name one of the lab's claims instead of a value.
- * The claim's runs are then simulated, and the bar gets the measured value. Throws ContentError.
+ * Validates a lab and checks that it can be run. This can be slow, because the values of some chart bars are measured
+ * by simulation. Throws ContentError.
  */
 export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: LabRunner): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
@@ -20,7 +20,7 @@ export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: 
   return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labRunner) }
 }
 
-/** Fills in the value of each bar that refers to a claim, by simulating that claim (`labRunner.measure`). */
+/** Fills in the bars that name a claim (a statement verified by simulation) with the value that its runs measure. */
 const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],

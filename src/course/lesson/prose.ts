@@ -1,16 +1,16 @@
-import type { NeutralColour } from '../../lab/panels/label.ts'
+import type { CategoricalColour } from '../../lab/panels/label.ts'
 
 /**
- * A stretch of a lesson's prose in one style. Two of the styles are links: `term` opens a glossary entry or a system in
- * the atlas, and `highlight` highlights something on the stage.
+ * A stretch of a lesson's prose in one style. Two styles are links, whose target is in the field of the same name:
+ * `term` opens a glossary entry or an atlas system, and `highlight` points out something on the stage.
  */
 export interface Inline {
   readonly text: string
   readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
   /** The name of the thing to highlight on the stage: `n1` for the Markdown `[the leader](stage:n1)`. */
   readonly highlight?: string
-  /** The colour that the lab assigns to the highlighted thing, if any. */
-  readonly hue?: NeutralColour
+  /** The colour that the lab's `colours` give to `highlight`, if any, so that the link's text matches the stage. */
+  readonly hue?: CategoricalColour
   /** For a link to the glossary: the entry's id. */
   readonly term?: string
   /** Set instead of `term` for a link to a real system: its id in the atlas. */

@@ -5,11 +5,9 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
 /**
- * Checks the lesson's puzzle page, and returns the pages with its keyboard keys filled in. Unless the page lists its
- * own, it offers every key that the puzzle allows.
- *
- * Throws ContentError if only one of `puzzle.yaml` and the puzzle page exists, or if the page is misplaced or has a
- * setting that the puzzle does not allow.
+ * Checks the lesson's puzzle page, and fills in the keyboard keys that the page offers: by default, all that the puzzle
+ * allows. Throws ContentError if only one of `puzzle.yaml` and the puzzle page exists, or if the page is misplaced or
+ * has a setting that the puzzle does not allow.
  */
 export const withPuzzleKeys = (
   pages: readonly Page[],
@@ -32,8 +30,7 @@ export const withPuzzleKeys = (
   if (page.start || page.at !== null)
     throw errorHere('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
   const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
-  // A puzzle with fixed scenarios (`days` in its file) is solved by choosing knob settings that survive them all. So it
-  // offers only the knobs.
+  // A puzzle with fixed scenarios (which the YAML calls `days`) is solved by knob settings alone.
   const letters = puzzleLab.puzzle.days === undefined ? [...Object.keys(puzzleLab.keys ?? {}), ...knobKeys] : knobKeys
   const unknownKey = page.keys.find(key => !letters.includes(key))
   if (unknownKey !== undefined)

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { findFile } from '../../files/list-files.ts'
 import { allLessons } from '../catalogue/course.ts'
-import { checkPrecedingLesson, readExercises } from '../exercises/read-exercise.ts'
+import { checkPrecedingLessonExists, readExercises } from '../exercises/read-exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { checkTrackQuizLinks } from '../quiz/track-quiz.ts'
@@ -33,7 +33,7 @@ export interface CoursePart {
 }
 
 interface PartCheckResult extends CoursePartResult {
-  /** Likely mistakes that do not make the check fail. */
+  /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
 }
 
@@ -44,21 +44,23 @@ export interface CourseCheckContext extends UiConstraints {
 }
 
 /**
- * The lessons, routes and sandbox labs to check in a course folder, or just the lesson if `folder` is a lesson's.
- * Throws ContentError if a file that all lessons share is invalid.
+ * Lists what to check in `folder`: a course's lessons, routes and sandbox labs, or one lesson if that is all the folder
+ * holds. Throws ContentError if the course file, glossary or other shared content is invalid.
  */
-export const partsToCheck = (folder: string, rules: CourseCheckContext): readonly CoursePart[] => {
+export const partsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
     const lessonFolder = resolve(folder)
     const track = dirname(lessonFolder)
-    const shared = readSharedContent(dirname(track), rules.bundled)
-    return [lessonPart(`${basename(track)}/${basename(lessonFolder)}`, folder, shared, rules)]
+    const shared = readSharedContent(dirname(track), checkContext.bundled)
+    return [lessonPart(`${basename(track)}/${basename(lessonFolder)}`, folder, shared, checkContext)]
   }
   const course = readCourseFile(folder)
-  const shared = readSharedContent(folder, rules.bundled)
+  const shared = readSharedContent(folder, checkContext.bundled)
   const quizzes = readTrackQuizzes(folder, course, shared)
   const labs = join(folder, 'labs')
-  const lessons = listedLessonIds(course).map(id => memoizeCheck(lessonPart(id, join(folder, id), shared, rules)))
+  const lessons = listedLessonIds(course).map(id =>
+    memoizeCheck(lessonPart(id, join(folder, id), shared, checkContext)),
+  )
   const lesson = (id: string): Lesson => {
     const found = lessons.find(({ name }) => name === id)?.check().lesson
     if (!found) throw new ContentError({ file: join(folder, id) }, 'a route needs this lesson; correct it first')
@@ -67,7 +69,7 @@ export const partsToCheck = (folder: string, rules: CourseCheckContext): readonl
   const context = { folder, tracks: course.tracks, quizzes, lesson, exercises: () => readExercises(folder) }
   return [
     ...lessons,
-    ...routeFiles(folder).map(name => routePart(name, context, rules)),
+    ...routeFiles(folder).map(name => routePart(name, context, checkContext)),
     ...(existsSync(labs) ? [labsPart(labs)] : []),
   ]
 }
@@ -80,7 +82,7 @@ export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): 
   errorsOf(() => {
     const course = join(exerciseFolder, '..', '..')
     const localIds = findFile(course, 'course.yaml') ? listedLessonIds(readCourseFile(course)) : []
-    checkPrecedingLesson(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
+    checkPrecedingLessonExists(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
   })
 
 const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
@@ -94,9 +96,9 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
   }
 }
 
-const routePart = (name: string, context: RouteContext, rules: UiConstraints): CoursePart => ({
+const routePart = (name: string, context: RouteContext, uiConstraints: UiConstraints): CoursePart => ({
   name: `routes/${routeId(name)}`,
-  check: () => ({ lesson: null, errors: checkRoute(name, context, rules), warnings: [] }),
+  check: () => ({ lesson: null, errors: checkRoute(name, context, uiConstraints), warnings: [] }),
 })
 
 const labsPart = (folder: string): CoursePart => ({
@@ -114,12 +116,12 @@ const labsPart = (folder: string): CoursePart => ({
   },
 })
 
-const lessonPart = (id: string, folder: string, shared: SharedContent, rules: UiConstraints): CoursePart => ({
+const lessonPart = (id: string, folder: string, shared: SharedContent, uiConstraints: UiConstraints): CoursePart => ({
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
-    const { lesson, errors } = checkLesson(files, createLabRunner(), rules)
+    const { lesson, errors } = checkLesson(files, createLabRunner(), uiConstraints)
     const references = lesson === null ? [] : errorsOf(() => checkSharedContentReferences(lesson, files, shared))
     const links = lesson === null ? [] : errorsOf(() => checkTrackQuizLinks(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)

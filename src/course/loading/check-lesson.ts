@@ -7,7 +7,7 @@ import { predictionDefinitionErrors } from '../../lab/tasks/prediction.ts'
 import { CLAIM_COUNT_REFERENCE, LOOSE_CLAIM_REFERENCE } from '../lesson/claim-reference.ts'
 import { corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { goalBypassErrors } from '../lesson/goal-bypasses.ts'
+import { goalShortcutErrors } from '../lesson/goal-shortcuts.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
@@ -22,15 +22,12 @@ import { loadLesson } from './load-lesson.ts'
 
 /** The outcome of checking a lesson, a route or the sandbox labs. The check passed if `errors` is empty. */
 export interface CoursePartResult {
-  /**
-   * Null if the lesson cannot be loaded, in which case the load error is the only entry in `errors`, or if what was
-   * checked is not a lesson.
-   */
+  /** The loaded lesson. Null if loading failed, and for a route or the sandbox labs. */
   readonly lesson: Lesson | null
   readonly errors: readonly ContentError[]
 }
 
-/** What the user interface demands of a lesson. */
+/** The limits that the user interface imposes on a lesson's content. */
 export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
@@ -42,16 +39,15 @@ export interface UiConstraints {
 }
 
 /**
- * Loads a lesson and returns the errors in it. This can be slow, because it simulates runs to verify each goal's
- * solution, each prediction, the puzzle, and the statements that the lab file lists as `claims`. It also checks that
- * the pages fit the screen.
+ * Loads a lesson and collects its errors, including pages that do not fit the screen. This can be slow, because it
+ * simulates runs to verify the goals' solutions, the predictions, the puzzle and the lab's `claims`.
  */
 export const checkLesson = (
   files: LessonFiles,
   labRunner: CachingLabRunner,
-  rules: UiConstraints,
+  uiConstraints: UiConstraints,
 ): CoursePartResult => {
-  const { reservedKeys, findOverflowingPages } = rules
+  const { reservedKeys, findOverflowingPages } = uiConstraints
   const lesson = catchContentError(() => loadLesson(files, labRunner))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = labOf(lesson.lab)
@@ -61,7 +57,7 @@ export const checkLesson = (
     ...duplicateOptionErrors(lab),
     ...unusedTaskErrors(lesson, lab),
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
-    ...goalBypassErrors(lesson.pages, lab),
+    ...goalShortcutErrors(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
     ...lab.claims.flatMap((claim, index) => claimErrors(labRunner.verifyClaim(lab, claim), claim, index)),
   ]
@@ -78,14 +74,14 @@ export const checkLesson = (
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
-      ...checkPuzzle(lesson, files, labRunner, rules),
+      ...checkPuzzle(lesson, files, labRunner, uiConstraints),
     ],
   }
 }
 
 /**
- * The lesson with its pages at their longest. A short workshop skips pages, and makes up for them with an introductory
- * sentence on the pages that it shows. A page that fits the screen with that sentence also fits without it.
+ * Adds the introductory sentences that a short workshop puts on pages to make up for skipped ones. A page that fits the
+ * screen with its introduction also fits without it.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
@@ -137,7 +133,6 @@ const duplicateOptionErrors = ({ predictions }: Lab): readonly LabError[] =>
     ),
   )
 
-/** The indexes of the items that have the same id as an earlier one. */
 const duplicateIndexes = <T>(list: readonly T[], idOf: (item: T) => string): readonly number[] => {
   const ids = list.map(idOf)
   return ids.flatMap((id, index) => (ids.indexOf(id) < index ? index : []))
@@ -169,8 +164,8 @@ const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
 }
 
 /**
- * Reports mistyped references to a measured value, such as `{{ Lost.percent }}` for `{{lost.percent}}`. The learner
- * would see the braces instead of the value.
+ * Reports mistyped references to a value that one of the lab's `claims` measures, such as `{{ Lost.percent }}` for
+ * `{{lost.percent}}`. The learner would see the braces instead of the value.
  */
 const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
   pages.flatMap(({ blocks, more, line }) => {

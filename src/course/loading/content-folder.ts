@@ -1,5 +1,5 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The folder of the bundled course, as the build compiled it: `dist/content`, beside the running bundle. */
+/** Where the build puts netsplit's own course, as JSON files: `dist/content`, beside the running script. */
 export const contentFolder = join(fileURLToPath(new URL('.', import.meta.url)), 'content')

@@ -12,37 +12,30 @@ export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, 
 const CLAIM_STATISTICS: readonly ClaimStatistic[] = ['value', 'hits', 'seeds', 'percent', 'low', 'high']
 
 /**
- * Runs labs on behalf of the content parsers, to validate them and to measure their claims. A claim is a statement in a
- * lesson that is verified by simulation.
+ * Validates labs for the content parsers, and measures their claims: the statements that a lab file lists under
+ * `claims`, to be verified by simulation.
  */
 export interface LabRunner {
   /**
-   * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames`, so that the caller can validate scripts
-   * and conditions of its own against the names in this lab.
+   * Throws LabError if the lab cannot be run. Otherwise passes the names of its nodes, knobs and so on to
+   * `checkWithNames`, so that the caller can validate its own scripts and conditions against them.
    */
   check(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
-   * Simulates the runs of the claim with this id, and returns one statistic of them for a lesson to quote. This can be
-   * slow.
-   *
-   * `statistic` is a name such as `percent`. If the claim compares several runs, `percent:label` picks the one with
-   * that label. Throws if the claim is unknown, does not hold or lacks that statistic.
+   * Simulates the runs of the claim with this id, which can be slow, and returns a `statistic` such as `percent` for a
+   * lesson to quote. `percent:label` picks one of the claim's variants. Throws if the claim is unknown, turns out false
+   * or lacks that statistic.
    */
   measure(lab: LabDefinition, claim: string, statistic: string): number
 }
 
-/** A lab runner that simulates each claim's runs only once, however often it is verified or measured. */
+/** A lab runner that caches the simulations behind a lab's `claims`, so that `measure` and `verifyClaim` share them. */
 export interface CachingLabRunner extends LabRunner {
-  /**
-   * Simulates a claim's runs, and reports whether the claim holds. A false claim is a result here, not an exception.
-   */
+  /** Simulates a claim's runs and reports whether the claim is true. Unlike `measure`, it accepts a false claim. */
   verifyClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
-/**
- * Creates a lab runner for the built-in protocols. Verifying a lesson's claims by simulation is slow, so the results
- * are cached with `memoize`, by default in memory.
- */
+/** Creates a `LabRunner` for the built-in protocols. Simulating a lab's `claims` is slow, so `memoize` caches it. */
 export const createLabRunner = (memoize = memoizeInMemory()): CachingLabRunner => {
   const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they only display what claims measure.

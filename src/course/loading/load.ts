@@ -21,15 +21,12 @@ export interface SandboxLab {
 export const isLabFile = (name: string): boolean => /\.ya?ml$/i.test(name)
 
 /**
- * The content of a course: either the one that ships with netsplit, or a user's own. The former reads its index at
- * startup and each lesson when it is opened. A user's course is parsed all at once.
+ * The content of a course. The bundled course, which ships with netsplit, reads each lesson only when it is opened. A
+ * user's own course is parsed all at once, and refers to the bundled course for what it lacks.
  */
 export interface Course {
   readonly index: CourseIndex
-  /**
-   * For a user's own course: the course that ships with netsplit, from which it inherits the glossary and other shared
-   * content.
-   */
+  /** Set for a user's own course, which inherits the glossary and other shared content from the bundled course. */
   readonly bundled?: Course | undefined
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
@@ -38,9 +35,7 @@ export interface Course {
   trackQuizzes(): TrackQuizzes
   glossary(): readonly GlossaryEntry[]
   atlas(): readonly AtlasSystem[]
-  /**
-   * The labs that shipped with an old netsplit. They appear in no menu, and are kept so that old run codes still work.
-   */
+  /** The labs of an earlier release. They appear in no menu, and are kept so that old run codes still work. */
   legacyLabs(): readonly ShippedLegacyLab[]
   /** The sandbox labs: one for each protocol worth playing with. */
   readonly labs: readonly SandboxLab[]
@@ -54,7 +49,6 @@ export const contentFiles = {
   labs: 'labs.json',
   trackQuizzes: 'track-quizzes.json',
   atlas: 'atlas.json',
-  // Old labs that are kept so that old run codes still work.
   legacyLabs: 'first-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const

@@ -1,10 +1,9 @@
 /**
- * Returns the cached result for this description and these inputs, or else computes it. The result must be plain JSON.
- * `description` also serves as a progress message.
+ * A function that returns the cached result of `compute`, which must be plain JSON, or else calls it. The cache key is
+ * `description` plus `inputs`. `description` also serves as a progress message.
  */
 export type Memoize = <T>(description: string, inputs: readonly string[], compute: () => T) => T
 
-/** A `Memoize` that caches nothing. */
 export const noMemoize: Memoize = (_description, _inputs, compute) => compute()
 
 /** A `Memoize` that keeps its results in memory for as long as it exists. Each call makes a separate cache. */

@@ -62,9 +62,7 @@ const foldersIn = (folder: string): readonly string[] => {
   }
 }
 
-/**
- * Throws ContentError for a lesson folder that `course.yaml` does not list, because nobody would ever find that lesson.
- */
+/** Throws ContentError for a lesson folder that `course.yaml` does not list, because nobody would ever find it. */
 const checkUnlisted = (folder: string, course: CourseFile): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
@@ -118,10 +116,7 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
 export interface ParseCourseOptions {
   /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
   readonly memoize?: Memoize
-  /**
-   * The course that ships with netsplit. Every other course inherits its glossary, misconceptions, atlas and sandbox
-   * labs.
-   */
+  /** The course that ships with netsplit, whose glossary, misconceptions, atlas and sandbox labs are inherited. */
   readonly bundled?: Course
 }
 
@@ -189,9 +184,7 @@ export const parseCourse = (
   }
 }
 
-/**
- * Reads each track's own `TRACK/quiz.yaml`, whose questions belong to no lesson. A track without that file has none.
- */
+/** Reads each track's own `TRACK/quiz.yaml`, if it has one. Its questions belong to no lesson. */
 export const readTrackQuizzes = (
   folder: string,
   { tracks }: CourseFile,
@@ -234,25 +227,22 @@ export const parseSandboxLabs = (
   })
 }
 
-/** What every lesson of a course may refer to. */
+/** What all lessons of a course share: the glossary, and the common misconceptions that wrong answers refer to. */
 export interface SharedContent {
   readonly glossary: readonly GlossaryEntry[]
   readonly misconceptions: Misconceptions
 }
 
 /**
- * Reads the glossary and the misconceptions of a course folder, and adds those of the `bundled` course, which is
- * undefined when that course itself is read. Throws ContentError.
+ * Reads a course folder's glossary and misconceptions, and adds those of the course that ships with netsplit. Pass
+ * undefined as `bundled` to read that course itself. Throws ContentError.
  */
 export const readSharedContent = (folder: string, bundled: Course | undefined, memoize?: Memoize): SharedContent => ({
   glossary: readGlossary(folder, bundled, memoize),
   misconceptions: readMisconceptions(folder, bundled),
 })
 
-/**
- * The entries of `misconceptions.yaml`, merged over those of the bundled course. Only the bundled course must have the
- * file.
- */
+/** The entries of `misconceptions.yaml`, merged over the bundled course's. The file is optional in a user's course. */
 const readMisconceptions = (folder: string, bundled: Course | undefined): Misconceptions => {
   const inherited = bundled?.index.misconceptions ?? {}
   if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return inherited
@@ -260,9 +250,7 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
   return { ...inherited, ...validateYaml(parseYamlFile(file, text), misconceptionsSchema) }
 }
 
-/**
- * The entries of `glossary.yaml`, followed by those of the bundled course. Only the bundled course must have the file.
- */
+/** The entries of `glossary.yaml`, followed by the bundled course's. The file is optional in a user's course. */
 const readGlossary = (
   folder: string,
   bundled: Course | undefined,
@@ -305,7 +293,7 @@ export const checkSharedContentReferences = (
   checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
 
-/** Checks that every glossary link in the pages' prose has an entry. Under "More", a broken link is only a warning. */
+/** Throws ContentError for a broken glossary link in a page's main text. `lessonWarnings` covers `page.more`. */
 const checkTerms = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {
     const [message] = unknownTermMessages(blocks, glossary)

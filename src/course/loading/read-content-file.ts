@@ -4,7 +4,7 @@ import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../../files/rea
 import { ContentError } from './content-error.ts'
 import { indexOfControlCharacter } from './control-character.ts'
 
-/** A content file: its name for messages, and its text. */
+/** A content file's text, and its path for error messages. */
 export interface TextFile {
   readonly file: string
   readonly text: string

@@ -7,9 +7,7 @@ import type { Course } from './load.ts'
 import { type Memoize, memoizeInMemory } from './memoize.ts'
 import { parseCourse } from './parse-course.ts'
 
-/**
- * How many results the disk cache keeps. Each is, for example, one version of a parsed lesson, which takes about 30 kB.
- */
+/** How many results the disk cache keeps. A typical one is a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
 
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
@@ -21,8 +19,7 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
  */
 export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
-  // Also memoize in memory, because with the disk cache off a claim would be simulated again for each of its numbers
-  // that a lesson shows.
+  // A lesson may quote several statistics of one simulation. Do not repeat it for each if the disk cache is off.
   const inMemory = memoizeInMemory()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T =>
     inMemory(description, inputs, () => {
@@ -37,9 +34,10 @@ export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
 }
 
 /**
- * Reads a user's course folder through the disk cache. It reports slow steps to `onProgress`, and calls it with an
- * empty text at the end. It simulates only the claims whose numbers appear in a page or chart, and not the solutions of
- * goals or puzzles. Throws ContentError at the first error.
+ * Reads a user's course folder through the disk cache. This can be slow, because the numbers that pages and charts
+ * quote are measured by simulation. The solutions of goals and puzzles are not checked.
+ *
+ * `onProgress` gets a message before each slow step, and '' at the end. Throws ContentError at the first error.
  */
 export const readUserCourse = (
   folder: string,

@@ -11,18 +11,16 @@ import type { Course } from './load.ts'
 const DEBOUNCE_MS = 100
 /** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
-/** Matches an exercise's code. Elsewhere such a file is not content, and may be the learner's solution. */
-const EXERCISE_CODE_NAME = /^[^.#~]+(\.d)?\.ts$/i
+/** Matches TypeScript files. They count only in an exercise's folder; others may be the learner's own solutions. */
+const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
-/**
- * Subscribes to changes. After each one, the listener gets the reloaded course, or the error that prevents loading it.
- */
+/** Subscribes to changes. After each, the listener gets the reloaded course, or the error that prevents loading it. */
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * Watches a course folder, and reloads it with `read` after each change. `initial` is the course as already loaded,
- * which says what folders there are. It watches folders rather than files, because many editors save by
- * replacing the file. The watchers do not keep the process alive.
+ * Watches a course folder and the subfolders of the `initial` course, and reloads the course with `read` after each
+ * change. It watches folders rather than files, because many editors save by replacing the file. The watchers do not
+ * keep the process alive.
  */
 export const watchLessons =
   (folder: string, initial: Course, read: () => Course): CourseWatcher =>
@@ -38,7 +36,7 @@ export const watchLessons =
     }
     const onEvent = (path: string, name: string | null): void => {
       const isExercise = dirname(path) === join(folder, 'exercises')
-      if (name !== null && !CONTENT_FILE_NAME.test(name) && !(isExercise && EXERCISE_CODE_NAME.test(name))) return
+      if (name !== null && !CONTENT_FILE_NAME.test(name) && !(isExercise && TYPESCRIPT_FILE_NAME.test(name))) return
       clearTimeout(debounceTimer)
       debounceTimer = setTimeout(reload, DEBOUNCE_MS).unref()
     }
@@ -65,7 +63,7 @@ const foldersOf = (folder: string, course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(({ id }) => join(folder, id)),
 ]
 
-/** They are read from the disk, because a new folder becomes an exercise only when it gets its `exercise.yaml`. */
+/** Lists the subfolders of `exercises/`. The index would miss a new one that has no `exercise.yaml` yet. */
 const exerciseFoldersOf = (folder: string): readonly string[] => {
   try {
     return readdirSync(join(folder, 'exercises')).map(name => join(folder, 'exercises', name))
@@ -74,7 +72,7 @@ const exerciseFoldersOf = (folder: string): readonly string[] => {
   }
 }
 
-/** Returns no watcher for a folder that does not exist. The parent folder's watcher reports when it is created. */
+/** One watcher, or none if the folder cannot be watched. The parent's watcher reports when a missing one appears. */
 const watcherOf = (folder: string, onEvent: (event: string, name: string | null) => void): readonly FSWatcher[] => {
   try {
     const watcher = watch(folder, { persistent: false }, onEvent)

@@ -131,8 +131,8 @@ export const validateYaml = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
 }
 
 /**
- * Makes a suggestion the message of an unknown key. It has to be done during parsing, because the finished issue no
- * longer knows its schema.
+ * A zod error map that words the error for an unknown key as a "did you mean" suggestion. This must happen during
+ * parsing, because the issues that zod returns no longer refer to the schema, which has the valid keys.
  */
 const suggestKey: z.core.$ZodErrorMap = issue => {
   if (issue.code !== 'unrecognized_keys') return undefined

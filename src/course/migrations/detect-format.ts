@@ -11,8 +11,8 @@ import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
- * Whether a lab file is in the legacy format. Files do not name their format, so the schema with fewer errors decides.
- * A file that passes both schemas counts as legacy only if it cannot be run as it stands.
+ * Whether a lab file is in the legacy format. The schema with fewer errors decides. A file that passes both schemas
+ * counts as legacy only if it fails to resolve without migration, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)

@@ -4,14 +4,9 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 /** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
 export type YamlPath = readonly PropertyKey[]
 
-/**
- * A part of a legacy file, such as a knob value or a goal, that the migration could not carry over as it was written.
- */
+/** Reports a part of a legacy file, such as a goal, that the migration dropped or changed. */
 export interface MigrationNote {
-  /**
-   * What became of that part: it cannot be run and was dropped (`refused`), it behaves differently (`changed`), or it
-   * only looks different (`display`).
-   */
+  /** `refused`: dropped, as it cannot be run. `changed`: behaves differently. `display`: only looks different. */
   readonly kind: 'refused' | 'changed' | 'display'
   readonly line: number
   readonly message: string
@@ -27,7 +22,7 @@ export class MigrationLog {
     this.#source = source
   }
 
-  /** Records something that could not be carried over. `path` is its place in the original file. */
+  /** Records that the migration dropped or changed the value at `path` in the original file. */
   note(kind: MigrationNote['kind'], path: YamlPath, message: string): void {
     this.notes.push({ kind, line: this.#source.locate(path).line, message })
   }
@@ -62,9 +57,7 @@ export class MigrationLog {
     return result
   }
 
-  /**
-   * Wraps the migrated value as a YamlFile whose `locate` points into the original text. Undefined fields are removed.
-   */
+  /** Wraps the migrated value, without undefined fields, as a YamlFile whose `locate` points into the original. */
   toMigratedFile(value: unknown): YamlFile {
     const locate: YamlFile['locate'] = path => this.#source.locate(this.#originOf(path))
     return { file: this.#source.file, value: JSON.parse(JSON.stringify(value)), locate }

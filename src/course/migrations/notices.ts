@@ -17,9 +17,7 @@ export const migrationNotices = ({ id, definition }: Lab): readonly string[] => 
   )
 }
 
-/**
- * One error for each part of a migrated lab that was dropped because it needs a feature that netsplit no longer has.
- */
+/** An error for each part of a legacy lab that the migration `refused`, because it needs a removed feature. */
 export const removedFeatureErrors = (file: string, { migration }: LoadedLab): readonly ContentError[] =>
   (migration?.notes ?? [])
     .filter(({ kind }) => kind === 'refused')

@@ -1,6 +1,6 @@
 /**
  * The only released lesson that has since been removed from the course. Its lab still ships, because users' shell
- * scripts may pass its name to `netsplit run`, with commands that use its lab keys.
+ * scripts may pass its name to `netsplit run`, with commands that press its keyboard keys.
  */
 export const RETIRED_LESSON = 'start/how-to-use-the-lab'
 

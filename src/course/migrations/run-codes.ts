@@ -19,9 +19,8 @@ export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly Shipped
 }
 
 /**
- * Throws RunCodeError if an old run code uses a knob value or lab key that its lab lost in migration. A hash of the
- * form `OLD.NEW` shows that the run code was made in the migrated lab (see `findShippedLegacyLab`), so it needs no
- * check.
+ * Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. A
+ * lab hash with a dot marks a code that was made after the migration (see `findShippedLegacyLab`), which is safe.
  */
 export const checkLegacyRunCode = (code: RunCode, { migration }: LoadedLab): void => {
   if (migration === undefined || code.hash.includes('.')) return

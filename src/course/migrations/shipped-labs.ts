@@ -4,15 +4,15 @@ import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLab } from './notices.ts'
 
-/** A lab from an old netsplit that still ships, already migrated, and the hash by which old run codes refer to it. */
+/** A lab from an earlier release, converted to the current format, and the hash by which old run codes refer to it. */
 export interface ShippedLegacyLab {
   readonly hash: string
   readonly lab: LoadedLab
 }
 
 /**
- * Reads the legacy labs from their folder, `first-labs`. Each file holds an already migrated lab and its `hash`. Throws
- * LabError if one cannot be run.
+ * Reads the labs of netsplit's first release, which still ship so that their run codes keep working. The files are in
+ * the current format, plus the `hash` that those codes carry. Throws LabError if a lab cannot be run.
  */
 export const readShippedLegacyLabs = (folder: string, labRunner: LabRunner): readonly ShippedLegacyLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {

@@ -21,7 +21,7 @@ export type Answer =
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number }
 
-/** The feedback on one option, shown after the answer. */
+/** One option of a graded question: its text (`say`), and the explanation of why it is right or wrong (`why`). */
 export interface OptionFeedback {
   readonly say: string
   readonly right: boolean
@@ -35,9 +35,9 @@ export interface AnswerGrade {
   /** The explanation to show first: why the answer is right, or why the mistake is tempting. */
   readonly explanation: string
   /**
-   * One entry for each option of the question. Questions without options use the same form:
-   * - An `order` question has an entry for each step, and `chosen` means that the step was put in the right place.
-   * - An `estimate` has an entry for the right number, after one for the learner's number if that was wrong.
+   * One entry for each option of the question. Questions without options reuse the form:
+   * - `order`: an entry for each step. Here `chosen` means that the step was put in the right place.
+   * - `estimate`: an entry for the learner's number if it was wrong, and then one for the right number.
    */
   readonly options: readonly OptionFeedback[]
 }
@@ -45,8 +45,8 @@ export interface AnswerGrade {
 type ChoiceItem = Extract<QuizItem, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
- * The texts of a question's options, or of an `order` question's steps, in file order. An `estimate` has none. Nor does
- * a `run` question, which takes its options from one of the lab's predictions.
+ * The texts of a question's options, or of an `order` question's steps, in file order. It is empty for an `estimate`,
+ * and for the kind `run`, which merely refers to a prediction in the lab file.
  */
 export const optionTexts = (item: QuizItem): readonly string[] => {
   switch (item.kind) {
@@ -55,8 +55,7 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
       return item.options.map(option => option.say)
     case 'line': {
       const lines = item.code.split('\n')
-      // The screen numbers only the lines that can be chosen, so use that number rather than the line's place in the
-      // code.
+      // The screen numbers only the lines that can be chosen, so count those.
       const numberOf = (line: number): number => item.options.filter(option => option.line <= line).length
       return item.options.map(({ line }) => `line ${numberOf(line)}: ${(lines[line - 1] ?? '').trim()}`)
     }
@@ -70,10 +69,7 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
   }
 }
 
-/**
- * Grades an answer. A `run` question only refers to one of the lab's predictions, so it must first be converted with
- * `resolveQuizItem`.
- */
+/** Grades an answer. A reference to a lab's prediction (kind `run`) must first go through `resolveQuizItem`. */
 export const gradeAnswer = (item: Exclude<QuizItem, { kind: 'run' }>, answer: Answer): AnswerGrade => {
   switch (item.kind) {
     case 'single':

@@ -5,7 +5,7 @@ import { compareEvents, lessonProgress } from '../learner/progress.ts'
 /** The progress event that records one answer to a question. */
 export type AnswerEvent = AnswerState['history'][number]
 
-/** Every answer that the learner has given to the questions of these lessons or tracks, oldest first. */
+/** Every answer to these lessons' or tracks' questions, oldest first. Progress treats a track's id like a lesson's. */
 export const answersTo = (
   sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],
   progress: Progress,

@@ -27,10 +27,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizItem
   return items
 }
 
-/**
- * Throws ContentError unless the lesson has the page that a question names as teaching it. `at` is the question's index
- * in `quiz`.
- */
+/** Throws ContentError unless `pages` includes `pageId`, the `page:` of the question at index `at` in `quiz`. */
 export const checkQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
   if (pages.some(({ id }) => id === pageId)) return
   throw new ContentError(

@@ -109,7 +109,7 @@ const run = z.strictObject({
   prediction: z.string().min(1).describe("The lab's prediction that supplies the question and its answer."),
 })
 
-/** One question ("item") of a quiz. */
+/** The schema of one question, an entry of `items` in `quiz.yaml`. Each kind describes itself in its schema above. */
 export const quizItemSchema = z
   .discriminatedUnion('kind', [single, multiple, order, estimate, line, run])
   .superRefine((item, context) => {
@@ -142,5 +142,5 @@ export type QuizItem = z.infer<typeof quizItemSchema>
 /** The `quiz.yaml` of a lesson or a track. */
 export const quizSchema = z.strictObject({ items: z.array(quizItemSchema).min(1) })
 
-/** A question that needs no run of a lab. */
-export type StandaloneItem = Exclude<QuizItem, { kind: 'run' }>
+/** A question with its own text and answer. The kind `run` takes both from a prediction in the lab file instead. */
+export type SelfContainedQuestion = Exclude<QuizItem, { kind: 'run' }>

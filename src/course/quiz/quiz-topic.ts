@@ -7,24 +7,20 @@ import type { Route } from '../route/route.ts'
 import { CERTAINTY_GUESS, CERTAINTY_SURE } from './grade.ts'
 import { shuffle } from './shuffle.ts'
 
-/** Identifies a question in a quiz that is taken outside a lesson. The question is either hand-written or generated. */
+/** Identifies a question that `netsplit quiz` or the review can ask. */
 export type QuestionSource =
-  /**
-   * A hand-written question. `item` is its id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds
-   * it.
-   */
+  /** `item` is the question's id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds it. */
   | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
   /** A question that is generated from a simulator run with this seed. */
   | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
-/** Identifies a hand-written question, as opposed to a generated one. */
 export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-written' }>
 
 /** What a quiz can be about: a track, a lesson, the whole course, or an endless supply of generated questions. */
 export interface QuizTopic {
   /**
-   * The argument of `netsplit quiz`: a track (`fallacies`), a lesson (`cap/cp-or-ap`), `everything`, or generated
-   * questions (`runs` for all kinds, `runs/linearizable` for one).
+   * The argument of `netsplit quiz`: a track (`fallacies`), a lesson (`cap/cp-or-ap`), `everything`, or questions
+   * generated from simulator runs (`runs` for all kinds, `runs/linearizable` for one).
    */
   readonly id: string
   readonly title: string
@@ -37,7 +33,7 @@ export interface QuizTopic {
   readonly hasRounds?: boolean
 }
 
-/** A long quiz is asked in rounds of this many questions. A topic with no more than this is not divided into rounds. */
+/** A quiz with more questions than this is asked in rounds of this many, one round per sitting. */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number => sets.reduce((sum, set) => sum + set.quizItems.length, 0)
@@ -52,9 +48,7 @@ const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizT
   return { id, title, about, handWrittenSets, generatedKinds: [], hasRounds }
 }
 
-/**
- * The topics in the quiz menu: generated questions (all kinds mixed, then each kind), each track, and the whole course.
- */
+/** The topics in the quiz menu. Those whose id starts with `runs` generate their questions from simulator runs. */
 export const quizTopics = (course: CourseIndex): readonly QuizTopic[] => [
   {
     id: 'runs',
@@ -104,27 +98,27 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
 ]
 
 /**
- * How soon to ask a question, lowest first, by the learner's latest answer to it: 0 wrong although sure, 1 never
- * answered, 2 wrong, 3 right but guessed, 4 right.
+ * How soon to ask a question, lowest first, judging by the latest answer to it. Confident mistakes come first, then
+ * unanswered questions, other mistakes, lucky guesses, and finally right answers.
  */
-const askingOrderOf = (progress: Progress, lesson: string, item: string): number => {
+const masteryOf = (progress: Progress, lesson: string, item: string): number => {
   const answer = lessonProgress(progress, lesson).answers.get(item)
   if (answer === undefined) return 1
   if (answer.right) return answer.certainty === CERTAINTY_GUESS ? 3 : 4
   return answer.certainty === CERTAINTY_SURE ? 0 : 2
 }
 
-/** A lesson's questions, sorted by `askingOrderOf`. Ties are in a shuffled order that is seeded by the lesson's id. */
+/** A lesson's questions, the least mastered first. Ties are shuffled, with the lesson's id as the seed. */
 const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readonly QuestionSource[] =>
   shuffle(lesson.quizItems, lesson.id)
-    .map(item => ({ item, mastery: askingOrderOf(progress, lesson.id, item) }))
+    .map(item => ({ item, mastery: masteryOf(progress, lesson.id, item) }))
     .sort((a, b) => a.mastery - b.mastery)
     .map(({ item }) => ({ kind: 'hand-written', lesson: lesson.id, item }))
 
 /**
- * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. Within a lesson,
- * those that the learner has not yet answered correctly come first. Each lesson's questions are spread evenly, so that
- * a learner who stops early has seen some from every lesson.
+ * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
+ * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, the least
+ * mastered questions come first.
  */
 export const remainingTopicQuestions = (
   topic: QuizTopic,
@@ -140,16 +134,12 @@ export const remainingTopicQuestions = (
     .sort((a, b) => a.sortKey - b.sortKey)
     .map(({ source }) => source)
 
-/**
- * Answers are saved under a lesson id, but a generated question belongs to no lesson. Its answer is saved under the id
- * of the quiz topic for its kind instead.
- */
+/** Answers are saved by lesson id. Questions generated from simulator runs have no lesson, so they use this id. */
 export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
- * The generated question at index `at` of a quiz; undefined if the topic has only hand-written questions. The quiz
- * cycles through `topic.generatedKinds`. The seed counts up with each question of that kind that the learner has
- * answered, so the question is new to them.
+ * The generated question at index `at` of a quiz, which cycles through `topic.generatedKinds`; undefined if there are
+ * none. The seed counts the learner's answers to that kind of question, so each question is new to them.
  */
 export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Progress): QuestionSource | undefined => {
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]

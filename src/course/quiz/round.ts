@@ -6,16 +6,16 @@ import { type HandWrittenQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } f
 import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
+/** A question that could be picked for a round, which is one sitting of a long quiz. */
 interface Candidate {
   readonly source: HandWrittenQuestionSource
   /** The id of the lesson that teaches the question. */
   readonly lesson: string
-  /** `missed` means that the latest answer was wrong. */
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attempts: number
   /**
-   * Whether the question describes a situation and offers lesson titles as answers, such as "Which fallacy is behind
-   * it?". These questions are in a track's own `quiz.yaml`, and get this flag only in the quiz on that track.
+   * Whether the question describes a situation and offers lesson titles as answers: "Which fallacy is behind it?", in a
+   * track with a lesson for each fallacy. Always false outside the quiz on that track.
    */
   readonly isWhichLessonQuestion: boolean
 }
@@ -43,12 +43,9 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 }
 
 /**
- * How many more questions the round needs to meet two quotas. Both concern "which lesson" questions, whose answer is a
- * lesson's title:
- * - They make up half of the round, or are all picked if there are fewer.
- * - Every lesson whose title is such an answer has a question of some kind in the round.
- *
- * One question can count towards both quotas.
+ * How many more questions must be picked to meet both of a round's quotas. One question can count towards both.
+ * - Half of the round is questions whose answer is a lesson's title, as far as there are enough of them.
+ * - Each lesson whose title is such an answer gets at least one question of any kind.
  */
 const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
   const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
@@ -61,17 +58,14 @@ const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], pi
 }
 
 /**
- * How soon a question of each status is asked, lowest first. `missed` means answered wrongly. Rank 1 is reserved for
- * the missed questions that exceed half of a round (see `penaltiesOf`).
+ * How soon a question is asked, lowest first. Wrongly answered and unseen questions tie, so that a round mixes them.
+ * Once wrongly answered ones fill half of a round, `penaltiesOf` gives further ones rank 1.
  */
 const RANKS = { missed: 0, unseen: 0, guessed: 2, known: 3 } as const
 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
-/**
- * Rates `candidate` as the next question of a round. The result is a list of penalties, most significant first, and the
- * candidate with the lexicographically smallest list is picked.
- */
+/** Rates `candidate` as the next question to pick. The lexicographically smallest list of penalties wins. */
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
@@ -79,17 +73,17 @@ const penaltiesOf = (
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
   const isMissed = candidate.status === 'missed'
-  // Once missed questions fill half of the round, further ones rank behind unseen questions. Otherwise a bad round
-  // would be repeated in full.
+  // Once mistakes fill half of the round, rank further ones between unseen (0) and guessed (2) questions. Otherwise a
+  // round that went badly would be repeated in full.
   const rank = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND ? 1 : RANKS[candidate.status]
-  // Spread the round over tracks and lessons, unless some questions have a lesson's title as their answer. If every
-  // lesson came up exactly once, the learner could find the last of those answers by elimination.
+  // Prefer the tracks and lessons with the fewest picks so far. But where lesson titles are answers, do not: if every
+  // lesson came up exactly once, the learner could find the last title by elimination.
   const spread =
     whichLessonQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // A track has few questions whose answer is a lesson's title. Once they fill half of the round, save the rest for
-  // later rounds.
+  // Prefer questions whose answer is a lesson's title until they fill half of the round. Then avoid them, because a
+  // track has few of them and later rounds need some too.
   const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
   const leavesTooFewSlots =
     questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
@@ -101,11 +95,11 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
 /**
- * Picks the questions of a round for a learner who has given `answers`. Questions that they got wrong or have not seen
- * are preferred and come first, then those that they guessed. Within each of these groups the order is shuffled by
- * `seed`, so that it does not reveal which lesson a question comes from.
+ * Picks the questions for one sitting of a long quiz, given the learner's earlier `answers`. Wrongly answered and
+ * unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the order does not reveal
+ * which lesson a question comes from.
  *
- * In a quiz on one track, about half of the round is reserved for any questions whose answer is a lesson's title.
+ * If a track has questions that ask which of its lessons explains a situation, they get about half of the round.
  */
 export const pickQuizRound = (
   course: CourseIndex,
@@ -128,12 +122,9 @@ export const pickQuizRound = (
     .map(({ source }) => source)
 }
 
-/** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions picked from its topic. */
+/** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions. Quizzes of generated questions have no rounds. */
 export interface QuizRound {
-  /**
-   * The topic's id and the round's number, such as `fallacies#2`. It is saved with each answer, and seeds the choice of
-   * questions.
-   */
+  /** The topic's id and the round's number, as in `fallacies#2`. It is saved with each answer, and used as a seed. */
   readonly id: string
   readonly givenAnswers: readonly AnswerEvent[]
   readonly remainingQuestions: readonly HandWrittenQuestionSource[]
@@ -155,7 +146,7 @@ export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Pr
   const isUnfinished = first !== undefined && latestAnswers.length < QUESTIONS_PER_ROUND
   const id = `${topic.id}#${isUnfinished ? latest : latest + 1}`
   const givenAnswers = isUnfinished ? latestAnswers : []
-  // Choose the questions from what was known when the round started, so that a resumed round has the same questions.
+  // Ignore the answers given since the round started, so that a resumed round has the same questions.
   const remainingQuestions = pickQuizRound(
     course,
     topic,

@@ -6,7 +6,7 @@ import { CERTAINTY_GUESS, type Certainty } from './grade.ts'
 import { type AnswerEvent, answersTo } from './latest-pass.ts'
 import type { HandWrittenQuestionSource, QuestionSource } from './quiz-topic.ts'
 
-/** The `quiz` id saved with an answer when mistakes are retried straight away. */
+/** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
 /** The parts of an answer that count towards a score. */
@@ -18,7 +18,7 @@ export interface ScoredAnswer {
 
 /** The learner's score on the questions that one lesson teaches. */
 export interface LessonScore {
-  /** The lesson's id, or the track's id for standalone questions that name no page. */
+  /** The lesson's id. Questions in a track's own `quiz.yaml` that name no page are scored under the track's id. */
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -39,18 +39,16 @@ export const toScoredAnswer = ({
   certainty,
 })
 
-/** The latest answer to each question. A retry does not count, because it repeats a solution that was just shown. */
+/** The latest answer to each question. Retries straight after a quiz are ignored: the right answer was just shown. */
 const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnType<typeof toScoredAnswer>[] => {
   const counted = answers.filter(({ quiz }) => quiz !== RETRY_QUIZ_ID)
   return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScoredAnswer(answer)])).values()]
 }
 
 /**
- * The lesson under which a question is scored, and the page that teaches the question. If no page does, the question is
- * scored under the lesson or track that asks it.
- *
- * Each kind of generated question names a similar hand-written question (`taughtLike`), and is scored under the same
- * lesson.
+ * The lesson under which a question is scored, and the page that explains its answer. Without such a page, it is the
+ * lesson or track that asks the question. A generated question counts as the similar hand-written question that
+ * `GENERATED_QUESTION_KINDS` names for it.
  */
 export const teachingLessonOf = (
   course: CourseIndex,
@@ -64,10 +62,11 @@ export const teachingLessonOf = (
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === lesson)?.taughtOn ?? {}, item)
   const id = page?.lesson ?? lesson
-  // A teacher's own course may lack the lesson that explains a generated question. Use the title of the question's kind
-  // then.
-  const kind = GENERATED_QUESTION_KINDS.find(({ name }) => source.kind === 'generated' && name === source.generatedKind)
-  return { id, title: sets.find(set => set.id === id)?.title ?? kind?.title ?? id, page }
+  // A user's own course may lack the lesson that explains a generated question, so have another title ready.
+  const generatedKind = GENERATED_QUESTION_KINDS.find(
+    ({ name }) => source.kind === 'generated' && name === source.generatedKind,
+  )
+  return { id, title: sets.find(set => set.id === id)?.title ?? generatedKind?.title ?? id, page }
 }
 
 /** The score of each lesson that these answers cover, in order of first appearance. */
@@ -107,8 +106,8 @@ export const courseScores = (course: CourseIndex, progress: Progress): readonly 
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them. A lesson
- * qualifies if the learner has never got one of its questions wrong, or flagged an answer as a guess.
+ * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them: every
+ * answer that they ever gave to the lesson's questions was right, and none was a guess.
  *
  * The returned scores cover all quizzes so far. A score may rest on a single answer, so compare it with
  * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
@@ -119,7 +118,7 @@ export const unstartedLessonsWithPerfectScore = (
   quizScores: readonly LessonScore[],
 ): readonly LessonScore[] => {
   const answers = answersTo(questionSets(course.tracks), progress)
-  // Look at every attempt, because a right answer at the second attempt only repeats a solution that was shown.
+  // Any wrong attempt disqualifies a lesson, even if corrected later, because by then the answer had been shown.
   const flawless = lessonScores(course, answers.map(toScoredAnswer)).filter(
     ({ asked, rightWithoutGuessing }) => rightWithoutGuessing === asked,
   )

@@ -3,11 +3,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizItem } from './quiz-item.ts'
 
-/**
- * The id of the page that a question in a track's `quiz.yaml` names as `page: LESSON/PAGE`; undefined unless LESSON is
- * this lesson.
- */
-export const linkedPageId = ({ page }: QuizItem, lesson: Lesson): string | undefined => {
+/** A track's question names the page that explains it as `LESSON/PAGE`. Returns PAGE if LESSON is this lesson. */
+export const teachingPageIdIn = ({ page }: QuizItem, lesson: Lesson): string | undefined => {
   const prefix = `${lesson.id.split('/').at(-1)}/`
   return page?.startsWith(prefix) ? page.slice(prefix.length) : undefined
 }
@@ -40,8 +37,8 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
 }
 
 /**
- * Describes the questions in a track's own `quiz.yaml` for the course index. The result has their ids, the pages that
- * teach them, and the ids of those whose answer is a lesson's title, such as "Which fallacy is behind it?".
+ * Summarises a track's own `quiz.yaml` for the course index: the ids of all its questions, the ids of the questions
+ * whose right answer is a lesson's title, and the page that explains each question.
  */
 export const trackQuestionsOf = (
   track: string,
@@ -50,7 +47,7 @@ export const trackQuestionsOf = (
 ): Required<Pick<Track, 'quizItems' | 'whichLessonQuestions' | 'taughtOn'>> => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
   const linked = items.flatMap(item => {
-    const lesson = lessons.find(candidate => linkedPageId(item, candidate) !== undefined)
+    const lesson = lessons.find(candidate => teachingPageIdIn(item, candidate) !== undefined)
     return lesson === undefined ? [] : { item, lesson }
   })
   const whichLessonQuestions = linked.filter(
@@ -61,7 +58,7 @@ export const trackQuestionsOf = (
     quizItems: items.map(({ id }) => id),
     whichLessonQuestions: whichLessonQuestions.map(({ item }) => item.id),
     taughtOn: Object.fromEntries(
-      linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, linkedPageId(item, lesson))]),
+      linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, teachingPageIdIn(item, lesson))]),
     ),
   }
 }

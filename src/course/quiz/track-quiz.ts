@@ -7,19 +7,19 @@ import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { Misconceptions } from './misconceptions.ts'
 import { checkMisconceptions } from './misconceptions.ts'
 import { checkQuestionPage } from './parse-quiz.ts'
-import type { StandaloneItem } from './quiz-item.ts'
+import type { SelfContainedQuestion } from './quiz-item.ts'
 import { quizSchema } from './quiz-item.ts'
-import { linkedPageId } from './teaching-pages.ts'
+import { teachingPageIdIn } from './teaching-pages.ts'
 
 /** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
-export type TrackQuizzes = { readonly [track: string]: readonly StandaloneItem[] }
+export type TrackQuizzes = { readonly [track: string]: readonly SelfContainedQuestion[] }
 
 /** Parses `TRACK/quiz.yaml`, given the names of the track's lessons. Throws ContentError at the first error. */
 export const parseTrackQuiz = (
   file: TextFile,
   lessons: readonly string[],
   misconceptions: Misconceptions,
-): readonly StandaloneItem[] => {
+): readonly SelfContainedQuestion[] => {
   const yaml = parseYamlFile(file.file, file.text)
   const { items } = validateYaml(yaml, quizSchema)
   checkMisconceptions(file, 'items', items, misconceptions)
@@ -46,7 +46,7 @@ export const checkTrackQuizLinks = (lesson: Lesson, trackFolder: string): void =
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
   const yaml = parseYamlFile(file, text)
   for (const [at, item] of validateYaml(yaml, quizSchema).items.entries()) {
-    const page = linkedPageId(item, lesson)
+    const page = teachingPageIdIn(item, lesson)
     if (page !== undefined) checkQuestionPage(yaml, at, page, lesson.pages)
   }
 }

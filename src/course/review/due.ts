@@ -2,7 +2,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import { DAY_MS } from '../../kernel/time.ts'
 import type { QuestionSource } from '../quiz/quiz-topic.ts'
 
-/** A question to review, and the day on which it becomes due. */
+/** A question that is scheduled for spaced repetition. `item` is the question's id. */
 export interface ScheduledQuestion {
   readonly lesson: string
   readonly item: string
@@ -44,8 +44,8 @@ const interleaveBy = (
     .map(({ question }) => question)
 
 /**
- * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review. It alternates between tracks and between lessons.
- * Within each, it takes first the mistakes that the learner was sure of, then the longest overdue.
+ * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review, alternating between tracks and between lessons.
+ * Within a lesson, confident mistakes come first, and then the longest overdue questions.
  */
 export const pickReviewQuestions = (
   schedule: readonly ScheduledQuestion[],

@@ -4,7 +4,7 @@ import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import type { Course } from '../loading/load.ts'
 import { type Answer, gradeAnswer } from '../quiz/grade.ts'
-import type { StandaloneItem } from '../quiz/quiz-item.ts'
+import type { SelfContainedQuestion } from '../quiz/quiz-item.ts'
 
 /** A question or prediction that the learner got wrong at the first attempt, with the correction to show them. */
 export interface FirstAttemptMistake {
@@ -12,16 +12,13 @@ export interface FirstAttemptMistake {
   readonly question: string
   /** The text of the wrong answer, or of the wrong part of an answer with several parts. */
   readonly wrongAnswer: string
-  /** The right answer. For a question with several right options, it explains the option that the learner got wrong. */
+  /** The right answer with its explanation. If several options are right, just the explanation of the mistaken one. */
   readonly correction: string
 }
 
-/**
- * Describes what was wrong in an answer, and what would have been right. Null if the question has changed so that the
- * stored answer no longer fits it.
- */
+/** The wrong answer and its correction. Null if the question has changed so that the answer no longer fits it. */
 const describeMistake = (
-  item: StandaloneItem,
+  item: SelfContainedQuestion,
   answer: Answer,
 ): Pick<FirstAttemptMistake, 'wrongAnswer' | 'correction'> | null => {
   if (item.kind === 'order') {
@@ -53,7 +50,7 @@ export const firstAttemptMistakesIn = (
   course: Course,
   { id, title, quizItems }: LessonSummary,
   progress: Progress,
-  questionOf: (item: string) => StandaloneItem,
+  questionOf: (item: string) => SelfContainedQuestion,
 ): readonly FirstAttemptMistake[] => {
   const { predictions, answers } = lessonProgress(progress, id)
   const predicted = [...predictions].flatMap(([name, { option, truth }]) => {

@@ -16,15 +16,12 @@ export interface QuestionHistory {
   readonly attempts: readonly AnswerAttempt[]
 }
 
-/**
- * The question id under which a prediction is asked again in the review. It cannot collide, because no other question
- * id contains a colon.
- */
+/** The id under which spaced repetition asks a prediction again. No other question id has a colon, so it is unique. */
 export const predictionQuestionId = (prediction: string): string => `prediction:${prediction}`
 
 /**
- * The history of each question and prediction answered in these lessons. A prediction counts only once its outcome is
- * known, and questions that were removed from the course are ignored.
+ * The history of each question and prediction answered in these lessons. It leaves out predictions whose outcome is not
+ * known yet, and questions that were removed from the course.
  */
 export const questionHistories = (lessons: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
   lessons.flatMap(({ id: lesson, predictions, quizItems }) => {

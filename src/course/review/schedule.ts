@@ -11,10 +11,7 @@ import { type AnswerAttempt, needsReview, type QuestionHistory, questionHistorie
  */
 const scheduler = fsrs({ enable_short_term: false })
 
-/**
- * Maps the `Certainty` of a right answer (1 a guess, 2 fairly sure, 3 sure) to the spaced-repetition scheduler's
- * rating.
- */
+/** The FSRS rating for a right answer, by its `Certainty`: 1 a guess, 2 fairly sure, 3 sure. */
 const RATINGS = { 1: Rating.Hard, 2: Rating.Good, 3: Rating.Easy } as const
 
 /**
@@ -47,9 +44,6 @@ const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): Schedule
   return { lesson, item, ...next }
 }
 
-/**
- * When each missed or guessed question is due for review. The schedule is not stored, but derived from the answers in
- * the journal.
- */
+/** When each wrongly answered or guessed question is due for review. This is derived from the answers, not stored. */
 export const reviewScheduleOf = (course: CourseIndex, progress: Progress): readonly ScheduledQuestion[] =>
   questionHistories(questionSets(course.tracks), progress).filter(needsReview).map(scheduleQuestion)

@@ -9,8 +9,8 @@ import { type RouteContext, readRoute } from './read-route.ts'
 import { type Route, routeExcerptOf } from './route.ts'
 
 /**
- * Extra time for each stop (a lesson that a route visits) and each quiz question, because a lesson's estimate covers
- * neither getting used to a new lab nor questions about an earlier one.
+ * Extra time for each stop (a lesson that a route visits), to get used to its lab, and for each question of the closing
+ * quiz. The lessons' own estimates cover neither.
  */
 const MINUTES_PER_STOP = 0.5
 const MINUTES_PER_QUESTION = 1
@@ -29,7 +29,7 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
 const routeErrors = (
   name: string,
   context: RouteContext,
-  { findOverflowingPages: findCrowdedPages }: UiConstraints,
+  { findOverflowingPages }: UiConstraints,
 ): readonly ContentError[] => {
   const { route, errorAt } = readRoute(name, context)
   const overflows = route.stops.flatMap((stop, at) => {
@@ -39,10 +39,9 @@ const routeErrors = (
       const part = stop.shownPages.find(({ page }) => page === id)
       return (['scene', 'closing'] as const).filter(key => part?.[key] !== undefined).join(' and ')
     }
-    // Check only whether the pages to which the route adds text still fit the screen; the lesson's own check covers the
-    // others. Marking a page as skipped excludes it.
+    // The overflow check ignores skipped pages. Skip those that the route leaves unchanged: `checkLesson` covers them.
     const pages = lesson.pages.map(page => ({ ...page, skipped: additionsTo(page) === '' }))
-    return findCrowdedPages({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
+    return findOverflowingPages({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
       errorAt(
         ['stops', at],
         `with the ${additionsTo(page)} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${additionsTo(page)}`,
@@ -58,13 +57,14 @@ const routeErrors = (
 }
 
 /**
- * Checks the route file `name`. It reports:
- * - invalid content;
- * - a stated duration that is too short;
- * - a page that no longer fits the screen with the text that the route adds above (`scene`) or below (`closing`) its
- *   prose.
+ * Checks the route file `name` for invalid content, a stated duration that is too short, and pages that overflow the
+ * screen with the introduction (`scene` in the YAML) or the `closing` that the route adds.
  */
-export const checkRoute = (name: string, context: RouteContext, rules: UiConstraints): readonly ContentError[] => {
-  const errors = catchContentError(() => routeErrors(name, context, rules))
+export const checkRoute = (
+  name: string,
+  context: RouteContext,
+  uiConstraints: UiConstraints,
+): readonly ContentError[] => {
+  const errors = catchContentError(() => routeErrors(name, context, uiConstraints))
   return errors instanceof ContentError ? [errors] : errors
 }

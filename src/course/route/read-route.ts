@@ -13,7 +13,7 @@ import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import type { BrokenRoute, Route, RouteLesson, RouteRecommendation } from './route.ts'
 import { type RouteFile, routeSchema } from './route-file.ts'
 
-/** What the routes of a course can refer to. */
+/** The course content against which the references in a route file are resolved. */
 export interface RouteContext {
   /** The course's folder, which contains `routes/`. */
   readonly folder: string
@@ -28,7 +28,6 @@ export type RouteErrorFactory = (path: readonly (string | number)[], sentence: s
 
 export const routeFiles = (folder: string): readonly string[] => fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
 
-/** A route's id is the name of its file without the extension. */
 export const routeId = (fileName: string): string => parse(fileName).name
 
 const readRouteFile = (
@@ -97,7 +96,7 @@ const recommendationOf = (
 ): RouteRecommendation => {
   const route = routeFiles(context.folder).find(name => routeId(name) === id)
   if (route !== undefined) {
-    // A mistake in the other route is reported for that route, and must not break this one.
+    // An error in the recommended route's file is reported for that route, and must not break this one.
     const file = catchContentError(() => readRouteFile(context.folder, route))
     return { kind: 'route', id, title: file instanceof ContentError ? id : file.definition.title, why }
   }

@@ -10,7 +10,7 @@ const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
       ?.history.some(({ quiz }) => quiz === id),
   )
 
-/** A route is finished once its quiz is. */
+/** A route is started once the learner opens one of its pages, and finished once they complete its closing quiz. */
 export const routeStatus = (route: Route, progress: Progress): LessonStatus =>
   isQuizDone(route, progress) ? 'finished' : progress.routes.has(route.id) ? 'started' : 'new'
 
@@ -22,15 +22,15 @@ export const pageToResume = (route: Route, progress: Progress): RoutePage | null
   const pages = routePages(route)
   const saved = progress.routes.get(route.id)
   const at = routePageIndex(route, saved)
-  // If the route no longer has the saved page, go back to the first page that it shows of the same lesson.
+  // If the saved page is no longer on the route, resume at the route's first page from the same lesson.
   if (saved === undefined || at < 0) return pages.find(({ lesson }) => lesson === saved?.lesson) ?? pages[0] ?? null
   const isOver = at === pages.length - 1 && lessonProgress(progress, saved.lesson).pagesRead.includes(saved.page)
   return isOver ? null : saved
 }
 
 /**
- * The route that the learner was on last, unless they have opened a lesson since, or have finished both its pages and
- * its quiz.
+ * The route on which the learner last opened a page, unless they have finished both its pages and its quiz. Undefined
+ * if the last page that they opened was outside any route.
  */
 export const routeToContinue = (course: CourseIndex, progress: Progress): Route | undefined => {
   const route = findRoute(course, progress.currentRoute)

@@ -8,7 +8,7 @@ export interface RouteLesson {
   readonly lesson: string
   /** The title that the lesson has on this route, in place of its own. */
   readonly title: string
-  /** The remedy for the problem that these pages show. It appears in the summary after the route's last page. */
+  /** How to solve the problem that `shownPages` demonstrate. It appears in the summary at the end of the route. */
   readonly remedy?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
   readonly shownPages: readonly ExcerptPage[]
@@ -27,18 +27,15 @@ export interface Route {
   readonly id: string
   readonly title: string
   readonly about: string
-  /** The duration, including the quiz. */
   readonly minutes: number
   /** The lessons that the route visits, in order. No lesson appears twice. */
   readonly stops: readonly RouteLesson[]
-  /**
-   * The questions of the closing quiz. `item` is a question's id, and `lesson` is the id of the lesson or track whose
-   * `quiz.yaml` holds it.
-   */
+  /** The closing quiz: each question's id (`item`), and the lesson or track whose `quiz.yaml` holds it (`lesson`). */
   readonly questions: readonly { readonly lesson: string; readonly item: string }[]
   readonly next: readonly RouteRecommendation[]
 }
 
+/** A route whose file failed to load. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError
@@ -61,10 +58,7 @@ export const routePages = ({ stops }: Route): readonly RoutePage[] =>
 export const routePageIndex = (route: Route, wanted: RoutePage | undefined): number =>
   routePages(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
-/**
- * The lesson as a route shows it: under the route's title for it, and with the pages that the route omits marked as
- * skipped.
- */
+/** The lesson under the route's title for it, with the pages that the route omits marked as skipped. */
 export const routeExcerptOf = ({ title, shownPages }: RouteLesson, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,

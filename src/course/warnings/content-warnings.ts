@@ -1,5 +1,5 @@
-// A warning points out a likely mistake in a file that a release has accepted. The file still opens, and the warning
-// does not change the exit code of `lesson check`.
+// These likely mistakes are warnings rather than errors, because files that loaded in an earlier release must still
+// load. A warning does not change the exit code of `lesson check`.
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
@@ -11,7 +11,7 @@ import { ContentError } from '../loading/content-error.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import { readLab } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
-import { factsIn, nameReferencesOf } from './name-references.ts'
+import { factLabelsIn, nameReferencesOf } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { findUnknownNodes } from './unknown-nodes.ts'
@@ -20,8 +20,8 @@ const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: st
   new ContentError(at, `warning: ${sentence}`)
 
 /**
- * The warnings about a lab's file, and about the `start:` and `at:` of the lesson's pages that use this lab. It
- * simulates the lab.
+ * Finds likely mistakes in a lab file, such as misspelt names. It also checks the names in the scripts (`start:`) and
+ * conditions (`at:`) of the lesson's `pages`. This can be slow, because it simulates the lab.
  */
 export const labWarnings = (
   definition: LabDefinition,
@@ -30,11 +30,11 @@ export const labWarnings = (
 ): readonly ContentError[] => {
   const lab = labOf(definition)
   const { yaml, migration } = readLab(text)
-  // The cards of a migrated lab are generated, so its author cannot correct them.
+  // Skip the card templates of a migrated lab. They are generated, so the author cannot correct them.
   const inLab = nameReferencesOf(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
   const inPages = pages.flatMap(({ start, at, line }) =>
     [start, at]
-      .flatMap(setting => factsIn(setting ?? '', lab))
+      .flatMap(setting => factLabelsIn(setting ?? '', lab))
       .map(name => ({ kind: 'fact' as const, name, at: { file, line } })),
   )
   const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]

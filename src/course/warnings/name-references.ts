@@ -5,9 +5,14 @@ import { parseMeasure, splitPlaceholders } from '../../lab/language/measure-sele
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
-/** A name in a lab file that only a run can confirm. */
+/** A name in a lab file that protocols do not declare, so that its spelling can be checked only by simulation. */
 export interface NameReference {
-  /** `card` is a placeholder on a card, `field` the `x` of a panel's `{n1.x}`, and `event` a key of `story`. */
+  /**
+   * - `fact`: the label of a value that a node reports, as used in a condition or measure.
+   * - `card`: the `x` of `{x}` in a card template.
+   * - `field`: the `x` of `{n1.x}` in a panel.
+   * - `event`: an event to which the lab file's `story` section gives a sentence.
+   */
   readonly kind: 'fact' | 'card' | 'field' | 'event'
   readonly name: string
   readonly path: DefinitionPath
@@ -25,10 +30,10 @@ export const stringsIn = (
   )
 }
 
-/** The facts that a condition, a measure or a script names. A text that is none of these, such as prose, names none. */
-export const factsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
+/** The labels of the facts (values that nodes report) used in a condition, measure or script. Empty for other text. */
+export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
   if (!/\b(fact|shows)\b/.test(text)) return []
-  // In a panel or a chart, `*` stands for each of several nodes.
+  // Panels and charts use `*` as a wildcard for a node. Substitute any real node, so that the text parses.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
   return [parseCondition, parseMeasure, parseKnobsAndScript].flatMap(parse => {
     try {
@@ -48,14 +53,14 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Na
     const [, node, field = ''] = /^([^\s.]+)\.([^*]+)$/.exec(placeholder.trim()) ?? []
     return node === '*' || lab.nodes.some(({ id }) => id === node) ? field : []
   })
-  const facts = [text, ...withoutFormats].flatMap(expression => factsIn(expression.trim(), lab))
+  const facts = [text, ...withoutFormats].flatMap(expression => factLabelsIn(expression.trim(), lab))
   return [
     ...fields.map((name): NameReference => ({ kind: 'field', name, path })),
     ...[...new Set(facts)].map((name): NameReference => ({ kind: 'fact', name, path })),
   ]
 }
 
-/** Every fact, placeholder of a card and key of the story that a lab's file names. */
+/** Collects the names in a lab file whose spelling can be checked only by simulation (see `NameReference`). */
 export const nameReferencesOf = (lab: Lab): readonly NameReference[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
   ...Object.keys(lab.story).map((name): NameReference => ({ kind: 'event', name, path: ['story', name] })),

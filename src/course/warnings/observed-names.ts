@@ -6,19 +6,19 @@ import { RunView } from '../../lab/run/run-view.ts'
 import { advanceRun } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 
-/** The names that have come up in a lab's runs. */
+/** The names seen while simulating a lab. The names in its file are checked against them, to find typos. */
 export interface ObservedNames {
+  /** The labels of the values that nodes report for their cards. */
   readonly facts: Set<string>
-  /** The keys of the data that nodes have stored or clients have asked for. */
+  /** The data keys that nodes stored or clients asked for. */
   readonly keys: Set<string>
-  /** The texts of the protocols' notes. */
+  /** The texts of the notes that protocols wrote into the trace. */
   readonly notes: Set<string>
   /** The kinds of fault, such as `crash`. */
   readonly faults: Set<string>
 }
 
-/** The runs that the lab itself describes: those of its goals, predictions, claims and puzzle. */
-export const describedRunsOf = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
+export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
   ...predictions.map(({ run }) => run),
   ...claims.flatMap(({ variants }) => variants),
@@ -27,8 +27,8 @@ export const describedRunsOf = ({ goals, predictions, claims, puzzle }: Lab): re
   ),
 ]
 
-/** For each value of each knob, a run that presses the lab's keys one after the other. */
-const keyRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
+/** Runs that press each keyboard key that the lab binds: one with the initial settings, and one per knob value. */
+const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
   const presses = keys.map(({ letter }, index) => `${letter}@${Math.round(openAtMs + (index + 0.5) * gapMs)}`)
   const commands = parseScript(presses.join(' '), names)
@@ -36,7 +36,7 @@ const keyRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly Run
   return [{}, ...settings].map(setting => ({ settings: setting, commands }))
 }
 
-const record = (names: ObservedNames, { cause, effects }: TraceEvent, run: RunView): void => {
+const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: RunView): void => {
   if (cause.type === 'act') names.faults.add(cause.kind.replace('message-', ''))
   if (cause.type === 'invoke') names.keys.add(cause.request.key)
   for (const effect of effects) if (effect.type === 'note') names.notes.add(effect.text)
@@ -44,7 +44,7 @@ const record = (names: ObservedNames, { cause, effects }: TraceEvent, run: RunVi
     const { facts, values, clockCorrectionUs } = run.view(node)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // The stage adds this one to the node's card.
+    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, not the protocol.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }
@@ -52,19 +52,20 @@ const record = (names: ObservedNames, { cause, effects }: TraceEvent, run: RunVi
 /** Bounds the time that a lab with a very long run takes to check. */
 const MAX_STEPS_PER_RUN = 100_000
 
-const observeRun = (names: ObservedNames, lab: Lab, choice: RunInputs): void => {
-  const untilUs = choice.untilUs ?? lab.untilUs
-  const run = startRun(lab, { ...choice, untilUs }, { findings: [], incrementalChecks: false })
+const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => {
+  const untilUs = inputs.untilUs ?? lab.untilUs
+  const run = startRun(lab, { ...inputs, untilUs }, { findings: [], incrementalChecks: false })
   for (let step = 0; step < MAX_STEPS_PER_RUN; step++) {
     const event = advanceRun(run, untilUs)
     if (event === undefined) return
-    if (event !== null) record(names, event, new RunView(run))
+    if (event !== null) recordNames(names, event, new RunView(run))
   }
 }
 
 /**
- * Simulates a lab to find the names that its file can refer to. A protocol does not declare them, because many depend
- * on its options, its peers or its data. The runs end as soon as `isEnough` holds. It also tries `extraRuns`.
+ * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to.
+ * Protocols cannot declare them, because many depend on options, peers or data. It tries the lab's declared runs,
+ * `extraRuns`, and runs that press every keyboard key, and stops as soon as `isEnough` holds.
  */
 export const observeNames = (
   lab: Lab,
@@ -72,15 +73,15 @@ export const observeNames = (
   isEnough: (names: ObservedNames) => boolean,
 ): ObservedNames => {
   const names: ObservedNames = { facts: new Set(), keys: new Set(), notes: new Set(), faults: new Set() }
-  // Some facts and notes appear only once a node misses a reply.
+  // Some names appear only after a node misses a reply, so also try a network that loses messages.
   const lossyLab: Lab = { ...lab, network: { ...lab.network, loss: 0.3 } }
   const trials = [
-    ...[...describedRunsOf(lab), ...extraRuns, ...keyRunsOf(lab)].map(choice => [lab, choice] as const),
-    ...keyRunsOf(lab).map(choice => [lossyLab, choice] as const),
+    ...[...runsDeclaredIn(lab), ...extraRuns, ...keyPressRunsOf(lab)].map(inputs => [lab, inputs] as const),
+    ...keyPressRunsOf(lab).map(inputs => [lossyLab, inputs] as const),
   ]
-  for (const [variant, choice] of trials) {
+  for (const [variant, inputs] of trials) {
     if (isEnough(names)) break
-    observeRun(names, variant, choice)
+    observeRun(names, variant, inputs)
   }
   return names
 }

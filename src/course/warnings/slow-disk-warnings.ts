@@ -5,8 +5,8 @@ import { parseNodes } from '../../lab/definition/resolve-nodes.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 
 /**
- * Warns about each `syncMs` on a node that confirms changes before they are durable, as the lab starts or after any one
- * switch is turned. This is not an error, because the loss may be what the lab is meant to show.
+ * Warns about each node with a slow disk (`syncMs`) that acknowledges writes before they are durable, initially or
+ * after any one knob is changed. This is not an error, because the lab may be meant to show such writes being lost.
  */
 export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
   const slowEntries = Object.entries(lab.definition.nodes).filter(([, { syncMs = 0 }]) => syncMs !== 0)

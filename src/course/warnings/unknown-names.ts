@@ -31,14 +31,14 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
   const { facts, keys } = observed
   return {
     fact: [...facts],
-    // A card shows the uncertain fact `x?` for `{x}`.
+    // The placeholder `{x}` in a card template also matches a fact labelled `x?`, an uncommitted value of `x`.
     card: [...facts, ...[...facts].map(label => label.replace(/\?$/, '')), ...keys, 'role'],
     field: [...facts, ...keys, 'role', 'term', 'answer'],
     event: storyKeysOf(lab, observed),
   }
 }
 
-/** A client shows a fact for each open request, such as `alice#4`, and the learner can make any number of requests. */
+/** Clients label their open requests `alice#1`, `alice#2` and so on. If `#1` is known, any number is accepted. */
 const isKnown = (name: string, known: readonly string[]): boolean =>
   known.includes(name) || known.includes(name.replace(/#\d+$/, '#1'))
 
@@ -50,8 +50,8 @@ const COMPLAINTS: Readonly<Record<Reference['kind'], string>> = {
 }
 
 /**
- * The references to names that come up in none of a lab's runs, each with a sentence about it. It simulates the lab
- * until all have come up. `extraRuns` are other runs in which they may, such as those of a lesson's pages.
+ * Finds likely typos: the `references` whose name (of a fact, data key or story event) is never seen when the lab is
+ * simulated. Each gets a warning message. `extraRuns` are further runs to try, such as those of a lesson's pages.
  */
 export const findUnknownNames = <T extends Reference>(
   lab: Lab,
@@ -66,7 +66,7 @@ export const findUnknownNames = <T extends Reference>(
   return references.flatMap(reference => {
     const { kind, name } = reference
     if (isKnown(name, known[kind])) return []
-    // There is no list of the known names, because a long run has hundreds.
+    // The message suggests one name instead of listing all the known ones, because a long run has hundreds.
     const closest = sortBySimilarity(name, known[kind]).find(candidate => isLikelyTypo(name, candidate))
     const remedy = closest === undefined ? 'correct its spelling, or remove it.' : `did you mean "${closest}"?`
     return { ...reference, message: `${COMPLAINTS[kind]} "${name}" in any run that was tried; ${remedy}` }

@@ -7,9 +7,9 @@ import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseNodes } from '../../lab/definition/resolve-nodes.ts'
 import { protocolsOfRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
-import { describedRunsOf } from './observed-names.ts'
+import { runsDeclaredIn } from './observed-names.ts'
 
-/** A place at which a lab's file sets a protocol's option, for the nodes of these roles. */
+/** One place where a lab file sets a protocol option. `roles` are the kinds of node that the setting applies to. */
 interface OptionSetting {
   readonly roles: readonly string[]
   readonly option: string
@@ -56,12 +56,12 @@ const nodesNamedBy = ({ option, value, path }: OptionSetting, entries: readonly 
   return entries.flatMap(({ options }) => texts.flatMap(text => lookup(options.declared, option)?.nodeIn?.(text) || []))
 }
 
-/** The lab's nodes, and the addresses that it or one of its commands defines. */
+/** Where messages can be sent: node ids, and the logical addresses (aliases) that the lab or its scripts define. */
 const destinationsOf = (lab: Lab): readonly string[] => [
   ...new Set([
     ...lab.nodes.map(({ id }) => id),
     ...Object.keys(lab.addresses),
-    ...[lab.script, ...[...lab.keys, ...describedRunsOf(lab)].map(({ commands = [] }) => commands)]
+    ...[lab.script, ...[...lab.keys, ...runsDeclaredIn(lab)].map(({ commands = [] }) => commands)]
       .flat()
       .flatMap(({ do: command }) => (command.verb === 'address' ? command.address : [])),
   ]),

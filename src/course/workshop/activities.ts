@@ -7,16 +7,14 @@ import type { ChosenCourse } from './chosen-course.ts'
 import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
-/**
- * An activity that covers pages of a lesson, or its puzzle. `number` is the lesson's position in the workshop, from 1.
- */
+/** A workshop's agenda item for a lesson or its puzzle. `number` is the lesson's 1-based position in the workshop. */
 export interface PagesActivity {
   readonly kind: 'lesson' | 'puzzle'
   readonly lesson: Lesson
   readonly number: number
   readonly pages: readonly TimedPage[]
-  /** Whether the lesson is split, and these are only some of its pages. */
-  readonly isPart?: boolean
+  /** Whether time runs out during the lesson, so that `pages` is only the part that fits or the part left out. */
+  readonly isPartialLesson?: boolean
   readonly minutes: number
 }
 
@@ -28,7 +26,7 @@ export type Activity =
       readonly exercise: Exercise
       /** The exercise's position in the course's list of exercises, from 1. */
       readonly number: number
-      /** The id of the lesson that the exercise follows in this workshop. */
+      /** The id of the lesson that precedes the exercise in this workshop; '' or undefined if there is none. */
       readonly after: string | undefined
       readonly minutes: number
     }
@@ -38,10 +36,7 @@ export type Activity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/**
- * The exercises that do not belong to a project, which is a series of exercises that build on each other. A project
- * takes hours, so it is planned only if a workshop file names its exercises.
- */
+/** Leaves out the stages of multi-part projects. A project takes hours, so a workshop must name it explicitly. */
 const standaloneExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
@@ -54,8 +49,9 @@ const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): 
   })
 
 /**
- * All activities of a course, regardless of the time available: each lesson, followed by its puzzle and its exercises.
- * Exercises that follow no lesson come first. A page takes as long as it did in `pastWorkshop`, where that is known.
+ * Everything that a workshop on `course` could do, before it is cut to the time available: each lesson, followed by its
+ * puzzle and its exercises. Exercises that follow no lesson come first. A page takes as long as it did in
+ * `pastWorkshop`, where that is known.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercisesAfter = (id: string): readonly Activity[] =>
@@ -76,10 +72,8 @@ export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents)
 }
 
 /**
- * The exercises that a group is ready for once it has done `lesson`: those that follow it or any earlier lesson. The
- * exercises of later lessons come first, and multi-part projects are left out.
- *
- * `course` may list only the workshop's lessons, so the order of lessons comes from `fullIndex`, which lists them all.
+ * The exercises that belong to `lesson` or an earlier lesson, the most recent lesson first, without multi-part
+ * projects. The order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
 export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: CourseIndex): readonly Activity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
@@ -90,7 +84,7 @@ export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: C
   )
 }
 
-/** The numbers of the incidents that the pages of an activity offer. */
+/** The incidents that the pages of an agenda item offer, each identified by its number. */
 export const incidentsIn = (activity: Activity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))

@@ -18,10 +18,7 @@ interface NumberedLesson {
 const numberedLessons = (course: Course): readonly NumberedLesson[] =>
   allLessons(course.index).map(({ id }, at) => ({ lesson: course.lesson(id), number: at + 1 }))
 
-/**
- * The lessons that a short workshop should cover: those not marked `supplementary`. If every lesson is marked, it
- * returns them all.
- */
+/** The lessons not marked `supplementary`, which a short workshop should cover. If there are none, all lessons. */
 const essentialLessons = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
   const essential = lessons.filter(({ lesson }) => !lesson.supplementary)
   return essential.length > 0 ? essential : lessons
@@ -31,8 +28,8 @@ const minutesFor = (lesson: Lesson, selection: LessonSelection, pastWorkshop: Pa
   totalMinutes(pageTimes(shortenLesson(lesson, selection), pastWorkshop))
 
 /**
- * How many minutes a group needs for the core pages (those shown in a short workshop) of all lessons that are not
- * marked `supplementary`.
+ * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
+ * `supplementary`. It uses the page times measured in `pastWorkshop`, where there are any.
  */
 export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
   sum(
@@ -41,8 +38,7 @@ export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEv
     ),
   )
 
-/** Collects the lessons and exercises for a workshop, without exceeding a time budget. */
-class SelectionBuilder {
+class WorkshopSelectionBuilder {
   readonly #budgetMinutes: number
   readonly #pastWorkshop: PastWorkshopEvents
   readonly #lessons = new Map<number, { readonly selection: LessonSelection; readonly minutes: number }>()
@@ -58,11 +54,15 @@ class SelectionBuilder {
   }
 
   /**
-   * Selects the given pages of a lesson, in place of any selected before. An empty `extent` selects the whole lesson.
-   * Returns false, and changes nothing, if that exceeds the budget or adds less than `minAddedMinutes`.
+   * Selects pages of a lesson, in place of any selected before. `pageFilter` narrows the lesson, so `{}` selects all of
+   * it. Returns false, and changes nothing, if that exceeds the budget or adds less than `minAddedMinutes`.
    */
-  trySelect({ lesson, number }: NumberedLesson, extent: Omit<LessonSelection, 'number'>, minAddedMinutes = 0): boolean {
-    const selection = { number, ...extent }
+  trySelect(
+    { lesson, number }: NumberedLesson,
+    pageFilter: Omit<LessonSelection, 'number'>,
+    minAddedMinutes = 0,
+  ): boolean {
+    const selection = { number, ...pageFilter }
     const minutes = minutesFor(lesson, selection, this.#pastWorkshop)
     const addedMinutes = minutes - (this.#lessons.get(number)?.minutes ?? 0)
     const fits = addedMinutes >= minAddedMinutes && addedMinutes <= this.minutesLeft
@@ -71,8 +71,9 @@ class SelectionBuilder {
   }
 
   /**
-   * Selects as many pages from the start of a lesson as the time budget allows, but never a prediction without its
-   * answer. Returns false, and changes nothing, if that would add less than `ACTIVITY_MINUTES.minLessonPart`.
+   * Selects as many of a lesson's first pages as the budget allows, plus its core pages if `includesCorePages`. It
+   * never ends on an unanswered prediction. Returns false, and changes nothing, if the lesson would grow by less than
+   * `ACTIVITY_MINUTES.minLessonPart` minutes.
    */
   trySelectFirstPages(entry: NumberedLesson, includesCorePages: boolean): boolean {
     return corePageCandidates(entry.lesson.pages)
@@ -97,11 +98,11 @@ class SelectionBuilder {
 }
 
 /**
- * Chooses what to keep of an agenda that exceeds the time budget. It prefers a little of every lesson to all of a few.
- * In order of priority:
- * 1. the core pages of each lesson (those that its author chose for a short workshop);
+ * Chooses what to keep of a workshop's activities (`agenda`) if they exceed the time budget. It is "breadth first" in
+ * that it prefers a little of every lesson to all of a few. In order of priority:
+ * 1. the core pages (the author's short version) of each lesson that is not marked `supplementary`;
  * 2. one exercise;
- * 3. the core pages of lessons marked `supplementary`, which the subject can do without;
+ * 3. the core pages of the `supplementary` lessons;
  * 4. full lessons, with their puzzles and exercises.
  */
 export const selectBreadthFirst = (
@@ -110,37 +111,35 @@ export const selectBreadthFirst = (
   budgetMinutes: number,
   pastWorkshop: PastWorkshopEvents,
 ): WorkshopSelection => {
-  const builder = new SelectionBuilder(budgetMinutes, pastWorkshop)
+  const builder = new WorkshopSelectionBuilder(budgetMinutes, pastWorkshop)
   const lessons = numberedLessons(course)
   const essential = essentialLessons(lessons)
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
     agenda.flatMap(activity => (activity.kind === 'exercise' && activity.after === lesson.id ? activity : []))
 
-  // Select each lesson's core pages (its short version). Stop at the first lesson that exceeds the time budget, because
-  // later lessons build on earlier ones.
+  // Stop at the first lesson whose core pages do not fit, because later lessons build on earlier ones.
   const firstOverBudget = essential.find(entry => !builder.trySelect(entry, { includesCorePages: true }))
   if (firstOverBudget !== undefined) {
     if (firstOverBudget === essential[0]) builder.trySelectFirstPages(firstOverBudget, false)
     return builder.selection
   }
-  // The shortest exercise is the easiest for people who have seen only the short version of its lesson. If there is
-  // only one lesson, completing it takes priority over its exercise.
+  // Add the shortest exercise, as the likeliest to be manageable after only the core pages. In a workshop on a single
+  // lesson, the lesson's remaining pages come first.
   const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
   const included = lessons.filter(
     entry => essential.includes(entry) || builder.trySelect(entry, { includesCorePages: true }),
   )
 
-  const incompleteLessons = included.filter(entry => {
-    // Try the whole lesson, and then the lesson without its puzzle. Either counts as complete.
-    const isComplete =
+  const shortenedLessons = included.filter(entry => {
+    // Try the whole lesson, and then the lesson up to its last page before the puzzle.
+    const fitsInFull =
       builder.trySelect(entry, {}) ||
       builder.trySelect(entry, { upToPage: corePageCandidates(entry.lesson.pages).at(-1)?.number })
-    if (isComplete) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
-    return !isComplete
+    if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
+    return !fitsInFull
   })
-  // Spend the remaining time on one lesson that has only its core pages so far, by adding pages from its start. Use the
-  // first lesson that gains at least `minLessonPart` minutes.
-  incompleteLessons.some(entry => builder.trySelectFirstPages(entry, true))
+  // Spend the remaining time on one lesson that is still shortened: keep its core pages, and add its first pages.
+  shortenedLessons.some(entry => builder.trySelectFirstPages(entry, true))
   return builder.selection
 }

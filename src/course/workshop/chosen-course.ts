@@ -42,18 +42,20 @@ const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lesson
 type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
 
-/** The part of a course that the user named on the command line: a track, a route, a lesson or a workshop file. */
+/** A course narrowed to what the user named on the command line: a track, a route, a lesson or a workshop file. */
 export interface ChosenCourse extends Course {
-  /** The title to use in place of the tracks' titles. It is set whenever `prescribedExercises` is. */
+  /**
+   * The title of a workshop file, route or selection of lessons. If absent, `titleOfCourse` uses the tracks' titles.
+   */
   readonly title?: string
   /**
-   * Set if the user has listed exactly which pages and exercises to do, in a workshop file, a route or a selection such
-   * as `fallacies:1-3`. A workshop plan then follows that list rather than choosing for itself.
+   * The exercises to do, each with the lesson listed before it (or '') as its `after`.
    *
-   * Each exercise's `after` is the lesson listed before it, or empty if there is none.
+   * Its presence, even when empty, also means that the user has fixed the exact content, as a workshop file or a route
+   * does. A workshop plan then follows the listed pages and exercises rather than choosing for itself.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
-  /** The ids of the exercises that were loaded from beside the workshop file. */
+  /** If the user named a workshop file: the ids of the exercises that came from its folder, not from the course. */
   readonly localExerciseIds?: readonly string[]
 }
 
@@ -81,8 +83,8 @@ const unlockCodeOf = (lesson: Lesson, page: Page): string =>
 /**
  * Makes optional pages mandatory if the workshop file's entry for the lesson lists them under `pages` or `locked`.
  *
- * The result has its pages in file order. An unlock code also protects the pages that follow, and these must be the
- * same whether or not they are optional.
+ * The result is in file order, not reading order. Locking a page also locks all later pages, and which pages those are
+ * must not depend on which are optional.
  */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
@@ -94,9 +96,8 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Gives every exercise a place in the workshop. An exercise normally follows the lesson named in its `after` field. If
- * `fullCourse` has no such lesson, the exercise follows the last chosen lesson instead. If no lesson is chosen, the
- * workshop consists of the exercises alone.
+ * Attaches each exercise whose lesson (`after`) is not in `fullCourse` to the last lesson of `chosen`, the part that
+ * the user named. If `chosen` has no lessons, the workshop consists of the exercises alone.
  */
 const withOrphanExercisesAtEnd = (chosen: ChosenCourse, fullCourse: Course): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? ''
@@ -158,8 +159,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const courseExercises = sources.flatMap(source => source.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // A page listed under `locked` opens only with a code from the instructor. All later pages need the same code, in
-  // later lessons too, until the next locked page. That way nobody can skip past it.
+  // A page listed under `locked` opens only with an unlock code from the instructor. So that nobody can jump over the
+  // lock, all later pages need the same code, in later lessons too, until the next locked page.
   let currentUnlockCode: Pick<Page, 'code'> = {}
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
@@ -222,8 +223,8 @@ export const contentPathOf = (name: string): string => {
 }
 
 /**
- * A route as a course, without exercises. A workshop plan may not pick among its pages, because the text that a route
- * adds above a page (`scene`) assumes that the pages before it were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. The plan must take its pages in
+ * order, because the introduction that a route adds to a page assumes that the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
@@ -256,16 +257,16 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   )
 }
 
-/** The course's own title, or else the titles of its tracks. */
+/** The title of the workshop file, route or selection that the user named, or else the titles of the tracks. */
 export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to the lessons and exercises in `selection`. For example, `1.3-5` selects lesson 1 and lessons 3 to
- * 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
+ * Narrows a course to the lessons and exercises in `selection`, a dot-separated list: `1.3-5` means lesson 1 and
+ * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
- * Throws ContentError if the selection is invalid, or if the course already lists its exact pages, as a workshop file
- * or route does. `name` is what the user typed, for the error message.
+ * Throws ContentError if the selection is invalid, or if the course's content is already fixed, which is what a defined
+ * `prescribedExercises` signals. `name` is what the user typed, for the error message.
  */
 export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
   if (course.prescribedExercises !== undefined)

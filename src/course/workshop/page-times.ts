@@ -6,12 +6,11 @@ import type { Page } from '../lesson/page.ts'
 import { displayedPageNumber, numberedPages } from './counted-pages.ts'
 import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 
-/** A page, with the time that a group needs for it. */
 export interface TimedPage {
   readonly page: Page
   /** The 1-based page number, as shown on the screen. */
   readonly position: number
-  /** An integer of at least 1, because no group gets through a page faster. */
+  /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number
   /** Whether `minutes` was measured from the progress events of an earlier workshop, rather than estimated. */
   readonly isMeasured: boolean
@@ -37,11 +36,8 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
 }
 
-/**
- * How many minutes a learner needs to do a lesson on their own. If a route or workshop shows only part of the lesson,
- * only those pages count.
- */
-export const readingMinutes = (lesson: Lesson): number =>
+/** How many minutes a learner needs on their own for a lesson, or for the part that a route or workshop shows. */
+export const selfStudyMinutes = (lesson: Lesson): number =>
   lesson.isShortened ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
 
 /**

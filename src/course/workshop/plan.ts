@@ -25,17 +25,17 @@ export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly slots: readonly WorkshopSlot[]
-  /** The course's activities for which there is no time. If a lesson was split, its second part is among them. */
+  /** The activities for which there is no time, including the rest of a lesson during which time runs out. */
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
   /**
-   * Which lessons and pages the plan keeps, in the form that follows the colon in `netsplit learn fallacies:1c.3-5c`
-   * (see `formatSelection`). Set only if the planner itself chose pages to leave out.
+   * The lessons and pages that the plan keeps, as a command-line suffix (see `formatSelection`). For example, `1c.3` is
+   * the core pages (`c`) of lesson 1 and all of lesson 3. Set only if the planner chose pages to leave out.
    */
   readonly selection?: string
   /**
-   * The length that the workshop would need to show the core pages (the short version) of every essential lesson. Set
-   * only if the workshop is shorter than that.
+   * Set if the workshop is too short for even the short version of each lesson: the length that would be enough.
+   * Lessons marked `supplementary` do not count.
    */
   readonly minutesToCoverAllLessons?: number
 }
@@ -58,7 +58,7 @@ const MIN_MINUTES_FOR_LONG_BREAKS = 120
 const split = (activity: PagesActivity, budgetMinutes: number): readonly [PagesActivity, PagesActivity] | null => {
   const part = (from: number, to?: number): PagesActivity => {
     const pages = activity.pages.slice(from, to)
-    return { ...activity, pages, minutes: totalMinutes(pages), isPart: true }
+    return { ...activity, pages, minutes: totalMinutes(pages), isPartialLesson: true }
   }
   const end =
     1 +
@@ -69,8 +69,8 @@ const split = (activity: PagesActivity, budgetMinutes: number): readonly [PagesA
 }
 
 /**
- * Takes activities in order while they fit. It skips other activities that are too long, but stops at a lesson that is,
- * because what follows builds on it.
+ * Takes the activities that fit, in order. A lesson that is too long ends the list, with as many of its pages as fit,
+ * because what follows builds on it. Any other activity that is too long is skipped.
  */
 const takeWhatFits = (agenda: readonly Activity[], budgetMinutes: number): AgendaSplit => {
   const taken: Activity[] = []
@@ -90,8 +90,8 @@ const takeWhatFits = (agenda: readonly Activity[], budgetMinutes: number): Agend
 }
 
 /**
- * Inserts the breaks between activities so that they divide the time most evenly, but avoids separating a lesson from
- * its puzzle. A break that would be due only after the last activity is dropped.
+ * Inserts each break at the gap between activities that is nearest to an even division of `budgetMinutes`, avoiding the
+ * gap before a puzzle. A break is dropped if the activities end before its ideal time.
  */
 const withBreaks = (
   activities: readonly Activity[],
@@ -125,27 +125,32 @@ const usableMinutes = (minutes: number): number =>
   minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(breaksFor(minutes))
 
 /**
- * The shortest workshop of at least `minutes` that has `neededMinutes` of usable time. It searches upwards, because a
- * longer workshop can have less usable time when it gains a break.
+ * The shortest workshop of at least `minMinutes` that leaves `neededMinutes` for activities. It searches upwards,
+ * because a longer workshop can leave less time when it gains a break.
  */
-const shortestWorkshopFor = (neededMinutes: number, minutes: number): number => {
-  let length = minutes
+const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number => {
+  let length = minMinutes
   while (usableMinutes(length) < neededMinutes) length++
   return length
 }
 
 /**
- * The length of the shortest workshop that covers the whole course, including the welcome, the breaks and the closing.
+ * The length of the shortest workshop that covers all of the chosen `course`, including the welcome, the breaks and the
+ * closing. It uses the page times measured in `pastWorkshop`, where there are any.
  */
 export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
   shortestWorkshopFor(totalMinutes(agendaOf(course, pastWorkshop)), 1)
 
-const schedule = (minutes: number, { taken, leftOut }: AgendaSplit, extras: readonly Activity[] = []): WorkshopPlan => {
-  const slots = withBreaks([...taken, ...extras], breaksFor(minutes), usableMinutes(minutes)).map(
+const schedule = (
+  minutes: number,
+  { taken, leftOut }: AgendaSplit,
+  fillers: readonly Activity[] = [],
+): WorkshopPlan => {
+  const slots = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
     (activity, index, all) => ({
       ...activity,
       at: ACTIVITY_MINUTES.welcome + totalMinutes(all.slice(0, index)),
-      isOptional: extras.includes(activity),
+      isOptional: fillers.includes(activity),
     }),
   )
   return {
@@ -156,10 +161,7 @@ const schedule = (minutes: number, { taken, leftOut }: AgendaSplit, extras: read
   }
 }
 
-/**
- * Identifies an activity by its kind and the id of its lesson or exercise, so that a shortened lesson matches the full
- * one. Incidents and breaks have no id, so only their kind is compared.
- */
+/** Identifies an activity for `without`, whichever of its pages are kept. All incidents share a key, as do breaks. */
 const keyOf = (activity: Activity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
 
@@ -184,22 +186,26 @@ export const planWorkshop = (
 ): WorkshopPlan => {
   const agenda = agendaOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
-  const withExtras = (choice: AgendaSplit): WorkshopPlan => {
-    const latest = choice.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
+  const scheduleWithFillers = (agendaSplit: AgendaSplit): WorkshopPlan => {
+    const latest = agendaSplit.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
     const exercises = without(exercisesUpTo(latest?.lesson.id ?? '', course, fullIndex), agenda)
-    const minutesLeft = choice.taken.length > 0 ? budgetMinutes - totalMinutes(choice.taken) : 0
-    return schedule(minutes, choice, takeWhatFits([...exercises, ...incidentsNotOnAgenda(agenda)], minutesLeft).taken)
+    const minutesLeft = agendaSplit.taken.length > 0 ? budgetMinutes - totalMinutes(agendaSplit.taken) : 0
+    return schedule(
+      minutes,
+      agendaSplit,
+      takeWhatFits([...exercises, ...incidentsNotOnAgenda(agenda)], minutesLeft).taken,
+    )
   }
   if (course.prescribedExercises !== undefined || totalMinutes(agenda) <= budgetMinutes)
-    return withExtras(takeWhatFits(agenda, budgetMinutes))
+    return scheduleWithFillers(takeWhatFits(agenda, budgetMinutes))
 
   const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
   const selection = formatSelection(chosen)
-  // Participants open these pages with a command that contains `selection`. Build the plan by parsing the same string,
-  // so that their pages always match the plan.
+  // Participants get the chosen pages by typing the string `selection` in a command. Build the plan by parsing the same
+  // string, so that their pages always match the plan.
   const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
   const leftOut = without(agenda, taken)
-  if (pageCount(taken) === pageCount(agenda)) return withExtras({ taken: without(agenda, leftOut), leftOut })
+  if (pageCount(taken) === pageCount(agenda)) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
     ...schedule(minutes, { taken, leftOut }),

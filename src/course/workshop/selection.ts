@@ -7,24 +7,20 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * Which pages of a lesson a workshop includes: its core pages, its first pages, or both together. If neither is
- * specified, the workshop includes the whole lesson and its puzzle.
+ * Which pages of a lesson a workshop includes: its core pages (the author's short version), its first pages, or both
+ * together. If neither is specified, the workshop includes the whole lesson and its puzzle.
  */
 export interface LessonSelection {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
-  /** Whether to include the lesson's core pages, those that its author chose for a short workshop. */
   readonly includesCorePages?: boolean
-  /**
-   * Includes the lesson's first pages, up to and including this one. The number is the page's `Page.number`, which
-   * stays the same when a shortened lesson is renumbered for the screen.
-   */
+  /** Includes the lesson's pages up to and including the one with this `Page.number` (not its number on screen). */
   readonly upToPage?: number | undefined
 }
 
 /**
- * The lessons and exercises that a workshop takes from a track. They are named by position, not by duration, so a
- * printed selection keeps its meaning if the estimated reading times change.
+ * The lessons and exercises that a workshop takes from a track. It names them outright instead of giving a time budget,
+ * so that the command on a printed handout keeps its meaning if the time estimates change.
  */
 export interface WorkshopSelection {
   readonly lessons: readonly LessonSelection[]
@@ -36,11 +32,11 @@ const pageSuffixOf = ({ includesCorePages, upToPage }: LessonSelection): string 
   `${includesCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
 
 /**
- * Formats a selection for the command line, without any character that a shell interprets. `1.2c.3-5cp4.e3` has four
- * parts:
+ * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
+ * interprets. Dots separate the parts, so `1.2c.3-5cp4.e3` means:
  * - `1`: all of lesson 1;
  * - `2c`: the core pages (the short version) of lesson 2;
- * - `3-5cp4`: the core pages of lessons 3 to 5, plus pages 1 to 4 of each;
+ * - `3-5cp4`: the core pages of lessons 3 to 5, each extended by its pages 1 to 4;
  * - `e3`: exercise 3.
  */
 export const formatSelection = ({ lessons, exercises }: WorkshopSelection): string => {
@@ -56,13 +52,12 @@ export const formatSelection = ({ lessons, exercises }: WorkshopSelection): stri
   ].join('.')
 }
 
-/** The lesson with every page outside the selection marked as skipped. Only a whole lesson keeps its puzzle. */
+/** Marks the pages outside the selection as skipped, including the puzzle. A selection with no limits skips nothing. */
 export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
   if (!includesCorePages && upToPage === undefined) return lesson
   const body = corePageCandidates(lesson.pages)
-  // A core page (part of the lesson's short version) may come with a `scene`, a text that recaps the skipped pages
-  // before it. Nothing is skipped among the lesson's first pages, so they need no recap. List them first, because the
-  // first entry for a page wins.
+  // A core page may come with an introduction that recaps the skipped pages before it, which is wrong if none were
+  // skipped. `excerptOf` uses the first entry for each page, so `firstPages`, which have none, go first in `parts`.
   const firstPages = body
     .slice(0, body.findIndex(({ number }) => number === upToPage) + 1)
     .map(({ id }) => ({ page: id }))
@@ -76,9 +71,8 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Parses a selection such as `1.3-5c` (see `formatSelection`), and returns the selected lessons and exercises of
- * `course`. Throws ContentError if the selection does not match the course. The error quotes `argument`, the whole
- * command-line argument.
+ * Parses a selection such as `1.3-5c`: lesson 1, and the core pages of lessons 3 to 5 (see `formatSelection`). Throws
+ * ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
  */
 export const parseSelection = (
   text: string,

@@ -9,13 +9,11 @@ export const ACTIVITY_MINUTES = {
   discussion: 2,
   // A page with a goal gets at least this long, even if its share of the lesson's estimated time is less.
   goal: 2,
-  // The same minimum for a page with a puzzle.
+  // The minimum for a page with a puzzle.
   puzzle: 6,
   // Added to each exercise, for discussing it afterwards.
   debrief: 5,
-  /**
-   * If only the first pages of a lesson fit into a workshop, they are included only if they take at least this long.
-   */
+  /** The shortest part of a lesson that is worth including when the whole lesson does not fit. */
   minLessonPart: 5,
   incident: 8,
   break: 5,
@@ -44,8 +42,7 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
       open = null
       continue
     }
-    // A `position` event is saved whenever a page is opened. Once the lesson is finished, it means that the learner is
-    // rereading, and only the first reading is measured.
+    // A `position` event records that a page was opened. After the lesson's end, that is rereading, so stop measuring.
     if (isFinished && event.kind === 'position') break
     if (open !== null) {
       const minutes = (Date.parse(event.at) - Date.parse(open.at)) / 60_000

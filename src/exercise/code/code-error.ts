@@ -6,9 +6,7 @@ export interface CodeLocation {
   readonly line: number | null
 }
 
-/**
- * An error that prevents code from being judged by the rules: it does not compile, throws, hangs or misuses the API.
- */
+/** A failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or misuse of the API. */
 export interface CodeError extends CodeLocation {
   readonly text: string
 }

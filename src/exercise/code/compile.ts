@@ -6,7 +6,7 @@ import { toShortLine, UnusableCode } from './code-error.ts'
 import { findPasteError } from './paste-error.ts'
 import { IMPORTABLE_MODULE_NAMES } from './supplied/node-modules.ts'
 
-/** Imports that provide only types, and so are harmless even without the `type` keyword. */
+/** These imports provide only types, so they are always allowed, even without the `type` keyword. */
 const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[jt]s)?$/
 
 /** The newest syntax that every supported version of Node can run. */
@@ -22,7 +22,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
   // The text to insert at each offset: `before` the node that starts there, and `after` the one that ends there.
   const before = new Map<number, string>()
   const after = new Map<number, string>()
-  // Inner nodes are visited first, so each later wrapper goes around what is there.
+  // Inner nodes are visited first, so a new wrapper goes outside any text already inserted at the same offsets.
   const wrap = ({ start, end }: Node, opening: string, closing: string): void => {
     before.set(start, opening + (before.get(start) ?? ''))
     after.set(end, (after.get(end) ?? '') + closing)

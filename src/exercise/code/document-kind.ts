@@ -6,8 +6,6 @@ const SIGNATURES: readonly (readonly [RegExp, string])[] = [
   [/^(\xef\xbb\xbf)?\s*<(!doctype html|html)\b/i, 'a web page (HTML)'],
 ]
 
-/**
- * Describes the format of a file that was saved as a formatted document rather than as plain text; otherwise undefined.
- */
+/** Names the format of a file that was saved as a formatted document, such as RTF. Undefined for plain text. */
 export const describeDocumentFormat = (bytes: Buffer): string | undefined =>
   SIGNATURES.find(([signature]) => signature.test(bytes.toString('latin1', 0, 100)))?.[1]

@@ -5,7 +5,7 @@ const OPTIONS = { customInspect: false }
 
 /**
  * Formats the arguments of `console.log` or `machine.show` without running any of the learner's code. A value whose own
- * `toString` would be needed is inspected instead, or shown as `[object]`.
+ * `toString` would be needed goes through `util.inspect` instead, or becomes `[object]` if that fails too.
  *
  * The judge formats values only when it repeats a run to record it. A `toString` that throws or has side effects would
  * make that run differ from the judged one.

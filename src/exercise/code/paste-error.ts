@@ -24,13 +24,11 @@ const ASCII_ORIGINALS: Readonly<Record<string, string>> = {
 export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
-/**
- * The offset of the first character that is not valid in code, or null. Any character is valid in strings and comments.
- */
-const findStrayOffset = (text: string): number | null => {
+/** The offset at which tokenising fails, or of an invisible character inside a name. Null if there is neither. */
+const findInvalidCharacterOffset = (text: string): number | null => {
   try {
     for (const { type, start, end } of tokenizer(text, { ecmaVersion: 'latest' })) {
-      // JavaScript allows zero-width joiners in a name, where they turn a keyword into an identifier.
+      // A zero-width joiner is legal in a name, so `const` with one pasted into it would pass as an identifier.
       const joiner = type.label === 'name' ? text.slice(start, end).search(INVISIBLE) : -1
       if (joiner >= 0) return start + joiner
     }
@@ -40,9 +38,9 @@ const findStrayOffset = (text: string): number | null => {
   }
 }
 
-const findStrayCharacter = (text: string): PasteError | null => {
-  // The tokenizer does not support decorators.
-  const offset = findStrayOffset(text.replaceAll('@', ' '))
+const explainInvalidCharacter = (text: string): PasteError | null => {
+  // Blank out `@`, because the tokenizer does not support decorators.
+  const offset = findInvalidCharacterOffset(text.replaceAll('@', ' '))
   if (offset === null) return null
   const before = text.slice(0, offset).split('\n')
   const [rest = ''] = text.slice(offset).split('\n', 1)
@@ -69,6 +67,6 @@ const findStrayCharacter = (text: string): PasteError | null => {
 export const findPasteError = (text: string): PasteError | null => {
   const withoutComments = text.replace(/\/\*[\s\S]*?\*\//g, comment => comment.replace(/./g, ''))
   const fence = withoutComments.split('\n').findIndex(line => FENCE.test(line))
-  if (fence < 0) return findStrayCharacter(text)
+  if (fence < 0) return explainInvalidCharacter(text)
   return { line: fence + 1, text: 'A Markdown code fence is not code; remove it, and any prose around the code.' }
 }

@@ -21,18 +21,16 @@ export interface CompiledModule {
   evaluate(): Data
 }
 
-/**
- * Returns built-ins and helpers that belong to the realm (the `node:vm` context of an exercise's code). This function
- * is copied into the realm as source text, and called there.
- */
-const natives = () => ({
+/** Returns built-ins and helpers that belong to the realm. Its source text is evaluated inside the realm. */
+const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // The names of the globals that `Realm.load` makes constant in each file.
+  // The globals that `Realm.load` redeclares with `const`. Strict code cannot declare `eval`, and each evaluation of a
+  // file gets its own `globalThis`.
   globals: Object.freeze(Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name))),
-  // Wraps a host function in a function of the realm. This matters for promise callbacks, which are queued in the
-  // microtask queue of the realm that created them.
+  // The wrapper belongs to the realm because this source is evaluated there. As a promise callback, it therefore goes
+  // into the realm's microtask queue, which `drain` runs, rather than into Node's.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -49,16 +47,14 @@ const natives = () => ({
 const EMPTY_SCRIPT = new Script('')
 
 /**
- * The JavaScript context in which the code of an exercise runs. It has its own microtask queue, which `drain` empties
- * synchronously, so that async code can react to an event of the synchronous simulator. It makes runs repeatable; it is
- * not a security boundary.
+ * The `node:vm` context in which all machines and runs of an exercise execute. It has its own microtask queue, which
+ * `drain` empties synchronously, so that async code can react to an event of the synchronous simulator. It makes runs
+ * repeatable; it is not a security boundary.
  */
 export class Realm {
   readonly monitor: ExecutionMonitor
-  readonly natives: ReturnType<typeof natives>
-  /**
-   * The runtime of the machine whose code is running. The global timers, clocks, `Math.random` and console act on it.
-   */
+  readonly intrinsics: ReturnType<typeof createRealmIntrinsics>
+  /** The runtime of the machine whose code is running. Global timers, clocks, `Math.random` and console use it. */
   currentRuntime: MachineRuntime | null = null
   /** Undoes a run's assignments to built-in objects. */
   readonly restoreBuiltIns: () => void
@@ -71,7 +67,7 @@ export class Realm {
     microtaskMode: 'afterEvaluate',
     codeGeneration: { strings: false },
   })
-  /** The names of the loaded files. In a stack trace, the one at index N is called `exercise-file-N`. */
+  /** The loaded files. File N is evaluated as `exercise-file-N`, so that its stack frames are easy to recognise. */
   readonly #files: string[] = []
   readonly #host: RealmHost
   #solutionFile = ''
@@ -84,15 +80,15 @@ export class Realm {
     }
     this.#host = createRealmHost(currentRuntime)
     installGlobals(this.#context, this.#host)
-    const [watchInRealm, sealInRealm, createNatives] = copyIntoRealm(
+    const [watchInRealm, sealInRealm, createIntrinsics] = copyIntoRealm(
       this.#context,
       watchHandledRejections,
       sealAndSnapshotBuiltIns,
-      natives,
+      createRealmIntrinsics,
     )
     watchInRealm(this.#onCaught)
     this.restoreBuiltIns = sealInRealm()
-    this.natives = createNatives()
+    this.intrinsics = createIntrinsics()
   }
 
   /**
@@ -112,7 +108,7 @@ export class Realm {
     })
     const filename = `exercise-file-${this.#files.push(file) - 1}`
     // The wrapper redeclares every global with `const`, so that the loaded code cannot replace one by assigning to it.
-    const names = this.natives.globals.join()
+    const names = this.intrinsics.globals.join()
     const wrapped = `(all => { const {${names}} = all; return [{${names}}, (__hooks, module, exports, require, globalThis, global) => function () {${code}\n}] })(this)`
     try {
       const [globals, bind] = runInContext(wrapped, this.#context, { filename })
@@ -130,10 +126,7 @@ export class Realm {
     }
   }
 
-  /**
-   * Runs the realm's pending microtasks. Node does that after evaluating any script in the context, so an empty script
-   * is enough.
-   */
+  /** Runs the realm's pending microtasks, as Node does after evaluating any script in the context. */
   drain(): void {
     EMPTY_SCRIPT.runInContext(this.#context)
   }
@@ -144,10 +137,7 @@ export class Realm {
     return { file: this.#files[Number(index)] ?? file, line: line === undefined ? null : Number(line) }
   }
 
-  /**
-   * An error that the solution has caught in this run but that probably shows a bug, worded for the learner. Only a
-   * ReferenceError or TypeError counts. Null if there is none.
-   */
+  /** Describes a ReferenceError or TypeError that the solution has caught in this run, as it probably shows a bug. */
   get swallowedError(): CodeError | null {
     const error = this.monitor.swallowedError
     if (error === null) return null

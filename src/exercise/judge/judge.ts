@@ -10,7 +10,7 @@ export interface JudgeOptions {
   readonly runs: number
   /** The scenario that the previous version of the solution failed. The judge tries it first. */
   readonly lastFailedScenario?: ExerciseScenario | undefined
-  /** The maximum number of failing runs in the verdict (default 1). */
+  /** How many failing runs the verdict may include as replays (default 1). */
   readonly maxReplays?: number
 }
 
@@ -19,48 +19,40 @@ export interface SearchWorkers {
   start(): void
   stop(): void
   /**
-   * The cost of the run with this index, if a worker has found that the run passes. The judge charges that cost to its
-   * budgets as if it had made the run. Null means that the judge has to make the run itself.
+   * The run's cost in simulated events, if a worker has found that it passes. The judge then skips the run, but still
+   * counts its cost. Null if the run fails or no worker has tried it, so that the judge must execute it.
    */
   costOfPassingRun(index: number): Promise<number | null>
 }
 
 interface Failure extends RunOutcome {
-  /**
-   * The scenario as it was generated, with random faults. In the inherited `scenario`, the faults are deterministic.
-   */
+  /** The scenario as generated. The inherited `scenario` has each random fault pinned to where it struck. */
   readonly originalScenario: ExerciseScenario
 }
 
-/**
- * After the first failure, the judge goes on for this many runs or simulated events, in case it finds a simpler failure
- * to show.
- */
+/** After the first failure, the judge looks for a simpler one until either of these limits is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
-/** How many simulated events may go into shrinking several failures in search of the smallest. */
+/** The judge starts to shrink no further failure of a rule once shrinking has simulated this many events. */
 const SHRINKING_BUDGET_EVENTS = 15_000
-/** Once a solution has failed, how many more simulated events may go into counting the runs that break each rule. */
+/** The budget for the runs after a failure, which let the verdict say how often each rule is broken. */
 const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
- * Workers are slow to start. They are started only after this many runs, and only if the remaining runs are estimated
- * to cost more than this many simulated events.
+ * Workers are slow to start. The judge starts them only once it has executed `runs` runs itself, and only if it expects
+ * the rest to cost more than `events` simulated events.
  */
 const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Making the random faults deterministic can reorder events within a microsecond, and so hide the failure. In that
-  // case, record the original scenario.
+  // Shrinking starts from the scenario whose random faults are pinned. Pinning can reorder events within a microsecond,
+  // and so hide the failure. In that case, record the scenario as it was generated.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
 const MAX_FAILURES_TO_SHRINK = 8
 
-/**
- * Shrinks a few of the smallest failures of a rule, within `SHRINKING_BUDGET_EVENTS`. Returns their replays, smallest
- * first.
- */
+/** Shrinks a few of the runs that break `rule`, and returns their replays, smallest `scenarioSizeOf` first. */
 const smallestReplays = async (
   runner: SolutionRunner,
   failures: readonly Failure[],
@@ -168,7 +160,7 @@ export async function* judge(
   for (const id of rule === CODE_ERROR_RULE ? [] : brokenRules())
     if (maxReplays > 1 || id === CODE_ERROR_RULE)
       replays.push(...(await smallestReplays(runner, failures, id)).slice(0, 3))
-  // A code error that turned up in the later runs matters more than a broken rule, so its run is shown first.
+  // A code error matters more than a broken rule, even if it was found later, so its run is shown first.
   replays.sort((a, b) => Number(b.codeError !== null) - Number(a.codeError !== null))
   const codeError = replays[0]?.codeError ?? null
   yield { status: 'failed', runs: runCount, broken, codeError, replays: distinctReplays(replays).slice(0, maxReplays) }

@@ -39,7 +39,7 @@ export const observedRunOf = ({ scenario, simulation, requests, network, notes, 
   faults: faults.occurrences,
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
-    // Only a recorded run shows the explanation, so the others do not ask for evidence.
+    // Only a recorded run needs a counterexample. In any other run, `explanation` and `clash` below are empty.
     const verdict = checkLinearizable(history, objectModels[model], { initial, evidence: recorder !== null })
     if (verdict.answer === 'holds') return undefined
     if (verdict.answer === 'unknown') throw new Error(`the history is too hard to check: ${verdict.why}`)

@@ -1,16 +1,15 @@
 import type { ExerciseScenario } from '../run/scenario.ts'
 import type { RunOutcome, SolutionRunner } from './solution-runner.ts'
 
-/** Shrinking a failure may always cost this many simulated events. */
+/** Shrinking a failure may simulate as many events as `BUDGET_IN_RERUNS` reruns would, within these bounds. */
 const MIN_BUDGET_EVENTS = 40_000
 
-/** For a long run, the budget grows to the cost of this many reruns, up to `MAX_BUDGET_EVENTS`. */
 const BUDGET_IN_RERUNS = 25
 const MAX_BUDGET_EVENTS = 600_000
 
 /**
- * The size that shrinking minimises: the number of requests and faults, plus one for each second of `limitMs` if the
- * scenario sets it. Counting the seconds ensures that a story spans minutes only if it has to.
+ * The size that shrinking minimises: the number of requests and faults, plus one for each second of the scenario's own
+ * time limit, if it has one. Counting the seconds favours short runs.
  */
 export const scenarioSizeOf = ({ requests, faults, limitMs = 0 }: ExerciseScenario): number =>
   requests.length + faults.length + Math.floor(limitMs / 1000)
@@ -25,8 +24,8 @@ export const shrinkFailure = async (
   failing: RunOutcome,
   rule: string,
 ): Promise<ExerciseScenario> => {
-  // A code error gets the minimum budget. A long run that ends in one has flooded the network or another resource, and
-  // repeating it would only fill the memory.
+  // A run that ends in an exception or an exceeded quota gets the minimum budget for shrinking. If such a run is
+  // expensive, the code has probably flooded the network or another resource, and reruns would only fill the memory.
   const reruns = failing.codeError === null ? BUDGET_IN_RERUNS : 0
   const limit =
     runner.totalCostInEvents +
@@ -38,7 +37,7 @@ export const shrinkFailure = async (
     if (rest.length === best[part].length || runner.totalCostInEvents > limit) return
     const candidate = { ...best, [part]: rest }
     const { breaches, scenario } = await runner.run(candidate)
-    // Take the faults from the outcome, which omits any that no longer strike.
+    // `scenario.faults` lists only those that struck. A fault drops out if its message is no longer sent.
     if (breaches.has(rule)) best = { ...candidate, faults: scenario.faults }
   }
   for (let before = Infinity; scenarioSizeOf(best) < before; ) {

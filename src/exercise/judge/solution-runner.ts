@@ -9,22 +9,20 @@ import { type CompiledModule, describeThrown, type Realm } from '../code/realm.t
 import { INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { Cluster } from '../run/cluster.ts'
 import type { CompiledExercise, CreateWatcher } from '../run/compiled-exercise.ts'
-import { callErrorSiteOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
+import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
 import { observedRunOf } from './observed-run.ts'
 import { createScenarioHelpersModule } from './scenario-helpers-module.ts'
 import type { Replay } from './verdict.ts'
 
-/** What an exercise's judge.ts exports. Its API calls a scenario (the requests and faults of one run) a "day". */
+/** What an exercise's judge.ts exports. In that API, a scenario is a "day" in the life of the system. */
 interface JudgeModule {
-  /** Generates a random scenario. */
+  /** Generates a random scenario: the requests and faults of one run. */
   day(random: Random): Day
-  /**
-   * Generates a fault-free scenario, for the first few runs. By default, `day` is called and its faults are dropped.
-   */
+  /** Generates a scenario without faults, for the first few runs (default: `day` with its faults dropped). */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  /** Creates the watcher, which checks invariants after each event. */
+  /** Creates the checks for invariants, the rules that must hold after every event. */
   readonly watch?: CreateWatcher
 }
 
@@ -36,15 +34,12 @@ export interface RunOutcome {
    */
   readonly scenario: ExerciseScenario
   /**
-   * How each broken rule was broken, by rule id, in the exercise's order. A code error or a broken invariant ends the
-   * run early, and is then the only entry. The id for a code error is `CODE_ERROR_RULE`.
+   * How each broken rule was broken, by rule id, in the exercise's order. A code error (`CODE_ERROR_RULE`) ends the run
+   * early and is then the only entry. So does breaking a rule that is checked after every event.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeError | null
-  /**
-   * A ReferenceError or TypeError that the solution has caught, which may hide a typo. Only runs that are recorded for
-   * replay report it.
-   */
+  /** A ReferenceError or TypeError that the solution has caught, which may hide a typo. Recorded runs only. */
   readonly swallowedError: CodeError | null
   /** The computing effort that the run took, roughly in simulated events. */
   readonly costInEvents: number
@@ -54,8 +49,8 @@ export interface RunOutcome {
 export const FAULT_FREE_RUN_COUNT = 5
 
 /**
- * Runs one solution through the scenarios (requests and faults) that the exercise's judge.ts generates. The constructor
- * and every method throw UnusableCode for a file that cannot be used.
+ * Runs one solution through the scenarios that the exercise's judge.ts generates. The constructor throws UnusableCode
+ * if a file does not compile. Methods throw it if judge.ts misbehaves or a run is not repeatable.
  */
 export class SolutionRunner {
   readonly exercise: Exercise
@@ -83,16 +78,12 @@ export class SolutionRunner {
     this.#program = { ...this.#program, watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
-    // Every rule of exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
-    // rest.
+    // Every rule needs a function in `rules`, unless judge.ts exports `watch` to check some after every event.
     if (implemented.some(id => !declared.includes(id)) || (watch === undefined && implemented.length < declared.length))
       this.#throwJudgeError(`Export "rules" with exactly the rules of exercise.yaml: ${declared.join(', ')}.`)
   }
 
-  /**
-   * Generates the requests and faults of the run with this 0-based index. The first `FAULT_FREE_RUN_COUNT` runs have no
-   * faults.
-   */
+  /** Generates the scenario for a 0-based run index. The first `FAULT_FREE_RUN_COUNT` have no faults. */
   generateScenario(seed: number, index: number): ExerciseScenario {
     const generator = new SeededRandom(seed, `day ${index}`)
     const random: Random = {
@@ -115,7 +106,7 @@ export class SolutionRunner {
     return problem === null ? scenario : this.#throwJudgeError(problem)
   }
 
-  /** Runs the scenario and checks the rules, without making a recording. */
+  /** Runs the scenario and checks the exercise's correctness rules, without making a recording. */
   run(scenario: ExerciseScenario): Promise<RunOutcome> {
     return this.#outcomeOf(new Cluster(this.#program, scenario, false))
   }
@@ -130,8 +121,8 @@ export class SolutionRunner {
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
     const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
     const line = codeError?.file === this.#program.solution.file ? codeError.line : null
-    // An error that the solution has caught may explain a failure. If the run's code error is on the same line, the
-    // solution has rethrown the error, and it is not reported twice.
+    // An exception that the solution has caught may explain a failure. If the run ended with an error on the same line,
+    // the solution has rethrown that exception, so do not report it twice.
     const reportsSwallowedError = rule !== null && swallowedError?.line !== codeError?.line
     const recording = cluster.recorder!.finish(toShortLine(text, 400), atMs ?? cluster.simulation.nowMs, line, rule)
     return {
@@ -140,7 +131,7 @@ export class SolutionRunner {
       rule,
       codeError,
       swallowedError: reportsSwallowedError ? swallowedError : null,
-      markedItem: cluster.invariantMonitor?.breach?.markedItem,
+      offendingListPosition: cluster.invariantMonitor?.breach?.offendingListPosition,
     }
   }
 
@@ -166,8 +157,8 @@ export class SolutionRunner {
   }
 
   /**
-   * Reruns and records a scenario that is known to break `rule`. Throws UnusableCode if the rule now holds, because
-   * then no verdict can be trusted.
+   * Reruns and records a scenario that is known to break the exercise's rule `rule`. If the rule now holds, the code is
+   * nondeterministic and no verdict can be trusted, so this throws UnusableCode.
    */
   async reproduce(scenario: ExerciseScenario, rule: string): Promise<Replay> {
     const replay = await this.record(scenario, rule)
@@ -198,7 +189,7 @@ export class SolutionRunner {
       realm.monitor.codeError ?? (rejections.length > 0 ? uncaughtErrorOf(rejections[0], realm, solution.file) : null)
     if (codeError === null)
       return { scenario, codeError, swallowedError, costInEvents, breaches: this.#breachesOf(cluster) }
-    const atMs = realm.monitor.codeError === null ? (callErrorSiteOf(rejections[0])?.atMs ?? null) : null
+    const atMs = realm.monitor.codeError === null ? (callErrorReportOf(rejections[0])?.atMs ?? null) : null
     return {
       scenario,
       codeError,
@@ -210,7 +201,7 @@ export class SolutionRunner {
 
   #breachesOf(cluster: Cluster): RunOutcome['breaches'] {
     const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
-    // A broken invariant has ended the run early, so the other rules cannot be judged.
+    // A rule that is checked after every event has ended the run early, so the others cannot be judged.
     if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])
     const run = observedRunOf(cluster)
     const breaches = new Map<string, Breach>()

@@ -13,10 +13,10 @@ export interface JudgeValidationOptions {
 }
 
 /**
- * Explains how the verdict on a solution differs from the expected one, or returns null if it does not. `breaks` is the
- * rule that it should break, or null if it should pass.
+ * Describes how a solution fails to get its expected verdict, or returns null. `breaks` is the rule that the solution
+ * should break, or null if the solution should pass.
  */
-const findMismatch = async (
+const findVerdictMismatch = async (
   runner: SolutionRunner,
   breaks: string | null,
   { seed, minFailingRuns }: JudgeValidationOptions,
@@ -47,10 +47,9 @@ const findMismatch = async (
 
 /**
  * Tests an exercise's judge, and returns the problems found. It checks that:
- * - the model solution passes
- * - the starter and each sample solution get the verdict that they declare
- * - the starter passes the fault-free runs, unless exercise.yaml sets `starter.empty`
- * - the model solution survives each fault that the learner can inject with a key press
+ * - the reference solution passes, and survives each fault that the learner can inject with a key press
+ * - the starter code and each sample solution break the rule that the author says they break, or else pass
+ * - the starter code works until there are faults, unless exercise.yaml sets `starter.empty`
  */
 export const validateJudge = async (
   realm: Realm,
@@ -68,7 +67,7 @@ export const validateJudge = async (
     report(
       files.starter.file,
       'it must work on a good day',
-      await findMismatch(starterRunner, null, options, FAULT_FREE_RUN_COUNT),
+      await findVerdictMismatch(starterRunner, null, options, FAULT_FREE_RUN_COUNT),
     )
   for (const sample of [
     { ...files.starter, breaks: starter.breaks },
@@ -79,7 +78,7 @@ export const validateJudge = async (
     report(
       sample.file,
       expectation,
-      await findMismatch(new SolutionRunner(realm, exercise, sample), sample.breaks, options, runs),
+      await findVerdictMismatch(new SolutionRunner(realm, exercise, sample), sample.breaks, options, runs),
     )
   }
   const solutionRunner = new SolutionRunner(realm, exercise, files.solution)

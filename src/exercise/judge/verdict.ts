@@ -5,13 +5,13 @@ import type { ExerciseScenario } from '../run/scenario.ts'
 /** A recorded run that can be watched, and rerun with more faults or different code. */
 export interface Replay extends ExerciseRecording {
   readonly scenario: ExerciseScenario
-  /** The id of the rule that the run breaks, `CODE_ERROR_RULE`, or null if it passes. */
+  /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_RULE` if `codeError` is set. */
   readonly rule: string | null
   readonly codeError: CodeError | null
   /** In a failing run, a ReferenceError or TypeError that the code has caught, and that may be the cause. */
   readonly swallowedError: CodeError | null
-  /** The item to mark as the culprit in the exercise's list panel, such as an entry of a Raft log. It counts from 1. */
-  readonly markedItem?: number | undefined
+  /** If the exercise draws a list, such as a Raft log: the 1-based position of the entry that breaks the rule. */
+  readonly offendingListPosition?: number | undefined
 }
 
 /** The judge's verdict on a solution, which is partial while the status is `judging`. */
@@ -21,7 +21,7 @@ export interface ExerciseVerdict {
    * exercise's judge.ts has a mistake, a run is not repeatable, or the judge's process has died.
    */
   readonly status: 'judging' | 'passed' | 'failed' | 'unusable'
-  /** The number of runs made. The judge stops early after a code error, and when failing code is very slow. */
+  /** The number of runs executed. After a failure, the judge goes on only within a budget; a code error stops it. */
   readonly runs: number
   /** For each rule id, the number of runs that broke the rule. */
   readonly broken: Readonly<Record<string, number>>
@@ -33,8 +33,7 @@ export interface ExerciseVerdict {
   readonly replays: readonly Replay[]
 }
 
-/** The verdict before the judge has reported anything. */
-export const NO_VERDICT: ExerciseVerdict = { status: 'judging', runs: 0, broken: {}, codeError: null, replays: [] }
+export const PENDING_VERDICT: ExerciseVerdict = { status: 'judging', runs: 0, broken: {}, codeError: null, replays: [] }
 
 /** The seed from which the judge derives its runs, unless `--seed` gives another. */
 export const DEFAULT_JUDGE_SEED = 1

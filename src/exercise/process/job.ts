@@ -7,9 +7,9 @@ import type { ExerciseVerdict } from '../judge/verdict.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
 /**
- * A task for the judge's process, which reads it from standard input:
+ * A job for the judge's process, which reads it from standard input:
  * - `judge`: judges a solution
- * - `worker`: makes runs in parallel for another judge process; see `SearchWorkerPool`
+ * - `worker`: executes runs on behalf of another judge process; see `SearchWorkerPool`
  * - `replay`: records the run of one given scenario
  * - `validate`: tests the exercise itself, with `validateJudge`
  */
@@ -29,23 +29,18 @@ export type JudgeJob = {
   | ({ readonly kind: 'validate'; readonly samples: readonly SampleSolution[] } & JudgeValidationOptions)
 )
 
-/**
- * What the judge's process has reported about a job so far.
- *
- * Each update is a line on standard output, serialised by V8 and encoded in Base64. Unlike JSON, that preserves Maps,
- * Sets and shared objects in a recording. The exception is the watchdog thread's error report, which is JSON.
- */
+/** What the judge's process has reported so far about its `JudgeJob`. */
 export interface JobReport extends ExerciseVerdict {
   /** For a `validate` job, the mistakes found in the exercise's files. */
   readonly problems?: readonly CodeError[]
   /**
-   * Whether the process has begun to call `machine.inspect` callbacks. If it dies after that, the job is retried
-   * without them.
+   * Whether the process has begun to call the learner's `machine.inspect` callbacks. They may hang, so if the process
+   * dies after that, the job is retried without them.
    */
   readonly hasInspected?: boolean
 }
 
-/** The file to blame when a job has to be stopped. A `validate` job runs many files, so it gets the exercise's id. */
+/** What an error names when the job is killed: the solution's file, or the exercise's id if the job runs many. */
 export const fileToBlame = (job: JudgeJob): string => (job.kind === 'validate' ? job.exercise.id : job.source.file)
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */

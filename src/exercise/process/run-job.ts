@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
 import { toShortLine } from '../code/code-error.ts'
-import { NO_VERDICT } from '../judge/verdict.ts'
+import { PENDING_VERDICT } from '../judge/verdict.ts'
 import { fileToBlame, type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
 
 interface RunJobOptions {
@@ -16,8 +16,8 @@ interface RunJobOptions {
 const isFromWatchdog = (line: string): boolean => line.startsWith('{')
 
 /**
- * Parses a line of the child's output. A malformed line is ignored, because the watchdog can kill the child while it is
- * writing.
+ * Parses a line of the child's output. Updates are serialised by V8, which preserves Maps, Sets and shared objects. A
+ * malformed line is ignored, because the watchdog can kill the child while it is writing.
  */
 const parseUpdate = (line: string): Partial<JobReport> => {
   try {
@@ -39,8 +39,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     // Dates and sort orders must not depend on where the learner lives.
     const env = { ...process.env, NODE_OPTIONS: '', TZ: 'UTC', LC_ALL: 'en_US.UTF-8' }
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
-    // V8's young generation (the semi-spaces) gets a constant size. Newer versions would let it grow until garbage
-    // alone reaches the memory limit.
+    // Fix the size of V8's young generation. Newer versions of Node let it grow until garbage alone reaches the limit.
     const child = spawn(
       process.execPath,
       [
@@ -51,7 +50,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       ],
       spawnOptions,
     )
-    let report: JobReport = NO_VERDICT
+    let report: JobReport = PENDING_VERDICT
     let errors = ''
     const apply = (change: Partial<JobReport>): void => {
       if (signal?.aborted || report.status !== 'judging') return
@@ -62,15 +61,14 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errors += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // The watchdog reports a hang or too much memory. If a `machine.inspect` callback may be the cause, ignore the
-      // report, so that the job is retried below.
+      // The watchdog kills the child after its report. If a `machine.inspect` callback may be the cause, drop the
+      // report: the status then stays `judging`, and the `close` handler retries the job without the callbacks.
       if (!(isFromWatchdog(line) && report.hasInspected)) apply(parseUpdate(line))
     })
     child.stderr.on('data', collect)
     child.stdin.on('error', collect).end(JSON.stringify(job))
     child.on('error', collect).on('close', (code, killedBy) => {
-      // The process has died, perhaps in a `machine.inspect` callback. Those must not decide the verdict, so retry
-      // without them.
+      // `machine.inspect` callbacks are only for display, so a death that they may have caused must not fail the code.
       if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)

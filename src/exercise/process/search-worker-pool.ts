@@ -2,36 +2,27 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import type { SearchWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
-/**
- * What a worker reports about one run in the search for a failing run. `costInEvents` is null if the run failed, and
- * the judge then repeats the run itself.
- */
+/** A worker's result for one run. Workers report no details of failures, so the judge repeats a failing run. */
 export interface SearchWorkerResult {
   readonly index: number
+  /** The run's cost if it passed. Null if it broke a rule or ended in a code error. */
   readonly costInEvents: number | null
 }
 
-/**
- * A worker takes only runs whose index is at least this far beyond the judge's current run, so that the judge seldom
- * waits for a result.
- */
+/** Workers stay at least this many runs ahead of the judge's own process, so that it seldom waits for them. */
 const MIN_RUNS_AHEAD = 6
 /** The number of runs queued at each worker, so that it does not have to wait for the judge. */
 const QUEUED_RUNS = 3
 
 /**
- * Child processes that try upcoming runs in parallel with the judge. A worker can only spare the judge a run that
- * passes. The judge makes all remaining runs itself, in order, so the verdict does not depend on the number of workers
- * or on whether one dies.
+ * Child processes that try upcoming runs in parallel. The judge skips a run that a worker has seen pass, and executes
+ * all others itself, in order. The verdict therefore does not depend on how many workers there are, or on one dying.
  */
 export class SearchWorkerPool implements SearchWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
   readonly #count: number
   readonly #children: ChildProcess[] = []
-  /**
-   * The cost of each run that has been assigned to a worker, by index. A promise resolves to null if the run fails or
-   * the worker dies.
-   */
+  /** Each assigned run's cost in simulated events, by run index. Null if the run fails or its worker dies. */
   readonly #assignedRuns = new Map<number, Promise<number | null>>()
   #judgeIndex = 0
   #lastAssignedIndex = 0
@@ -54,9 +45,7 @@ export class SearchWorkerPool implements SearchWorkers {
     return (await this.#assignedRuns.get(index)) ?? null
   }
 
-  /**
-   * Picks the index of a worker's next run. One run in every `#count + 1` is left to the judge, which has a core too.
-   */
+  /** Picks a worker's next run. One run in every `#count + 1` is left for this process to execute itself. */
   #assignNextRun(): number {
     this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeIndex + MIN_RUNS_AHEAD)
     if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++

@@ -14,12 +14,12 @@ import { fileToBlame, type JobReport, type JudgeJob } from './job.ts'
 import { SearchWorkerPool, type SearchWorkerResult } from './search-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
-/** Writes an update to standard output, where `runJudgeJob` reads it. */
+/** Writes an update of the job's report to standard output, where `runJudgeJob` reads it. */
 const report = (change: Partial<JobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
 
 /**
- * Creates a function that reports an update of the verdict. It first adds the solution's `machine.inspect` variables to
- * each replay in the update. That takes a rerun, so it is done only for the few replays that are reported.
+ * Creates a function that reports an update of the verdict. Replays are recorded without the variables that the
+ * solution exposes through `machine.inspect`, so it first reruns each replay in the update to add them.
  */
 const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partial<JobReport>) => Promise<void>) => {
   const inspected = new Map<Replay, Replay>()
@@ -40,10 +40,7 @@ const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partia
 /** The search for a failing run uses few cores, because each process needs over 100 MB. */
 const MAX_CORES = 3
 
-/**
- * The main loop of a process in `SearchWorkerPool`. It makes each run that the judge asks for, and reports the run's
- * cost, or null if the run breaks a rule.
- */
+/** The main loop of a process in `SearchWorkerPool`: executes each run that the judge asks for, and reports back. */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
   // Tells the pool that this worker is ready.
@@ -77,8 +74,7 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
 /** The main function of the judge's process: reads one job from standard input and performs it. */
 export const serveJob = async (): Promise<void> => {
   const job = (await json(process.stdin)) as JudgeJob
-  // Turns off V8's inlining. Every run creates new closures, and this process is too short-lived for inlining them to
-  // pay off.
+  // Turns off V8's inlining. Every run creates new closures, and this process ends before inlining would pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
     await perform(job, new Realm(startWatchdog(fileToBlame(job))))

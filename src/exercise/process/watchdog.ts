@@ -1,14 +1,14 @@
 import { Worker } from 'node:worker_threads'
-import { WATCHDOG_CELLS } from '../code/execution-monitor.ts'
+import { WATCHDOG_MEMORY_INDEXES } from '../code/execution-monitor.ts'
 import { type JobReport, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
 
 const LIMITS = {
-  cells: WATCHDOG_CELLS,
+  indexes: WATCHDOG_MEMORY_INDEXES,
   bytes: MAX_JUDGE_MEMORY_MB * 2 ** 20,
   outOfMemory: OUT_OF_MEMORY_MESSAGE,
   /**
-   * The CPU time allowed between two heartbeats, which the `Meter` sends at least once in each simulated second that
-   * has an event. It is CPU time, so that a busy or sleeping computer does not fail a solution.
+   * The CPU time allowed between two calls of `ExecutionMonitor.heartbeat`, which come whenever simulated time reaches
+   * a new second. It is CPU time, so that a busy or sleeping computer does not fail a solution.
    */
   cpuUs: 3e6,
 }
@@ -18,7 +18,7 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
   const parent = process.ppid
   let last = { beat: -1, usage: process.cpuUsage() }
   const stop = (text: string): void => {
-    const line = Atomics.load(sharedMemory, limits.cells.line) || null
+    const line = Atomics.load(sharedMemory, limits.indexes.line) || null
     const report: Partial<JobReport> = { status: 'failed', codeError: { file, line, text } }
     try {
       fs.writeFileSync(1, `\n${JSON.stringify(report)}\n`)
@@ -27,7 +27,7 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
     }
   }
   setInterval(() => {
-    const beat = Atomics.load(sharedMemory, limits.cells.beat)
+    const beat = Atomics.load(sharedMemory, limits.indexes.beat)
     if (beat !== last.beat) last = { beat, usage: process.cpuUsage() }
     const { user, system } = process.cpuUsage(last.usage)
     // The parent has changed, so the process that wanted this job has died.
@@ -38,17 +38,15 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
 }
 
 /**
- * Starts a thread that kills this process if it uses too much memory or hangs, and blames the error on `file`. The step
- * counter (`Meter`) stops endless loops, but cannot catch a hang inside a built-in such as a regular expression. The
- * thread also kills the process if its parent dies.
- *
- * Returns the shared memory to which the `Meter` writes its heartbeat.
+ * Starts a thread that kills this process if it hangs or uses too much memory, after reporting an error in `file`.
+ * `ExecutionMonitor` stops endless loops, but not a hang inside a built-in such as a regular expression. The thread
+ * also kills the process if its parent dies. Returns the shared memory for the monitor's heartbeat.
  */
 export const startWatchdog = (file: string): Int32Array => {
   const sharedMemory = new Int32Array(new SharedArrayBuffer(8))
   const code = `(${watch})(require('node:fs'), ...require('node:worker_threads').workerData)`
-  // Without `stdout` and `stderr`, Node.js would pipe the thread's output to the process's own, which makes that
-  // non-blocking. Reports are written synchronously, and need it to block.
+  // The `stdout` and `stderr` options stop Node.js from piping the thread's output to the process's. Piping would make
+  // standard output non-blocking, but job reports are written to it synchronously.
   new Worker(code, { eval: true, workerData: [sharedMemory, file, LIMITS], stdout: true, stderr: true }).unref()
   return sharedMemory
 }

@@ -7,27 +7,24 @@ import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type FoldedEntries, foldEntries } from './fold.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 
-/**
- * A recording always keeps the scenario's requests and faults, and the last `LAST_ENTRIES` entries. Other entries fill
- * it up to this limit, in the order of `rankOf` below.
- */
+/** The size of a recording, in log entries. Only the entries that are always kept (see `rankOf`) can exceed it. */
 const MAX_ENTRIES = 4000
-const LAST_ENTRIES = 1000
+const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
-/** A recording keeps message bodies in full up to `totalChars`. Any further body is cut to `truncatedChars`. */
+/** Message bodies are kept in full until together they reach `totalChars`. The rest are cut to `truncatedChars`. */
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 
 const MAX_SENTENCE_LENGTH = 120
 
 const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntries): ReadonlySet<RunLogEntry> => {
-  // Rank 0 is always kept. The other ranks follow while there is room, latest entries first:
-  // 1. entries of the folded (summarised) story
+  // Rank 0 is always kept: the scenario's requests and faults, and the end of the run. Then, while there is room:
+  // 1. entries of the run's summary
   // 2. changes of variables
-  // 3. other ordinary entries, except those in a group of faults
-  // 4. faults, and the sends that they strike
+  // 3. other entries with the role `main`, unless they are in a `FaultGroup`
+  // 4. faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
-    if (entry.role === 'scenario' || index >= entries.length - LAST_ENTRIES) return 0
+    if (entry.role === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
     if (foldedStory.has(entry)) return 1
     if (entry.kind === 'change') return 2
     if (entry.role === 'main' && entry.faultGroup === undefined) return 3
@@ -37,11 +34,12 @@ const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntri
   const ranks: RunLogEntry[][] = [[], [], [], [], [], []]
   for (const [index, entry] of entries.entries()) ranks[rankOf(entry, index)]!.push(entry)
   const kept = new Set(ranks.shift())
+  // Within a rank, the latest entries go first.
   for (const entry of ranks.flatMap(rank => rank.reverse())) if (kept.size < MAX_ENTRIES) kept.add(entry)
   return kept
 }
 
-/** The message bodies to keep, within `BODY_LIMITS`. The last of `entries` have priority for being kept in full. */
+/** The message bodies for the recording. If there is no room for all, those earliest in `entries` are truncated. */
 const bodiesOf = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
@@ -64,7 +62,6 @@ const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isBackgrou
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isBackground }
 }
 
-/** Defaults for the nullable fields of a `ReplayStep`. */
 export const REPLAY_STEP_DEFAULTS = {
   foldedText: null,
   line: null,
@@ -75,7 +72,7 @@ export const REPLAY_STEP_DEFAULTS = {
 
 /**
  * Turns the full log of a run into a recording of bounded size, by dropping the least important entries. Each kept
- * entry that has a sentence becomes a step of the story, and a `gap` step stands for dropped ones.
+ * entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped ones.
  */
 export const abridgeEntries = (
   entries: readonly RunLogEntry[],

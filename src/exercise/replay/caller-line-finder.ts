@@ -1,4 +1,4 @@
-/** Enough for a handler, a few helpers and the frames of netsplit between them. */
+/** Enough stack frames for the solution's handler and a few helpers, plus those of netsplit's own code. */
 const MAX_FRAMES = 12
 
 /**
@@ -14,21 +14,16 @@ const linesOnStack = (): readonly number[] => {
   return frames.flatMap(frame => (frame.getFileName()?.startsWith('exercise-file-') && frame.getLineNumber()) || [])
 }
 
-/**
- * Finds the line of the solution that has called into netsplit, for example to send a message, so that the story can
- * point at it.
- */
+/** Finds the line of the solution that has called the `machine` API, as in `machine.send`, for the story to cite. */
 export class CallerLineFinder {
   readonly #lines: readonly string[]
-  /** The calling line that was last seen on the stack, by context, literal and innermost line. */
-  readonly #lastCallers = new Map<string, number>()
+  /** The line that last called a helper, by `activityId`, message type or disk key, and line inside the helper. */
+  readonly #lastCallerOfHelper = new Map<string, number>()
+  /** For each message type or disk key, the only line that has it in quotes. Null if several lines do, or none. */
+  readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
   /**
-   * For each literal, the only line of the solution that contains it. Null if there are several such lines, or none.
-   */
-  readonly #onlyLineByLiteral = new Map<string, number | null>()
-  /**
-   * Results that need no further stack trace, by context and literal. A line is cached once it has made the call
-   * itself, if no other line contains the literal.
+   * Results of `find` that need no more stack traces, by `activityId` and message type or disk key. A line is cached if
+   * it calls the `machine` API directly and is the only one to have that string.
    */
   readonly #cachedLines = new Map<string, number>()
 
@@ -37,45 +32,42 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the innermost line on the stack whose source contains `literal` in quotes, or else the innermost line.
-   * `literal` is a message type or a disk key. For `retry('charge')`, this finds that call rather than a line inside
-   * `retry`.
-   *
-   * `context` identifies the machine and the request or event that it is working on.
+   * Returns the innermost line on the stack whose source has `typeOrKey` (a message type or a disk key) in quotes, or
+   * else the innermost line. For `retry('charge')`, this finds that call rather than a line inside `retry`.
+   * `activityId` identifies the machine and the request that it is working on, to keep remembered lines apart.
    */
-  find(literal: string | undefined, context: string): number | null {
-    // Without this cache, a run with minutes of gossip would spend a third of its time on stack traces.
-    const cached = this.#cachedLines.get(`${context} ${literal}`)
+  find(typeOrKey: string | undefined, activityId: string): number | null {
+    // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
+    const cached = this.#cachedLines.get(`${activityId} ${typeOrKey}`)
     if (cached !== undefined) return cached
     const lines = linesOnStack()
     const [innermost = null] = lines
-    if (literal === undefined || innermost === null) return innermost
-    const caller = lines.find(line => this.#mentions(line, literal))
-    if (caller === innermost && caller === this.#onlyLineWith(literal))
-      this.#cachedLines.set(`${context} ${literal}`, caller)
+    if (typeOrKey === undefined || innermost === null) return innermost
+    const caller = lines.find(line => this.#mentions(line, typeOrKey))
+    if (caller === innermost && caller === this.#onlyLineWith(typeOrKey))
+      this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
     if (caller === innermost) return caller
-    // The innermost line is in a helper, such as a retry loop. A caller that does not await the helper is on the stack
-    // only for the first attempt, so remember the caller for later attempts.
-    const key = `${context} ${literal} ${innermost}`
-    if (caller !== undefined) this.#lastCallers.set(key, caller)
-    return this.#lastCallers.get(key) ?? innermost
+    // The API was called from a helper, such as a retry loop. Once the helper has awaited something, its caller stays
+    // in the async stack trace only if it awaits the helper. So remember the caller for later attempts.
+    const key = `${activityId} ${typeOrKey} ${innermost}`
+    if (caller !== undefined) this.#lastCallerOfHelper.set(key, caller)
+    return this.#lastCallerOfHelper.get(key) ?? innermost
   }
 
-  #onlyLineWith(literal: string): number | null {
-    if (!this.#onlyLineByLiteral.has(literal)) {
-      const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, literal, 0) ? index + 1 : []))
-      this.#onlyLineByLiteral.set(literal, lines.length === 1 ? lines[0]! : null)
+  #onlyLineWith(typeOrKey: string): number | null {
+    if (!this.#onlyLineByTypeOrKey.has(typeOrKey)) {
+      const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, typeOrKey, 0) ? index + 1 : []))
+      this.#onlyLineByTypeOrKey.set(typeOrKey, lines.length === 1 ? lines[0]! : null)
     }
-    return this.#onlyLineByLiteral.get(literal) ?? null
+    return this.#onlyLineByTypeOrKey.get(typeOrKey) ?? null
   }
 
-  // Whether the line, or the arguments that continue it, contain `literal` in quotes. Registering a handler with `.on(`
-  // does not count.
-  #mentions(line: number, literal: string, moreLines = 3): boolean {
+  // Whether the string is in quotes on this line, or on up to `moreLines` lines of further arguments. Registering a
+  // handler with `.on(` does not count.
+  #mentions(line: number, typeOrKey: string, moreLines = 3): boolean {
     const text = this.#lines[line - 1] ?? ''
-    if ([`'${literal}'`, `"${literal}"`, `\`${literal}\``].some(literal => text.includes(literal)))
-      return !text.slice(0, text.lastIndexOf(literal) - 1).endsWith('.on(')
-    // The arguments may continue on the next line.
-    return moreLines > 0 && /[(,]$/.test(text.trimEnd()) && this.#mentions(line + 1, literal, moreLines - 1)
+    if ([`'${typeOrKey}'`, `"${typeOrKey}"`, `\`${typeOrKey}\``].some(typeOrKey => text.includes(typeOrKey)))
+      return !text.slice(0, text.lastIndexOf(typeOrKey) - 1).endsWith('.on(')
+    return moreLines > 0 && /[(,]$/.test(text.trimEnd()) && this.#mentions(line + 1, typeOrKey, moreLines - 1)
   }
 }

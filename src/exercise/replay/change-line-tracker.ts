@@ -1,7 +1,7 @@
-import type { RunningCode } from '../run/machine/running-code.ts'
+import type { MachineProcess } from '../run/machine/machine-process.ts'
 
-/** The most loop iterations and function calls that one call of the `machine.inspect` callback may make. */
-const MAX_STEPS = 10_000
+/** The most loop iterations and function calls for a `machine.inspect` callback that runs after every statement. */
+const MAX_STEPS_PER_CHECK = 10_000
 
 /**
  * The value itself, or for an array its length and last item. Comparing these with `===` misses other changes inside an
@@ -18,24 +18,25 @@ export class ChangeLineTracker {
   readonly #changes = new Map<string, { readonly fingerprint: readonly unknown[]; readonly line: number | null }>()
   #isReading = false
 
-  /** The line that last changed the variable `field` of a machine. Null if that is unknown, or no variable is named. */
+  /** The source line that last changed a machine's variable `field`. Null if unknown, or if `field` is undefined. */
   lineOf(machine: string, field: string | undefined): number | null {
     return this.#changes.get(`${machine} ${field}`)?.line ?? null
   }
 
-  afterStatement({ id, inspector, realm }: RunningCode, line: number): void {
-    if (inspector === null || this.#isReading) return
+  afterStatement({ id, inspectCallback, realm }: MachineProcess, line: number): void {
+    if (inspectCallback === null || this.#isReading) return
     this.#isReading = true
     try {
-      for (const [field, value] of Object.entries(realm.monitor.runUncounted(MAX_STEPS, inspector).result as object)) {
+      for (const [field, value] of Object.entries(
+        realm.monitor.runUncounted(MAX_STEPS_PER_CHECK, inspectCallback).result as object,
+      )) {
         const [key, fingerprint] = [`${id} ${field}`, fingerprintOf(value)]
         const previous = this.#changes.get(key)
         if (!previous?.fingerprint.every((part, index) => part === fingerprint[index]))
           this.#changes.set(key, { fingerprint, line })
       }
     } catch {
-      // The callback may throw in the middle of an event, when the solution's variables are only half updated. Skip
-      // this reading.
+      // Skip this check. The `machine.inspect` callback may throw while the variables are only half updated.
     } finally {
       this.#isReading = false
     }

@@ -16,10 +16,7 @@ export class DiskTracker {
   readonly #readDurable: (key: string) => JsonText
   readonly #values = new Map<string, string>()
   readonly #unsynced = new Set<string>()
-  /**
-   * The entries that the screen shows, at most `MAX_KEYS`. The oldest synced key is evicted first, and returns when it
-   * is written again.
-   */
+  /** The entries on the screen. Beyond `MAX_KEYS`, the oldest is hidden until its next write, synced keys first. */
   readonly #shownEntries = new Map<string, DiskEntry>()
 
   constructor(snapshots: Snapshotter, readDurable: (key: string) => JsonText) {
@@ -40,10 +37,7 @@ export class DiskTracker {
     return true
   }
 
-  /**
-   * Updates which keys count as unsynced, from what the simulator has made durable. Returns whether any key was
-   * unsynced before the call.
-   */
+  /** Rechecks the unsynced keys against what the simulator has made durable. Returns whether there were any. */
   refreshUnsynced(): boolean {
     const keys = [...this.#unsynced]
     for (const key of keys) this.#put(key, this.#values.get(key))
@@ -52,7 +46,7 @@ export class DiskTracker {
 
   /** Reverts the unsynced keys to their durable values, and returns those keys. */
   recordCrash(): readonly string[] {
-    // A sync may have finished unnoticed while the machine was paused.
+    // The tracker has not been told of a sync that finished while the machine was paused.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)

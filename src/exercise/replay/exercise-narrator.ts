@@ -56,7 +56,7 @@ export class ExerciseNarrator {
     this.#exercise = exercise
   }
 
-  /** A machine's name in a sentence. Clients are named like people, and other machines by their id. */
+  /** A machine's name in a sentence: `Alice` for the client `alice`, and the plain id for any other machine. */
   nameOf(id: string): string {
     return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
   }

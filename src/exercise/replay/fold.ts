@@ -4,20 +4,18 @@ import type { ExercisePacket } from '../run/packet.ts'
 import { formatRoughDurationMs } from './exercise-narrator.ts'
 import { entryTextOf, type FaultGroup, type RunLogEntry } from './run-log-entry.ts'
 
-/** How many similar entries, or faults of one `FaultGroup`, it takes for the story to replace them with a count. */
+/** The summary of a run replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
+/** The summary reports the faults of a `FaultGroup` in one sentence once there are this many. */
 const MIN_GROUPED_FAULTS = 3
 
-/**
- * The entries that appear in the folded (summarised) story. The value is a summary sentence if the entry stands for
- * several, and null if the entry keeps its own sentence.
- */
+/** Maps each entry in the run's summary to a sentence that covers several entries, or to null to keep its own. */
 export type FoldedEntries = Map<RunLogEntry, string | null>
 
-/** The entry's message or, if that is a reply, the call that it replies to. */
-const callOrMessageOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
+/** The packet that the entry is about or, if that is a reply, the call that it replies to. */
+const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
-const sendsCallOrMessage = ({ packet, latenciesMs }: RunLogEntry): boolean =>
+const sendsInitiatingPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
   latenciesMs !== undefined && packet?.call === null
 
 const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
@@ -30,20 +28,20 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
 }
 
 /**
- * Adds the entries between two of the scenario's requests or faults to `foldedStory`. Of `MIN_REPEATS` or more similar
- * entries, the first and the last are kept, and a count replaces the rest.
+ * Adds a segment, the entries between two of the scenario's requests or faults, to the summary. Of `MIN_REPEATS` or
+ * more entries with the same `repeatKey`, the first and the last are kept, and a count replaces the rest.
  */
 const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries): void => {
   const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
-  const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsCallOrMessage(group[0]!))
-  const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(callOrMessageOf)))
+  const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
+  const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
   for (const group of groups) {
     // When a count such as "5 more times" replaces the attempts of a retry loop, hide their losses and timeouts too.
-    // The threshold is one lower for those, because the last attempt may succeed.
+    // `MIN_REPEATS` attempts cause only `MIN_REPEATS - 1` losses if the last attempt succeeds.
     const visible =
       group.length < MIN_REPEATS - 1
         ? group
-        : group.filter(entry => sendsCallOrMessage(entry) || !summarisedAttempts.has(callOrMessageOf(entry)))
+        : group.filter(entry => sendsInitiatingPacket(entry) || !summarisedAttempts.has(initiatingPacketOf(entry)))
     const repeats = visible.length < MIN_REPEATS ? [] : visible.slice(1, -1)
     for (const entry of repeats.length === 0 ? visible : [visible[0]!, visible.at(-1)!]) foldedStory.set(entry, null)
     if (repeats.length > 0) foldedStory.set(repeats[0]!, describeRepeats(repeats))
@@ -51,13 +49,12 @@ const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries
 }
 
 /**
- * Selects the entries of the folded story, a summary of the run. It shows requests, faults and changes of variables,
- * omits background traffic, and replaces repeats with a count.
+ * Selects the entries of the folded story, the summary that the screen shows with its details collapsed. It has
+ * requests, faults and changes of variables, omits background traffic, and replaces repeats with a count.
  */
 export const foldEntries = (entries: readonly RunLogEntry[]): FoldedEntries => {
   const foldedStory: FoldedEntries = new Map()
-  // Messages between machines that run the solution are shown only if there are no changes of variables to show
-  // instead.
+  // If the run shows any variables changing, those changes replace all messages between the solution's machines.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
   const summarisedGroups = new Set<FaultGroup | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {

@@ -45,8 +45,8 @@ export const formatSnapshot = (value: unknown, isBrief = false): string => {
 }
 
 /**
- * Formats the copy of a variable or a disk value in about `maxLength` characters. An object keeps its first fields, and
- * an array, Set or Map its last items.
+ * Formats a recorded copy of a machine's variable or disk value (see `Snapshotter`) in about `maxLength` characters. An
+ * object keeps its first fields, and an array, Set or Map its last items.
  */
 export const abbreviateSnapshot = (value: unknown, maxLength: number): string => {
   const full = formatSnapshot(value, true)
@@ -75,7 +75,7 @@ const formatItems = (items: readonly unknown[]): string =>
   items.length > 3 ? `${items.length} items` : items.map(item => abbreviateSnapshot(item, MAX_VALUE_LENGTH)).join(', ')
 
 /**
- * The items that are not in `others`. Consecutive snapshots hold the same object for an unchanged item, so items are
+ * The items that are not in `others`. Successive copies of a variable share their unchanged items, so items are
  * compared by reference first, and only the rest by value.
  */
 const difference = (items: readonly unknown[], others: readonly unknown[]): readonly unknown[] => {
@@ -90,7 +90,7 @@ const describeItemChanges = (
   after: readonly unknown[],
 ): readonly string[] => {
   const [gained, lost] = [difference(after, before), difference(before, after)]
-  // The counts disagree if there are duplicates. The caller then shows the whole new value instead.
+  // With repeated items, gains and losses do not explain the new length. The caller then shows the whole value.
   if (gained.length - lost.length !== after.length - before.length) return []
   return [
     ...(lost.length > 0 ? [`${name} loses ${formatItems(lost)}`] : []),

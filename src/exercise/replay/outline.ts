@@ -1,11 +1,9 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Applies the `outline` of exercise.yaml, which shortens the summary of a run that would otherwise take hundreds of
- * lines.
- *
- * Only faults, and the requests and notes of the given `types` (default: all), stay in the summary. Every other entry
- * is marked as background, including messages lost at a cut link or a crashed machine.
+ * Shortens the summary of a long run to its faults and to the requests and `world.note` calls of the given `types`
+ * (default: all), which come from `outline` in exercise.yaml. Every other entry gets the role `background`, which hides
+ * it from the summary. That includes messages lost at a cut link or a crashed machine.
  */
 export const restrictToOutline = (
   entries: readonly RunLogEntry[],
@@ -15,7 +13,7 @@ export const restrictToOutline = (
     const { requestOrNoteType, kind, faultGroup } = entry
     const isIncluded =
       requestOrNoteType === undefined
-        ? kind === 'fault' && !faultGroup?.isOutage
+        ? kind === 'fault' && !faultGroup?.isUnreachable
         : (types?.includes(requestOrNoteType) ?? true)
     return isIncluded ? entry : { ...entry, role: 'background', faultGroup: undefined }
   })

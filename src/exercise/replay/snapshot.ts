@@ -10,20 +10,14 @@ const MAX_DEPTH = 12
 const MAX_ENTRIES = 1000
 const MAX_STRING_LENGTH = 300
 const MAX_VARIABLES = 30
-/**
- * The maximum number of values in one snapshot. The reduced limit applies once the run's snapshots have used up
- * `MAX_TOTAL_BYTES`.
- */
+/** How many values, nested ones included, are copied from one variable. `reduced` applies after `MAX_TOTAL_BYTES`. */
 const MAX_VALUES = { normal: 5000, reduced: 50 }
 /** The approximate memory budget for all snapshots of a run. */
 const MAX_TOTAL_BYTES = 10e6
 
 type Pair = readonly [unknown, unknown]
 
-/**
- * A placeholder is a boxed string that stands in for something that a snapshot cannot hold, such as a function or a
- * cycle.
- */
+/** A placeholder is a boxed string that stands in for what a snapshot cannot hold, such as a function or a cycle. */
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
 /** Whether a snapshot (a copy of a machine's value, made by `Snapshotter`) is an array, object, Map or Set. */
@@ -51,12 +45,9 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
   object: pairs => Object.fromEntries(pairs),
 }
 
-/**
- * Creates the boxed string that stands in for a value that cannot be copied, such as a function. It reuses `before` if
- * the text is the same, because snapshots are compared by reference.
- */
-const toPlaceholder = (text: string, before: unknown): unknown =>
-  isPlaceholder(before) && `${before}` === text ? before : Object(text)
+/** Boxes `text`. Snapshots are compared by reference, so it reuses the previous snapshot's placeholder if equal. */
+const toPlaceholder = (text: string, previous: unknown): unknown =>
+  isPlaceholder(previous) && `${previous}` === text ? previous : Object(text)
 
 /** The text for an object that its properties do not describe, such as a Date or an Error. Null for other objects. */
 const opaqueText = (value: object): string | null => {
@@ -67,8 +58,8 @@ const opaqueText = (value: object): string | null => {
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null
 }
 
-/** The key-value pairs of an original value (not a snapshot), and how many there are. */
-const originalEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
+/** The key-value pairs of an object in the running code, and how many there are. */
+const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
   if (kind === 'array') return [(value as unknown[]).entries(), (value as unknown[]).length]
   if (kind !== 'object') return [(value as Map<unknown, unknown>).entries(), (value as Map<unknown, unknown>).size]
   const pairs: Pair[] = Object.entries(value)
@@ -78,21 +69,18 @@ const originalEntriesOf = (value: object, kind: ContainerKind): readonly [Iterab
 }
 
 /**
- * Copies the values of running code into plain data of bounded size: primitives, arrays, objects, Maps and Sets. Any
- * part that equals the previous snapshot is shared with it, so changes can be detected by comparing references.
+ * Copies a solution's variables and disk values into plain data of bounded size: primitives, arrays, objects, Maps and
+ * Sets. Any part that equals the previous snapshot is shared with it, so comparing references detects changes.
  */
 export class Snapshotter {
   /** Whether any value was too large to be copied in full. */
   hasTruncated = false
-  /** Roughly how many values have been visited so far, which callers use to limit the effort. */
+  /** Roughly how many values have been visited so far. Callers use it to limit the time spent on snapshots. */
   visitedValueCount = 0
   #totalBytes = 0
   #valuesLeft = 0
 
-  /**
-   * Makes a deep copy of `value`, truncated if it is too large. It reuses the unchanged parts of `before`, the previous
-   * snapshot.
-   */
+  /** Makes a deep copy of `value`, truncated if too large. It reuses the unchanged parts of the snapshot `before`. */
   take(value: unknown, before: unknown): unknown {
     this.#valuesLeft = this.#totalBytes < MAX_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
     return this.#copy(value, before, [])
@@ -138,7 +126,7 @@ export class Snapshotter {
 
   #copyContainer(value: object, kind: ContainerKind, before: unknown, parents: object[]): unknown {
     const old = isSnapshotContainer(before) && containerKindOf(before) === kind ? snapshotEntriesOf(before) : null
-    const [entries, count] = originalEntriesOf(value, kind)
+    const [entries, count] = liveEntriesOf(value, kind)
     const pairs: Pair[] = []
     for (const [key, item] of entries) {
       if (pairs.length >= MAX_ENTRIES || this.#valuesLeft <= 0) break

@@ -5,23 +5,23 @@ import type { FaultGroup, RunLogEntry } from './run-log-entry.ts'
 
 const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
-const getOrCreateGroup = (groups: Map<string, FaultGroup>, verbPhrase: string, isOutage: boolean): FaultGroup => {
-  const group = groups.get(verbPhrase) ?? { verbPhrase, isOutage }
+const getOrCreateGroup = (groups: Map<string, FaultGroup>, verbPhrase: string, isUnreachable: boolean): FaultGroup => {
+  const group = groups.get(verbPhrase) ?? { verbPhrase, isUnreachable }
   groups.set(verbPhrase, group)
   return group
 }
 
 /**
- * Decides how the summary of a run treats each message. It tells meaningful messages from background traffic, such as
- * gossip and polling, and groups similar message faults.
+ * Decides how the summary of a run treats each message. It recognises background traffic, such as gossip and polling,
+ * and sorts message faults into groups that get one sentence each.
  */
 export class TrafficClassifier {
   /** The messages that a fault has delayed. The `Recorder` adds them. */
   readonly delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
-  /** The latest body for each combination of sender, receiver, kind and type, to detect messages that repeat. */
+  /** The latest body by sender, receiver, kind (such as `call`) and type (such as `gossip`), to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
-  readonly #outageGroups = new Map<string, FaultGroup>()
+  readonly #unreachableGroups = new Map<string, FaultGroup>()
   readonly #randomFaultGroups = new Map<string, FaultGroup>()
 
   constructor({ machines }: Exercise) {
@@ -40,7 +40,8 @@ export class TrafficClassifier {
 
   /**
    * Records a send, and returns how the summary of the run should treat it. A message is background traffic if it
-   * repeats the previous one of its type to that receiver, and the scenario has not prompted it.
+   * repeats the previous one of its type to that receiver, and does not stem from one of the scenario's requests or
+   * events.
    */
   classifySend(packet: ExercisePacket): RunLogEntry['role'] {
     const repeatKey = repeatKeyOf(packet)
@@ -51,28 +52,27 @@ export class TrafficClassifier {
   }
 
   /**
-   * Records a timeout, and returns how the summary of the run should treat it. The timeout is background if the call is
-   * between machines that run the solution, and the scenario has not prompted it.
+   * Records a timeout, and returns how the summary of the run should treat it. The summary omits the timeout if the
+   * call is between the solution's machines, and does not stem from one of the scenario's requests or events.
    */
   classifyTimeout(call: ExercisePacket): RunLogEntry['role'] {
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // Forget the call, so that its retry is not mistaken for repetitive background traffic.
+    // The caller may retry after the timeout. Forget the call, so that the retry is not taken for background traffic.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * The current group of messages lost at a cut link or a crashed machine. `verbPhrase` is, for example, "are lost at
-   * the cut".
+   * The group for messages lost at a cut link or a crashed machine. Losses with the same `verbPhrase` share one
+   * sentence, such as "12 messages are lost at the cut", until `onReachabilityChange`.
    */
-  outageGroup(verbPhrase: string): FaultGroup {
-    return getOrCreateGroup(this.#outageGroups, verbPhrase, true)
+  unreachableGroup(verbPhrase: string): FaultGroup {
+    return getOrCreateGroup(this.#unreachableGroups, verbPhrase, true)
   }
 
   /**
-   * The current group of random faults that `verbPhrase` describes, such as "are delayed". Only messages between
-   * machines that run the solution are grouped. For any other message it returns undefined, and the fault gets its own
-   * sentence.
+   * The group for a random message fault. Faults with the same `verbPhrase` share one sentence, such as "12 messages
+   * are delayed", until `startNewRandomFaultGroups`. Undefined unless the packet is between the solution's machines.
    */
   randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroup | undefined {
     return this.isBetweenSolutionMachines(packet)
@@ -81,28 +81,25 @@ export class TrafficClassifier {
   }
 
   /**
-   * Starts new groups of lost messages. It is called when links are cut or healed, and when `machine` goes down, pauses
-   * or comes back. That machine's next messages are not taken for background traffic, even if they repeat earlier ones.
+   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. Later losses are counted in
+   * new sentences, and that machine's next messages are not background traffic, even if they repeat earlier ones.
    */
-  startNewOutageGroups(machine?: string): void {
-    this.#outageGroups.clear()
+  onReachabilityChange(machine?: string): void {
+    this.#unreachableGroups.clear()
     for (const repeatKey of this.#latestBodies.keys())
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
 
-  /**
-   * Called at each of the scenario's requests and faults, so that a sentence such as "12 messages are lost" covers only
-   * the time between two of them.
-   */
+  /** Restarts counts such as "12 messages are lost". It is called at each of the scenario's requests and faults. */
   startNewRandomFaultGroups(): void {
     this.#randomFaultGroups.clear()
   }
 
   /**
-   * Whether the message traces back to a machine's start-up code, such as a gossip timer, rather than to one of the
-   * scenario's requests or events.
+   * Whether the message stems from a machine's start-up code, such as a gossip timer. Only then is its correlation id
+   * the id of a machine.
    */
-  #isSelfInitiated({ rootCause }: ExercisePacket): boolean {
-    return Object.hasOwn(this.#machines, rootCause)
+  #isSelfInitiated({ correlationId }: ExercisePacket): boolean {
+    return Object.hasOwn(this.#machines, correlationId)
   }
 }

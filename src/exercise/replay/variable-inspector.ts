@@ -1,14 +1,11 @@
 import { types } from 'node:util'
 import { toShortLine } from '../code/code-error.ts'
-import type { RunningCode } from '../run/machine/running-code.ts'
+import type { MachineProcess } from '../run/machine/machine-process.ts'
 import { type InspectedVariables, Snapshotter } from './snapshot.ts'
 
 /** The limit on the steps (loop iterations and function calls) of one call of a `machine.inspect` callback. */
 const MAX_STEPS_PER_CALL = 100_000
-/**
- * The limit on the effort of inspecting a whole run: the steps of all callbacks, plus the values copied from their
- * results.
- */
+/** Bounds the time spent inspecting a run. A loop iteration, a function call and a copied value each count as 1. */
 const MAX_EFFORT_PER_RUN = 30e6
 
 const CALLBACK = 'The callback of machine.inspect'
@@ -44,18 +41,18 @@ export class VariableInspector {
   }
 
   /**
-   * Reads the machine's variables through its `machine.inspect` callback, or returns null if that fails. With
-   * `isMidEvent`, a failure is not reported as a problem, because the code may be between two assignments. `before` is
-   * the previous result.
+   * Reads the machine's variables through its `machine.inspect` callback, or returns null if that fails. `before` is
+   * the previous result. `isMidEvent` means that a handler is still running and may be between two assignments, so a
+   * failure does not set `problem`.
    */
-  read(code: RunningCode, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
-    if (code.inspector === null || this.#isReading || this.#hasStopped) return null
+  read(code: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
+    if (code.inspectCallback === null || this.#isReading || this.#hasStopped) return null
     const first = this.#call(code, before)
     const variables = 'variables' in first ? first.variables : null
     if ('problem' in first && !isMidEvent) this.#problem ??= first.problem
     if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN) return this.#stop(INSPECT_PROBLEMS.large)
     if (variables === null || variables === before) return variables
-    // A second call must give the same result. Otherwise the callback has a side effect.
+    // Call the callback again. A different result means that it has a side effect.
     const second = this.#call(code, variables)
     return 'variables' in second && second.variables === variables ? variables : this.#stop(INSPECT_PROBLEMS.effect)
   }
@@ -66,7 +63,7 @@ export class VariableInspector {
     return null
   }
 
-  #call(code: RunningCode, before: InspectedVariables): InspectResult {
+  #call(code: MachineProcess, before: InspectedVariables): InspectResult {
     this.#isReading = true
     const { result, steps } = code.realm.monitor.runUncounted(MAX_STEPS_PER_CALL, () => this.#evaluate(code, before))
     this.#isReading = false
@@ -76,10 +73,10 @@ export class VariableInspector {
     return { problem: INSPECT_PROBLEMS.loop }
   }
 
-  #evaluate({ inspector, realm, module }: RunningCode, before: InspectedVariables): InspectResult {
-    if (typeof inspector !== 'function') return { problem: INSPECT_PROBLEMS.noFunction }
+  #evaluate({ inspectCallback, realm, module }: MachineProcess, before: InspectedVariables): InspectResult {
+    if (typeof inspectCallback !== 'function') return { problem: INSPECT_PROBLEMS.noFunction }
     try {
-      const state = inspector()
+      const state = inspectCallback()
       if (state === undefined) return { problem: INSPECT_PROBLEMS.noResult }
       if (types.isPromise(state)) return { problem: INSPECT_PROBLEMS.promise }
       return { variables: this.#snapshots.variablesOf(state, before) }

@@ -28,7 +28,7 @@ export class Cluster {
   readonly requests: RequestScheduler
   readonly network: Network
   readonly notes: NoteLog
-  /** Null unless the exercise's judge.ts exports `watch`, to check invariants after each event. */
+  /** Null unless the exercise has invariants, which its judge.ts declares by exporting `watch`. */
   readonly invariantMonitor: InvariantMonitor | null
   readonly quota: Quota
   readonly #program: CompiledExercise
@@ -95,7 +95,7 @@ export class Cluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // An exercise with `patienceMs` gives up on a request that stays unfinished for that long, and ends the run there.
+    // If the exercise sets `patienceMs`, a request that is still unfinished here has timed out, which ends the run.
     const hasGivenUp = exercise.patienceMs !== undefined && !requests.areFinished
     if (scenario.finalRequests.length > 0 && !hasGivenUp) {
       requests.schedule(scenario.finalRequests)
@@ -104,8 +104,8 @@ export class Cluster {
     realm.currentRuntime = null
   }
 
-  // Runs until `settleMs` after the last request or fault. For unfinished requests, it waits until `patienceMs` after
-  // that request or fault, but not beyond the time limit.
+  // Runs until `settleMs` after the last request or fault. While a request is unfinished, the wait is the exercise's
+  // `patienceMs` instead, capped by `limitMs`.
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
     const { exercise, realm } = this.#program

@@ -2,10 +2,7 @@ import type { Watcher, WatchTools } from '../../../lessons/exercises/netsplit-ju
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { CompiledModule, Realm } from '../code/realm.ts'
 
-/**
- * The type of the `watch` function that a judge.ts may export. The watcher that it creates checks invariants after each
- * event.
- */
+/** The `watch` function that an exercise's judge.ts may export, to check invariants after each event. */
 export type CreateWatcher = (tools: WatchTools) => Watcher
 
 /** An exercise and a solution, compiled. */

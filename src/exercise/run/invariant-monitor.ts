@@ -2,43 +2,34 @@ import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.
 import { toShortLine } from '../code/code-error.ts'
 import { ChangeLineTracker } from '../replay/change-line-tracker.ts'
 import type { CompiledExercise, CreateWatcher } from './compiled-exercise.ts'
-import type { RunningCode } from './machine/running-code.ts'
+import type { MachineProcess } from './machine/machine-process.ts'
 import type { NoteLog } from './note-log.ts'
 import type { Recorder } from './recorder.ts'
 import type { Simulation } from './simulation.ts'
 
-/**
- * The breach of an invariant, that is, of a rule that is checked after every event rather than at the end of the run.
- */
+/** The violation of an invariant, a rule that is checked after every event rather than at the end of the run. */
 export interface InvariantBreach extends Breach {
   readonly rule: string
   /**
-   * The line of the solution that last changed the offending variable, if judge.ts has named one. It is known only in
-   * the rerun that `SolutionRunner.inspect` makes, and null otherwise.
+   * The line of the solution that last changed the offending variable. Null unless the exercise's check has named that
+   * variable and this is the rerun that `SolutionRunner.inspect` makes.
    */
   readonly line: number | null
-  /**
-   * The position of the offending item in the list that the exercise's panel draws, such as an index of a Raft log. It
-   * counts from 1.
-   */
-  readonly markedItem: number | undefined
+  /** If the exercise draws a list, such as a Raft log: the 1-based position of the entry that breaks the rule. */
+  readonly offendingListPosition: number | undefined
 }
 
-/**
- * How long a solution with an async main function may take to call `machine.inspect`. Its invariants are not checked
- * while it is waited for.
- */
+/** A machine whose async main function has not yet called `machine.inspect` goes unchecked for at most this long. */
 const STARTUP_GRACE_MS = 1000
 
 /**
- * Checks an exercise's invariants during a run, and holds the first breach. The checks themselves are in the `Watcher`
- * that the exercise's judge.ts creates. After each event, the monitor passes it the state that the solution exposes
- * through `machine.inspect`.
+ * Checks an exercise's invariants during a run, and holds the first violation. After each event, it passes the state
+ * that the solution exposes through `machine.inspect` to the checks that the exercise's author wrote (a `Watcher`).
  */
 export class InvariantMonitor {
   breach: InvariantBreach | null = null
   #watcher: Watcher | null = null
-  // The machine whose state or crash judge.ts is checking. Whatever judge.ts reports is attributed to this machine.
+  // The machine that the exercise's `Watcher` is checking. Whatever the watcher reports is about this machine.
   #observedMachine = ''
   readonly #lines = new ChangeLineTracker()
   readonly #create: CreateWatcher
@@ -61,10 +52,8 @@ export class InvariantMonitor {
     this.#recorder = recorder
   }
 
-  /**
-   * Starts tracking which lines of the solution change its variables, if this run records the variables for display.
-   */
-  beforeEvent(code: RunningCode): void {
+  /** Tracks which lines change variables, so that a violation can cite one. Only `SolutionRunner.inspect` needs it. */
+  beforeEvent(code: MachineProcess): void {
     if (this.#recorder?.inspector) code.realm.monitor.onStatement = line => this.#lines.afterStatement(code, line)
   }
 
@@ -72,13 +61,13 @@ export class InvariantMonitor {
    * Passes the machine's state to the invariant checks of judge.ts, after an event. An exception in those checks or in
    * the `machine.inspect` callback counts as an error in the machine's code.
    */
-  observe(code: RunningCode): void {
-    const { id, inspector, isStarting } = code
+  observe(code: MachineProcess): void {
+    const { id, inspectCallback, isStarting } = code
     if (code.realm.monitor.codeError !== null) return
-    if (inspector === null && isStarting && code.uptimeMs() < STARTUP_GRACE_MS) return
+    if (inspectCallback === null && isStarting && code.uptimeMs() < STARTUP_GRACE_MS) return
     this.#recorder?.beforeAction(code)
     try {
-      const state = typeof inspector === 'function' ? inspector() : undefined
+      const state = typeof inspectCallback === 'function' ? inspectCallback() : undefined
       this.#watcherOf(id).observe(id, state)
     } catch (error) {
       code.fail(error)
@@ -97,7 +86,7 @@ export class InvariantMonitor {
       note: (type, data = {}, field) =>
         this.#notes.add(this.#observedMachine, type, data, this.#lines.lineOf(this.#observedMachine, field)),
       complain: message => realm.monitor.halt({ file: solution.file, line: null }, toShortLine(message, 400)),
-      breach: (rule, text, { field, item: markedItem } = {}) => {
+      breach: (rule, text, { field, item: offendingListPosition } = {}) => {
         if (!Object.hasOwn(exercise.rules, rule))
           realm.monitor.halt(
             { file: exercise.files.judge.file, line: null },
@@ -106,7 +95,7 @@ export class InvariantMonitor {
         this.breach ??= {
           rule,
           text,
-          markedItem,
+          offendingListPosition,
           line: this.#lines.lineOf(this.#observedMachine, field),
           atMs: this.#simulation.nowMs,
         }

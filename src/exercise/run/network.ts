@@ -30,32 +30,27 @@ export class Network {
 
   transmit(packet: ExercisePacket, outbox: Outbox<number, string>): void {
     const index = this.packets.push(packet) - 1
-    // Keep the reply with its call. A duplicated call can get several replies, and the first successful one (kind
-    // `answer`) wins.
+    // A duplicated call can get several replies. Keep the first success (`answer`), or else the latest `refusal`.
     if (packet.call !== null && packet.call.reply?.kind !== 'answer') packet.call.reply = packet
     const to = nodeId(packet.to)
     const link = linkStateOf(this.#simulation.world, nodeId(packet.from), to)
     const isOnWire = packet.from !== to && !link.cut
     const fate = isOnWire
-      ? this.#sampler.fateOf(packet)
+      ? this.#sampler.decideFate(packet)
       : { latencyMs: 0, isLost: link.cut, lateMs: 0, duplicateDelaysMs: [] }
     this.#recorder?.recordSend(packet, fate, link.cut)
     this.#injector.afterAction(packet.from, packet.call === null ? 'send' : 'answer', packet.type)
     if (fate.isLost) return
     for (const lateMs of [fate.lateMs, ...fate.duplicateDelaysMs]) {
-      // The simulator takes a message's latency from the link's settings, so override them for the original and for
-      // each duplicate.
+      // The simulator reads latency from the link, and each copy of the packet has its own extra delay, so set it anew.
       link.overrides = { latencyMs: fate.latencyMs + lateMs }
       outbox.send(to, index)
     }
   }
 
-  /**
-   * Called when a packet reaches its machine. Whatever the machine does in response has the same root cause as the
-   * packet. `line` is the line of the solution that handles the packet.
-   */
+  /** Called when a packet reaches its machine. `line` is the line of the solution that handles it. */
   onArrival(packet: ExercisePacket, line: number | null): void {
-    this.#simulation.rootCause = packet.rootCause
+    this.#simulation.correlationId = packet.correlationId
     this.#recorder?.recordReceive(packet, line)
     this.#injector.afterAction(packet.to, 'receive', packet.type)
     packet.receivedMs ??= this.#simulation.nowMs

@@ -5,8 +5,8 @@ import type { Recorder } from './recorder.ts'
 import type { Simulation } from './simulation.ts'
 
 /**
- * The notes of a run: facts such as "an account was charged", which the exercise's code records for its rules and its
- * story. A note can also trigger faults.
+ * The notes of a run: records such as "an account was charged", which the exercise's author makes with `world.note`.
+ * The correctness checks read them, the story tells them, and a fault can be set to strike after one.
  */
 export class NoteLog {
   readonly all: Note[] = []
@@ -27,10 +27,7 @@ export class NoteLog {
     this.#recorder = recorder
   }
 
-  /**
-   * Records a note about the machine `by`, and triggers the faults that wait for it: those with `after: 'note'` and
-   * those with `when`.
-   */
+  /** Records a note about the machine `by`, and triggers any fault that is waiting for a note of this type. */
   add(by: string, type: string, data: unknown, line: number | null = null): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })
     this.#recorder?.recordNote(by, type, data, line)

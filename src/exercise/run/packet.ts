@@ -2,7 +2,7 @@ import type { Call, Message } from '../../../lessons/exercises/netsplit-judge.d.
 
 type PacketFields = Pick<
   ExercisePacket,
-  'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'rootCause' | 'line' | 'call'
+  'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'correlationId' | 'line' | 'call'
 >
 
 /** A message between the machines of an exercise. Its body travels as text, so that machines share nothing. */
@@ -13,11 +13,8 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /**
-   * What set off the sequence of messages that led to this one. It is the id of a request, the type of an `event`
-   * fault, or the id of a machine for its start-up code.
-   */
-  declare readonly rootCause: string
+  /** The `Simulation.correlationId` at the send, such as the id of the client request that led to this message. */
+  declare readonly correlationId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
   /** For a reply, the call that it answers. */
@@ -43,7 +40,7 @@ export class ExercisePacket implements Message {
   }
 }
 
-/** What the network does to a message. `lateMs` is a delay on top of the latency. */
+/** What the network has decided to do to one packet. `lateMs` is the extra delay that faults add to the latency. */
 export interface PacketFate {
   latencyMs: number
   isLost: boolean
@@ -79,9 +76,7 @@ export class CallExchange implements Call {
     this.outcome = reply === null ? 'timeout' : reply.kind === 'answer' ? 'ok' : 'refused'
   }
 
-  /**
-   * The call from the receiver's point of view: it has the reply that was sent, even if the caller never received it.
-   */
+  /** A copy of the call as its receiver saw it: it has the reply that was sent, even if that never arrived. */
   get served(): CallExchange {
     const { reply } = this.request
     if (this.reply !== null || reply === null) return this

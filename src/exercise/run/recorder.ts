@@ -15,7 +15,7 @@ import { Snapshotter } from '../replay/snapshot.ts'
 import { TrafficClassifier } from '../replay/traffic-classifier.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
 import { type DiskContents, diskPropertyOf } from './disk-contents.ts'
-import type { RunningCode } from './machine/running-code.ts'
+import type { MachineProcess } from './machine/machine-process.ts'
 import type { ExercisePacket, PacketFate } from './packet.ts'
 import { EMPTY_MACHINE_STATE, type ExerciseRecording, type MachineState } from './recording.ts'
 
@@ -35,10 +35,10 @@ export class Recorder {
   readonly #disks = new Map<string, DiskTracker>()
   #clusterState: RunLogEntry['clusterState'] = { cards: {}, statuses: {}, cuts: [], machineStates: {} }
   /**
-   * The message that the running code is reacting to, or the call whose timeout it is reacting to.
+   * The packet that the running code is reacting to, or the call that has timed out.
    *
-   * The arrival of a message between machines that run the solution gets no sentence of its own. With `needsMention`,
-   * the next change of variables mentions it: "n1 gets n2's gossip: ...".
+   * `needsMention` is set while the story has yet to mention the arrival of a packet between the solution's machines.
+   * The next change of variables does so: "n1 gets n2's gossip: ...".
    */
   #cause: { readonly packet: ExercisePacket; readonly line: number | null; needsMention: boolean } | null = null
   #usesInspect = false
@@ -53,8 +53,7 @@ export class Recorder {
 
   /**
    * Builds the recording up to `atMs`. Its last step is the judge's conclusion, `text`, which points at `line` of the
-   * solution. `rule` is the broken rule, if any. The `outline` in exercise.yaml can list, for each rule, what the
-   * summary of the run shows.
+   * solution. `rule` is the broken rule, if any; exercise.yaml can choose for each rule what the summary shows.
    */
   finish(text: string, atMs: number, line: number | null, rule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
@@ -75,17 +74,14 @@ export class Recorder {
   }
 
   /** Called when a machine's code has finished handling an event, to log the changes of its inspected variables. */
-  afterEvent(code: RunningCode): void {
-    this.#usesInspect ||= code.isSolution && code.inspector !== null
+  afterEvent(code: MachineProcess): void {
+    this.#usesInspect ||= code.isSolution && code.inspectCallback !== null
     this.#inspect(code, false)
     this.#cause = null
   }
 
-  /**
-   * Called before the machine's code does something that the story tells, such as a send. It logs the changes of
-   * variables so far, so that the story has them in the right order.
-   */
-  beforeAction(code: RunningCode): void {
+  /** Logs pending changes of variables before an action such as a send, so that the story has them in order. */
+  beforeAction(code: MachineProcess): void {
     this.#inspect(code, true)
   }
 
@@ -95,10 +91,7 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
-  /**
-   * Logs a `disk.set`. `json` is undefined if the key is deleted. The summary of the run omits a write that changes
-   * nothing.
-   */
+  /** Logs a `disk.set`, or a deletion if `json` is undefined. A write that changes nothing is logged as background. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
     const isNew = disk.set(key, json)
@@ -119,17 +112,21 @@ export class Recorder {
   }
 
   /**
-   * Logs a fact that the exercise's code has noted about the machine `by`, such as a charge. The note appears in the
-   * story only if exercise.yaml has a sentence template for its type.
+   * Logs a `world.note` about the machine `subject`, such as "an account was charged". The note appears in the story
+   * only if exercise.yaml has a sentence template for its type.
    */
-  recordNote(by: string, type: string, data: unknown, line: number | null): void {
+  recordNote(subject: string, type: string, data: unknown, line: number | null): void {
     const packet = this.#cause?.packet
-    const cause = packet?.to === by && this.#traffic.describe(packet)
-    const text = this.#narrator.fillTemplate(`note ${type}`, { by }, { ...(cause && { cause }), ...(data as object) })
-    this.#log(text || null, { repeatKey: `note ${by} ${type}`, requestOrNoteType: type, machine: by, line })
+    const cause = packet?.to === subject && this.#traffic.describe(packet)
+    const text = this.#narrator.fillTemplate(
+      `note ${type}`,
+      { by: subject },
+      { ...(cause && { cause }), ...(data as object) },
+    )
+    this.#log(text || null, { repeatKey: `note ${subject} ${type}`, requestOrNoteType: type, machine: subject, line })
   }
 
-  /** Logs that one of the scenario's requests or events is delivered to `machine`. */
+  /** Logs the delivery of a client request, or of an `event`, a kind of fault that the exercise defines itself. */
   recordScenarioInput(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
     const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by: machine }, body)
     if (kind === 'event') this.#logScenarioFault(custom ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
@@ -155,7 +152,7 @@ export class Recorder {
       latenciesMs: isLost ? [] : [lateMs, ...duplicateDelaysMs].map(ms => latencyMs + ms),
       arrow: isLost ? undefined : 'arrives',
     })
-    if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.outageGroup('are lost at the cut'))
+    if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.unreachableGroup('are lost at the cut'))
     else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
     else if (lateMs > 0) {
       this.#traffic.delayedPackets.add(packet)
@@ -193,7 +190,7 @@ export class Recorder {
 
   recordUndelivered(packet: ExercisePacket): void {
     const reason = `, because ${this.#narrator.nameOf(packet.to)} is down`
-    this.#logLoss(packet, reason, this.#traffic.outageGroup(`are lost${reason}`))
+    this.#logLoss(packet, reason, this.#traffic.unreachableGroup(`are lost${reason}`))
   }
 
   recordTimeout(call: ExercisePacket): void {
@@ -203,7 +200,7 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, role })
   }
 
-  /** Logs the text that `machine.show` puts on the machine's card on the map. */
+  /** Logs the text that `machine.show` puts in the machine's box (its card) on the map. */
   recordCard(machine: string, text: string): void {
     const lines = text.split('\n', 3).map(line => toShortLine(line, 40))
     if (`${lines}` === `${this.#clusterState.cards[machine]}`) return
@@ -211,11 +208,8 @@ export class Recorder {
     this.#log(null, { role: 'background', detail: `${lines}` })
   }
 
-  /**
-   * Logs a crash, a pause, or the end of either. After a crash, the recording shows the machine without its
-   * `machine.show` text, and its unsynced writes as lost.
-   */
-  recordStatus(machine: string, status: NodeStatus): void {
+  /** Logs a crash, a pause, or the end of either. A crash blanks the machine's card and loses its unsynced writes. */
+  recordStatusChange(machine: string, status: NodeStatus): void {
     const { statuses, cards } = this.#clusterState
     const verbs = { down: 'crashes', paused: 'freezes', up: statuses[machine] === 'down' ? 'restarts' : 'wakes up' }
     this.#clusterState = {
@@ -225,7 +219,7 @@ export class Recorder {
     }
     const lost = status === 'down' ? this.#markCrashed(machine) : []
     const keys = lost.length > 2 ? `${lost.length} unsynced keys` : `the unsynced "${lost.join('" and "')}"`
-    this.#traffic.startNewOutageGroups(machine)
+    this.#traffic.onReachabilityChange(machine)
     this.#logScenarioFault(
       `${this.#narrator.nameOf(machine)} ${verbs[status]}`,
       machine,
@@ -243,7 +237,7 @@ export class Recorder {
       Object.entries(links).flatMap(([to, { cut }]) => (cut ? { from, to } : [])),
     )
     this.#clusterState = { ...this.#clusterState, cuts }
-    this.#traffic.startNewOutageGroups()
+    this.#traffic.onReachabilityChange()
     this.#logScenarioFault(`${list(machines)} ${verbPhrase} ${list(others)}`, null)
   }
 
@@ -254,7 +248,7 @@ export class Recorder {
     )
   }
 
-  /** Logs a jump of a machine's clock. One at time 0 is worded as a clock that is wrong from the start. */
+  /** Logs a jump of a machine's clock. At time 0, the story says "is 2 s ahead" rather than "jumps 2 s ahead". */
   recordClockStep(machine: string, byMs: number): void {
     const [verb, back] = this.#world.nowUs === 0 ? ['is', 'behind'] : ['jumps', 'back']
     const change = `${verb} ${formatRoughDurationMs(Math.abs(byMs))} ${byMs < 0 ? back : 'ahead'}`
@@ -262,10 +256,10 @@ export class Recorder {
   }
 
   /**
-   * Reads a solution's variables through `machine.inspect`, and logs any change. If the callback fails, the variables
-   * are cleared. With `isMidEvent` they are kept instead, because the code may be between two assignments.
+   * Reads a solution's variables through `machine.inspect`, and logs any change. A failing callback clears them, unless
+   * `isMidEvent` says that the code may be between two assignments.
    */
-  #inspect(code: RunningCode, isMidEvent: boolean): void {
+  #inspect(code: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !code.isSolution) return
     const { id } = code
     const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
@@ -293,10 +287,7 @@ export class Recorder {
     })
   }
 
-  /**
-   * Updates the recorded state of a machine that has crashed, and returns the disk keys whose latest value was lost.
-   * Only machines that run the solution are tracked.
-   */
+  /** Records a crash of a machine that runs the learner's code, and returns the disk keys whose writes were lost. */
   #markCrashed(machine: string): readonly string[] {
     if (!this.#runsSolution(machine)) return []
     const disk = this.#diskOf(machine)
@@ -338,10 +329,7 @@ export class Recorder {
     this.#logScenarioEntry(text || null, { kind: 'fault', machine, foldedSuffix })
   }
 
-  /**
-   * Logs one of the scenario's requests or faults. The summary of a run always shows these, and counts lost or delayed
-   * messages separately before and after each.
-   */
+  /** Logs one of the scenario's requests or faults. Counts such as "12 messages are lost" start afresh after it. */
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
     this.#traffic.startNewRandomFaultGroups()
     this.#log(text, { ...rest, role: 'scenario', packet: null })

@@ -1,30 +1,27 @@
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
-/** A message as the map draws it, without its body. `arrivesUs` is null if it is lost. */
+/** A message in flight, which the map draws as an envelope. `arrivesUs` is null if it is lost. */
 export interface RecordedEnvelope {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /**
-   * Whether the map hides the message while the story is folded into a summary, because the summary does not mention
-   * it.
-   */
+  /** Whether the run's summary omits the message. The map hides it while the screen shows only the summary. */
   readonly isBackground: boolean
 }
 
 /** The contents of a message, for the screen to show with a step. */
 export interface MessageBody {
-  /** For example `shop's charge to bank`. */
+  /** The sender, message type and receiver, as in `shop's charge to bank`. */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
   readonly fullLength: number
 }
 
-/** One sentence in the story of a recorded run. */
+/** One moment of a recorded run, with the sentence that the story has for it. */
 export interface ReplayStep {
   readonly atUs: number
   /**
@@ -37,21 +34,18 @@ export interface ReplayStep {
    */
   readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'finding'
   readonly text: string
-  /**
-   * The step's sentence when the story is folded into a summary, where it may stand for many steps. Null if the summary
-   * omits the step.
-   */
+  /** The step's sentence in the run's summary, where it may stand for many steps. Null if the summary omits it. */
   readonly foldedText: string | null
-  /** The line of the solution that the step is about. */
+  /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
-  /** The machine that the step is about, if that machine runs the solution. */
+  /** The machine that acts, or else the message's sender or receiver: the first of these that runs the solution. */
   readonly machine: string | null
   /** The message that the timeline draws as this step's arrow, if it has one. */
   readonly envelope: RecordedEnvelope | null
   readonly message: MessageBody | null
 }
 
-/** One key on a machine's disk. The values are snapshots, and undefined means that the key is absent. */
+/** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */
 export interface DiskEntry {
   readonly key: string
   /** What `disk.get` returns. */
@@ -62,14 +56,11 @@ export interface DiskEntry {
   readonly lost?: { readonly value: unknown }
 }
 
-/**
- * The variables and the disk of a machine that runs the solution. Unchanged parts are shared with the previous
- * `ClusterState`.
- */
+/** The variables and disk of a machine that runs the solution. Successive states share their unchanged parts. */
 export interface MachineState {
-  /** What its `machine.inspect` callback returned. */
+  /** What the solution's `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
-  /** Whether the machine has crashed since `variables` were read, so that they show what it lost. */
+  /** Whether the machine has crashed, so that `variables` are stale values from before the crash. */
   readonly hasLostVariables: boolean
   readonly disk: readonly DiskEntry[]
   /** How many keys are missing from `disk`, whose length is capped. */
@@ -86,9 +77,9 @@ export const EMPTY_MACHINE_STATE: MachineState = {
 /** The state of the machines and links from `atUs` on. */
 export interface ClusterState {
   readonly atUs: number
-  /** How many steps of the recording have happened when this state begins. */
+  /** How many of the recording's `steps` come before this state. */
   readonly stepCount: number
-  /** For each machine, the text that `machine.show` has put in its box on the map. */
+  /** For each machine, the lines that `machine.show` has put on its card, the box that represents it on the map. */
   readonly cards: Readonly<Record<string, readonly string[]>>
   /** Whether each machine is up, paused or down. */
   readonly statuses: Readonly<Record<string, NodeStatus>>
@@ -107,7 +98,7 @@ export interface ExerciseRecording {
    * inspected variables, which only some reruns record.
    */
   readonly fingerprint: string
-  /** Whether the solution has called `machine.inspect`, whether or not this run has read its variables. */
+  /** Whether the solution has registered a `machine.inspect` callback. Only a separate rerun reads it for display. */
   readonly usesInspect: boolean
   /** What is wrong with the `machine.inspect` callback, if anything. */
   readonly inspectProblem: string | null

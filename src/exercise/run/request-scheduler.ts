@@ -32,8 +32,8 @@ export class RequestScheduler {
   }
 
   /**
-   * Schedules each request for its `atMs`, counted from now. It is dropped if its client is down by then, and waits for
-   * the earlier ones if the client is `oneAtATime`.
+   * Schedules each request for `atMs` from now. A request is dropped if its client is down by then. It queues behind
+   * the client's earlier requests if the client is `oneAtATime`.
    */
   schedule(requests: readonly ScenarioRequest[]): void {
     const simulation = this.#simulation
@@ -57,7 +57,7 @@ export class RequestScheduler {
 
   #start(request: ScenarioRequest): void {
     const simulation = this.#simulation
-    const { id: rootCause, by, type, body } = request
+    const { id: correlationId, by, type, body } = request
     const observed: RequestScheduler['started'][number] = {
       ...request,
       atMs: simulation.nowMs,
@@ -76,6 +76,6 @@ export class RequestScheduler {
         if (next !== undefined) this.#start(next)
       })
     }
-    simulation.deliverScenarioInput(by, { rootCause, type, body, done })
+    simulation.deliverScenarioInput(by, { correlationId, type, body, done })
   }
 }

@@ -6,10 +6,10 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 export type ScenarioRequest = Request & { readonly id: string }
 
 /**
- * A fault in a scenario. With an `opportunityId`, which identifies one message or one action of a machine, the fault is
- * deterministic: it strikes exactly there. See `FaultSampler`.
+ * A fault in a scenario. An `injectionPointId` pins the fault to one message, or to one action of a machine such as a
+ * disk sync, and so makes it deterministic. See `FaultSampler`.
  */
-export type ScenarioFault = Fault & { readonly opportunityId?: string }
+export type ScenarioFault = Fault & { readonly injectionPointId?: string }
 
 export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
@@ -17,17 +17,14 @@ export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & M
 /** Whether the fault is a crash or pause that strikes right after an action of a machine, such as a send or a sync. */
 export const isAfterActionFault = (fault: ScenarioFault): fault is ScenarioFault & MachineFault => 'after' in fault
 
-/**
- * Whether the fault waits for something to happen, such as a send, a sync or a `world.note`, instead of striking at a
- * fixed time.
- */
-export const waitsForOpportunity = (fault: ScenarioFault): boolean =>
+/** Whether a message, a machine's action or a `world.note` triggers the fault, rather than a fixed time. */
+export const isTriggeredFault = (fault: ScenarioFault): boolean =>
   isMessageFault(fault) || isAfterActionFault(fault) || 'when' in fault
 
 /** The requests and faults of one run: everything that the run depends on besides the code. */
 export interface ExerciseScenario {
   readonly seed: number
-  /** The exercise's own data for this run, which its machines and rules can read. */
+  /** The exercise's own data for this run, which its machines and its correctness checks can read. */
   readonly setup: unknown
   readonly requests: readonly ScenarioRequest[]
   /**
@@ -42,10 +39,7 @@ export interface ExerciseScenario {
   readonly settleMs?: number
 }
 
-/**
- * Completes a scenario as an exercise's judge.ts generates it (a `Day` in that API), by filling in the defaults and
- * giving each request an id.
- */
+/** Fills in the defaults of a generated scenario (`Day` is the exercise API's name for one), and adds request ids. */
 export const toExerciseScenario = (
   { setup = null, requests, finalRequests = [], faults = [], ...timing }: Day,
   seed: number,
@@ -60,8 +54,8 @@ export const toExerciseScenario = (
 })
 
 /**
- * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`, or at the first matching
- * message or action from then on. By default, it strikes only once.
+ * Adds a fault that the learner has injected with a key press. It strikes at `atMs` or, if it targets something such as
+ * a send or a sync, at the first one from then on. By default, it strikes only once.
  */
 export const withKeyPressFault = (
   scenario: ExerciseScenario,

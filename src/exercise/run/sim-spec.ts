@@ -4,10 +4,7 @@ import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import type { LinkSpec, SimSpec } from '../../sim/spec.ts'
 import type { DiskContents } from './disk-contents.ts'
 
-/**
- * A perfect network. The exercise's own `Network` applies latency, loss and duplication, so the simulator must add
- * none.
- */
+/** The exercise's own `Network` applies latency, loss and duplication, so the simulator must add none. */
 const PERFECT_NETWORK: LinkSpec = {
   latencyMs: 0,
   minMs: 0,
@@ -24,8 +21,8 @@ const PERFECT_NETWORK: LinkSpec = {
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
   /**
-   * Handles one event. A message is an index into `Network.packets`, and a configuration is an index into
-   * `Simulation.scenarioInputs`.
+   * Handles one event. The simulator carries only indexes: a message is one into `Network.packets`. A `configured`
+   * event is borrowed to deliver a client request or custom fault, as an index into `Simulation.scenarioInputs`.
    */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
@@ -46,7 +43,7 @@ export type BootMachine = (
  * gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `Network.packets`
- * - a change of configuration delivers one of `Simulation.scenarioInputs`, by index
+ * - a node's configuration, borrowed to deliver client requests, is an index into `Simulation.scenarioInputs`
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */

@@ -8,17 +8,15 @@ import type { World } from '../../sim/world.ts'
 import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
 
 /**
- * A request or an `event` fault from the scenario. It is delivered to a machine that the exercise provides, such as a
- * client, which handles it with `world.on`.
+ * A client request, or a fault that the exercise defines itself (kind `event`). It is delivered to one of the
+ * exercise's own machines, such as a client, which has registered a handler for its type with `world.on`.
  */
 export interface ScenarioInput {
-  /**
-   * The request's id, or the event's type. Every message and timer that follows from this input is labelled with it.
-   */
-  readonly rootCause: string
+  /** The request's id or the fault's type. Every message and timer that stems from this input inherits it. */
+  readonly correlationId: string
   readonly type: string
   readonly body: unknown
-  /** Called with the result of the machine's `world.on` handler, once the handler has finished. */
+  /** Called with the result of the machine's handler, once the handler has finished. */
   done(result: unknown): void
 }
 
@@ -27,24 +25,22 @@ const LIMIT_PERIOD_US = 10e6
 
 interface SimulationListener {
   readonly boot: BootMachine
-  /** Called when the packet with this index reaches a machine that is down. */
-  onUndelivered(packet: number): void
+  /** Called when a packet reaches a machine that is down, with its index in `Network.packets`. */
+  onUndelivered(packetIndex: number): void
 }
 
-/** Drives the simulator for one run of an exercise, and runs scheduled callbacks between its events. */
+/** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
 export class Simulation {
   readonly world: World
-  /**
-   * The scenario's requests and events that have been delivered to machines so far. The simulator refers to them by
-   * index.
-   */
+  /** The client requests and custom faults delivered so far. The simulator refers to them by index. */
   readonly scenarioInputs: ScenarioInput[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * A label for what began the sequence of messages, timers and syncs that led to the current event. It is the id of a
-   * request, the type of an `event` fault, or the id of a machine for its start-up code.
+   * Identifies what the current event stems from: a client request (its id), a custom fault (its type) or a machine's
+   * start-up code (the machine's id). Messages, timers and syncs carry it along. `FaultSampler` uses it to recognise
+   * the same message in a shrunk run.
    */
-  rootCause = ''
+  correlationId = ''
   /**
    * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No new fault strikes
    * in this phase.
@@ -55,9 +51,7 @@ export class Simulation {
   readonly #listener: SimulationListener
   /** The scheduled callbacks in reverse order of time, so that the next one is last. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /**
-   * The time of the last callback that has run or, if that is later, the latest time given to `extendScenarioUntil`.
-   */
+  /** A lower bound for `scenarioEndUs`, from callbacks that have run and from `extendScenarioUntil`. */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -88,10 +82,7 @@ export class Simulation {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / LIMIT_PERIOD_US))
   }
 
-  /**
-   * Makes the scenario last at least until the time `ms`. This is for a fault whose end is not scheduled with `at`.
-   * Infinity is ignored.
-   */
+  /** Keeps the run going until `ms`, unless that is Infinity. It is for a fault whose end needs no callback. */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
   }
@@ -160,7 +151,7 @@ export class Simulation {
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // `createProtocolAdapter` labels each message with its index in `Network.packets`.
+      // The label is the index in `Network.packets`; see `describe` in `createProtocolAdapter`.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

@@ -16,10 +16,7 @@ export class LabError extends Error {
   }
 }
 
-/**
- * Runs `parse`, which reads the text at `path` of a lab definition, and rethrows its ScriptError as a LabError at that
- * path.
- */
+/** Runs `parse`, and rethrows its ScriptError as a LabError at `path`, the location of the parsed text. */
 export const parseAt = <T>(path: DefinitionPath, parse: () => T): T => {
   try {
     return parse()

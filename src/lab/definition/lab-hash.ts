@@ -8,7 +8,9 @@ import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
  * hash, so older run codes warn that their runs may differ.
  */
 const SIMULATION_REVISION = 1
-/** Increment this instead if the change affects only labs that set `syncMs`, so that other run codes do not warn. */
+/**
+ * Like `SIMULATION_REVISION`, but only for labs that set `syncMs`. Increment it for a change that affects no others.
+ */
 const SLOW_DISK_REVISION = 1
 
 /** Hashes a value to three base-36 digits (46656 is 36^3). */
@@ -21,10 +23,7 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
   return [...new Set(roles.map(role => role.protocol))].sort()
 }
 
-/**
- * Strips the parts of a knob that cannot alter what a script does: the frames drawn on the map (`zones`), and
- * `restarts: on-screen`, which applies only to the learner's key presses.
- */
+/** Strips what only the screen uses: the outlines on the map (`zones`), and the setting `restarts: on-screen`. */
 const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
   ...(typeof restarts === 'boolean' && { restarts }),
@@ -32,9 +31,9 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
 })
 
 /**
- * A hash of everything in a lab that can alter a trace, as twelve letters and digits. A run code carries it, to detect
- * that the lab has changed since. Prose, goals and claims do not affect it. `registry` supplies the revisions of the
- * lab's protocols.
+ * A hash of everything in a lab that can alter a trace, including the `revision` of each protocol's code. A run code
+ * carries it, to detect that the lab has changed since. Prose, goals and claims do not affect it. The result is four
+ * digests of three characters each.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

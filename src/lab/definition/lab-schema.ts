@@ -1,12 +1,12 @@
 import * as z from 'zod'
 import type { ModelName } from '../../check/model.ts'
-import { CONSISTENCIES, type Consistency } from '../../check/verdict.ts'
+import { CONSISTENCIES, type ConsistencyModel } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
-import { NEUTRAL_COLOURS } from '../panels/label.ts'
+import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { labDefaults, nodeDefaults } from './defaults.ts'
 import { durationSchema, linkSchema, linksSchema, networkSchema } from './network-schema.ts'
-import { chartSchema, pricesSchema, tradeoffSchema } from './numbers-schema.ts'
+import { chartSchema, pricesSchema, stalenessExperimentSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
 import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
 
@@ -138,7 +138,6 @@ const key = z.union([
   }),
 ])
 
-/** The schema of `lab.yaml`. */
 export const labSchema = z.strictObject({
   title: text.exactOptional().describe("Its name in lists. A lesson's lab takes the lesson's title."),
   about: text.exactOptional().describe('What you can do with it, in a sentence.'),
@@ -257,16 +256,16 @@ export const labSchema = z.strictObject({
     .exactOptional()
     .describe('Pictures by name, for `show: panel=NAME`. The sandbox shows the first. See [Panels](panels.md).'),
   colours: z
-    .record(z.string(), z.enum(NEUTRAL_COLOURS))
+    .record(z.string(), z.enum(CATEGORICAL_COLOURS))
     .exactOptional()
     .describe(
       'The colour of a value or a name in the text, on the map and in panels: `{Sunday: cyan}`. Use `cyan`, `magenta` or `blue`.',
     ),
   charts: z.array(chartSchema).exactOptional().describe('What `show: bars` shows.'),
-  tradeoff: tradeoffSchema.exactOptional(),
+  tradeoff: stalenessExperimentSchema.exactOptional(),
   prices: pricesSchema.exactOptional(),
   verdicts: z
-    .array(z.enum(Object.keys(CONSISTENCIES) as readonly Consistency[]))
+    .array(z.enum(Object.keys(CONSISTENCIES) as readonly ConsistencyModel[]))
     .exactOptional()
     .describe(`The checkers whose verdict is shown (default \`${labDefaults.verdicts.join(', ')}\`).`),
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),
@@ -275,12 +274,9 @@ export const labSchema = z.strictObject({
   claims: z.array(claimSchema).exactOptional().describe('What the lesson says about runs; the tests check it.'),
 })
 
-/**
- * A lab as written in its file, with an id and a title filled in. `resolveLab` resolves the names and parses the texts
- * in it.
- */
+/** A lab as written in its file, with an id and a title filled in. `resolveLab` turns it into a runnable `Lab`. */
 export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title' | 'about'>> & {
-  /** The lesson's id or the file's name: lower-case letters, digits, `-` and `/`. It is part of run codes. */
+  /** The id of the lab's lesson, or else the lab file's name. Run codes include it, so it has only `a-z0-9/-`. */
   readonly id: string
   readonly title: string
 }
@@ -292,5 +288,5 @@ export type RoleDefinition = LabDefinition['roles'][string]
 export type KnobDefinition = NonNullable<LabDefinition['knobs']>[string]
 /** One of a knob's `values`, as written. `KnobValue` is its resolved form. */
 export type KnobValueDefinition = KnobDefinition['values'][string]
-/** An entry of a lab file's `workloads`, as written: requests that clients make by themselves. */
+/** An entry of a lab file's `workloads`, as written: requests that clients make without the learner's input. */
 export type WorkloadDefinition = NonNullable<LabDefinition['workloads']>[string]

@@ -9,10 +9,7 @@ export const completeKnobSettings = (lab: Lab, chosen: KnobSettings): KnobSettin
 const chosenValues = (lab: Lab, settings: KnobSettings): readonly KnobValue[] =>
   lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === (settings[knob.name] ?? knob.initial)))
 
-/**
- * A role's protocol and options under the chosen knob values. Replacing the protocol discards the old protocol's
- * options.
- */
+/** The protocol and options of a `LabRole`, given the knobs. Replacing the protocol discards the old one's options. */
 const effectiveRole = (
   lab: Lab,
   role: string,
@@ -32,12 +29,9 @@ const effectiveRole = (
 const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolEntry): ProtocolConfig =>
   Object.fromEntries(Object.entries(config).filter(([option]) => Object.hasOwn(protocol.options.declared, option)))
 
-/**
- * Default options for a client: the `servers` that it may contact, and the one that it is located `at`, which it tries
- * first. They apply only if its protocol declares them. `present` holds the nodes that no knob has left out.
- */
-const clientDefaults = (node: LabNode, present: readonly LabNode[]): ProtocolConfig => ({
-  servers: present.filter(candidate => candidate.kind === 'server').map(candidate => candidate.id),
+/** A client's default options: the `servers` that it may contact, and its home server (`at`), which it tries first. */
+const clientDefaults = (node: LabNode, participants: readonly LabNode[]): ProtocolConfig => ({
+  servers: participants.filter(candidate => candidate.kind === 'server').map(candidate => candidate.id),
   at: node.at ?? '',
 })
 
@@ -45,7 +39,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   const { protocol, config, isProtocolReplaced } = effectiveRole(lab, node.role, chosen)
   const defaults: ProtocolConfig = {
     ...(node.kind === 'client' && clientDefaults(node, present)),
-    // A protocol cannot tell that its disk is slow, and without this option it would never sync.
+    // A protocol cannot tell that its disk is slow, so it has to be told to sync its writes and wait for them.
     ...(node.syncMs !== 0 && { awaitSync: true }),
   }
   const nodeConfig: ProtocolConfig = Object.assign(

@@ -4,7 +4,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { AnyProtocol } from '../../kernel/protocol.ts'
-import type { AnyOptions } from '../../protocols/options.ts'
+import type { AnyProtocolOptions } from '../../protocols/options.ts'
 import type { ClockSpec, Distribution, LinkSpec } from '../../sim/spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
@@ -23,7 +23,7 @@ export type ProtocolConfig = { readonly [option: string]: Json }
 /** A protocol with the declarations of its options. */
 export interface ProtocolEntry {
   readonly protocol: AnyProtocol
-  readonly options: AnyOptions
+  readonly options: AnyProtocolOptions
 }
 
 export type ProtocolRegistry = ReadonlyMap<string, ProtocolEntry>
@@ -31,10 +31,10 @@ export type ProtocolRegistry = ReadonlyMap<string, ProtocolEntry>
 /** A machine or client of a lab, with the defaults filled in. */
 export interface LabNode {
   readonly id: NodeId
-  /** The name of the `LabRole` that supplies the node's protocol and options. */
+  /** The name of the node's `LabRole`, the template that supplies its protocol and options. */
   readonly role: string
   readonly kind: 'server' | 'client'
-  /** The server at which a client is located. The client has a short link to it, and is cut off together with it. */
+  /** A client's home server, if any. The two have a low-latency link, and a partition keeps them together. */
   readonly at: NodeId | null
   /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
@@ -62,24 +62,21 @@ export interface MapPosition {
 
 export type MapPositions = { readonly [node: string]: MapPosition }
 
-/** A labelled frame on the map around nodes that belong together, such as those of one region or data centre. */
+/** A labelled outline on the map around nodes that belong together, such as those of one region or data centre. */
 export interface Zone {
   readonly label: string
   readonly nodes: readonly string[]
 }
 
-/**
- * One item on the bill for a simulated run, such as dollars per GB of traffic between two regions. The measure `cost`
- * adds the items up.
- */
+/** A unit price, such as dollars per GB of traffic between two regions, from which a run's cost is computed. */
 export interface Price {
   readonly id: string
   readonly usdPerUnit: number
   /** A GB sent, an hour of CPU time, or a million calls. */
   readonly unit: PriceDefinition['per']
-  /** The directed links whose traffic is charged, such as `n1>n2`. */
+  /** The directed links to whose traffic the price applies, such as `n1>n2`. */
   readonly links: readonly string[]
-  /** The nodes whose CPU time or incoming calls are charged. */
+  /** The nodes to whose CPU time or incoming calls the price applies. */
   readonly nodes: readonly NodeId[]
 }
 
@@ -98,28 +95,22 @@ export interface KnobValue {
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /** The nodes that are left out of the run. */
   readonly without: readonly NodeId[]
-  /**
-   * Replaces the labelled frames on the lab's map, for a value that moves a machine to another region. Null keeps the
-   * lab's frames.
-   */
+  /** Replaces the lab's zones on the map, for a value that moves a machine. Null keeps them. */
   readonly zones: readonly Zone[] | null
 }
 
-/** A setting that the learner can change, shown as a "switch" on the screen. */
+/** A setting that the learner can change. Text on the screen calls it a "switch". */
 export interface Knob {
   readonly name: string
   readonly label: string
   /** The keyboard letter that cycles through the knob's values. Null if the knob has no letter. */
   readonly key: string | null
-  /** The name of the value that is chosen at the start. */
+  /** The `name` of the default among `values`. */
   readonly initial: string
   readonly values: readonly KnobValue[]
   /** If false, changing the knob restarts the run. */
   readonly canChangeDuringRun: boolean
-  /**
-   * Whether the run restarts when the learner presses the knob's letter, even if scripts may change the knob during a
-   * run.
-   */
+  /** Whether the learner's key press restarts the run, even if a scripted `set` command changes the knob in mid-run. */
   readonly restartsOnKeyPress: boolean
 }
 
@@ -153,13 +144,13 @@ export interface Workload {
   readonly count: number
 }
 
-/** The inputs of a run that a lab file describes, such as a goal's solution. */
+/** A run that a lab file specifies, such as a goal's solution: complete `RunInputs`, plus texts for display. */
 export interface RunRecipe {
-  /** Distinguishes the variants of a repeated run, as in `machines=three`. Empty if the run is not repeated. */
+  /** Tells apart the variants of a run with an `over` list in the lab file, as in `machines=three`. Otherwise empty. */
   readonly label: string
   readonly settings: KnobSettings
   readonly commands: readonly ScheduledCommand[]
-  /** The commands as written in the file, for display. */
+  /** The source text of `commands`. */
   readonly text: string
   readonly seed: number
   readonly untilUs: number
@@ -175,16 +166,15 @@ export interface Prediction {
   readonly id: string
   readonly question: string
   readonly run: RunRecipe
-  /** The answers to choose from. */
   readonly options: readonly {
     readonly id: string
-    /** The answer's text. */
+    /** The text of this option. */
     readonly say: string
     /** The explanation that is shown after the run. */
     readonly why: string
     /** The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong. */
     readonly rightWhen: Condition | null
-    /** The misconceptions behind a wrong answer, such as `late-is-harmless`. */
+    /** For a wrong option, the misconceptions behind it, by their names in `misconceptions.yaml`. */
     readonly misconceptions: readonly string[]
   }[]
 }
@@ -204,25 +194,20 @@ export interface GoalStep {
 export interface Goal {
   readonly id: string
   readonly description: string
-  /** Empty if the goal is a single condition. */
+  /** The conditions that must all hold at once, each shown with a check mark. Empty if the goal gives only `when`. */
   readonly steps: readonly GoalStep[]
   readonly when: Condition
-  /** The values that knobs must have for the goal to count. */
+  /** The goal counts as reached only while these knobs have these values. */
   readonly settings: KnobSettings
-  /**
-   * The knobs that the learner must turn. `lesson check` fails if it can reach the goal without turning one of them.
-   */
+  /** The knobs without which the goal must be unreachable. `lesson check` tests each by leaving it unturned. */
   readonly requiredKnobs: readonly string[]
-  /**
-   * If set, `lesson check` fails when a thoughtless attempt reaches the goal: turning every knob all the way up (to the
-   * last value listed), or pressing each lab key once.
-   */
-  readonly forbidsShortcuts: boolean
-  /** Why a winning run works. It is shown once the goal is reached. */
+  /** Whether `lesson check` must fail if maxing out every knob, or pressing each lab key once, reaches the goal. */
+  readonly mustResistBruteForce: boolean
+  /** The explanation that is shown once the goal is reached. It must be true of every run that reaches it. */
   readonly reason: string | null
   /**
-   * Conditions that end the attempt as a failure, each with the reason that the learner is given. The list omits
-   * failures that follow from the goal's own condition, unless they deserve a special explanation.
+   * Conditions that end the attempt as a failure, each with the reason that the learner is given. A count that has
+   * passed its limit in `when` is detected automatically, and needs no entry.
    */
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
@@ -231,7 +216,7 @@ export interface Goal {
   readonly wrongAttempts: readonly WrongAttempt[]
 }
 
-/** A scripted run that the learner's knob settings must survive to solve a puzzle. */
+/** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
 export interface PuzzleScenario {
   readonly description: string
   readonly run: RunRecipe
@@ -239,33 +224,29 @@ export interface PuzzleScenario {
   readonly goal: Goal
 }
 
-/** A goal that the learner solves unaided. */
+/** The challenge that ends a lesson: a goal for which the learner is told the outcome, but not what to press. */
 export interface Puzzle extends Goal {
   /**
    * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
    * knobs so that the goal holds in every scenario.
    */
   readonly kind: 'break' | 'hold'
-  /**
-   * The scripted runs on which the learner's knob settings are tried. Empty if the puzzle is solved by pressing keys.
-   */
+  /** The scripted runs on which the learner's knob settings are tried. Empty for a `break` puzzle. */
   readonly scenarios: readonly PuzzleScenario[]
   readonly why: PuzzleExplanation | null
 }
 
 /**
- * The explanation that appears once a puzzle is solved or its solution is shown: why the solution `works`, why the
- * `tempting` way fails, and what to do in `production`.
+ * What a puzzle shows once it is solved or given away: why the solution `works`, why the most `tempting` wrong attempt
+ * fails, and what to do in `production`. A replayed run illustrates it.
  */
 export interface PuzzleExplanation {
   readonly works: string
   readonly tempting: string
   readonly production: string
-  /** The run that illustrates the explanation stops when this condition first holds. Null to let it reach its end. */
+  /** The replay stops when this condition first holds. Null to let it reach its end. */
   readonly decisiveMoment: Condition | null
-  /**
-   * Which of the puzzle's scenarios illustrates the explanation: the hardest. For a puzzle without scenarios it is 0.
-   */
+  /** The scenario to replay: the one that the author names as hardest, or else the last. 0 if there are none. */
   readonly scenarioIndex: number
 }
 
@@ -273,39 +254,40 @@ export interface PuzzleExplanation {
 export interface Claim {
   readonly id: string
   /**
-   * The runs to simulate. The lab file may ask for several, such as one for each value of a knob. The claim must hold
-   * for all of them.
+   * The runs that verify the lesson's statement, such as one for each value of a knob. It must hold for all of them.
    */
   readonly variants: readonly RunRecipe[]
-  /** How many consecutive seeds each variant is simulated with, starting at the variant's own seed. */
+  /** How many consecutive seeds each of the `variants` is simulated with, starting at its own seed. */
   readonly seedCount: number
   /**
-   * If set, the claim is verified by counting the interleavings of requests and messages that produce this finding,
-   * instead of by trying seeds.
+   * If set, every interleaving of the requests is tried instead of seeds, and `expectedFrequency` applies to the
+   * interleavings that produce this finding.
    */
   readonly findingToCount: FindingName | null
-  /** The condition that is tested at the end of each simulated run. Null if the claim only measures a number. */
+  /** The condition that is tested at the end of each simulated run. Null if only `measure` is checked. */
   readonly expect: Condition | null
-  /** How often `expect` must hold. A pair is a range: `[0.1, 0.3]` means in 10% to 30% of the runs. */
+  /** In how many runs the condition `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * A statistic that must lie between `atLeast` and `atMost`. Totals are averaged over the runs, and samples such as
-   * latencies are pooled.
+   * A metric that must lie between `atLeast` and `atMost`, where null means no bound. A sum or count is averaged over
+   * the runs. Any other statistic, such as a p99, is taken over the samples of all runs together.
    */
   readonly measure: MeasureSelector | null
   readonly atLeast: number | null
   readonly atMost: number | null
 }
 
-/** One series in a chart of events over time. `measure` selects the events to count. */
+/** One series in a chart of events per time bucket. `measure` names the events to count, such as `ok of buyers`. */
 export interface RateSeries {
   readonly label: string
   readonly measure: MeasureSelector
 }
 
-/** A chart of numbers measured in a run. Only one of `rates`, `bars` and `table` is filled in. */
+/**
+ * A chart of numbers measured in a run. It has one of `rates`, `bars` and `table`, and the others are empty or null.
+ */
 export interface LabChart {
-  /** A chart with an id appears only on pages that ask for it. */
+  /** A page may ask for charts by id. If it names none, it shows the charts whose id is null. */
   readonly id: string | null
   readonly rates: readonly RateSeries[]
   /** The width of the time buckets in which `rates` counts events. */
@@ -322,8 +304,8 @@ export interface LabChart {
 }
 
 /**
- * The experiment behind the chart of latency against stale reads: `writer` writes the data key `key` to a quorum store,
- * and `readers` read it `afterMs` after the write is acknowledged. Each value of `knob` gives one point.
+ * The experiment behind the chart of request latency against stale reads, which has a point for each value of `knob`.
+ * `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is acknowledged.
  */
 export interface StalenessExperiment {
   readonly knob: Knob
@@ -333,18 +315,12 @@ export interface StalenessExperiment {
   readonly key: string
 }
 
-/**
- * The fields that a `Lab` copies from its definition, with their defaults filled in. `settlingMs` and `deadlineMs` are
- * left out, because `Lab` has `settlingUs` and `deadlineUs` instead.
- */
+/** The fields that a `Lab` copies from its definition, with defaults filled in. Two times become µs instead. */
 type FromDefinition = Required<
   Pick<LabDefinition, 'id' | 'title' | Exclude<keyof typeof labDefaults, 'settlingMs' | 'deadlineMs'>>
 >
 
-/**
- * A runnable lab, with every name resolved, every text parsed and all defaults filled in. `resolveLab` creates it, and
- * it is immutable.
- */
+/** A runnable, immutable lab, with names resolved, commands and conditions parsed, and defaults filled in. */
 export interface Lab extends FromDefinition {
   readonly definition: LabDefinition
   /** In file order, which is also their order in sequence diagrams. */
@@ -359,7 +335,7 @@ export interface Lab extends FromDefinition {
   readonly addresses: { readonly [address: string]: NodeId }
   /** The position of each node on the map. */
   readonly map: MapPositions
-  /** The labelled frames around groups of nodes on the map. */
+  /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
   /** When a non-interactive run ends. */
   readonly untilUs: number
@@ -370,21 +346,20 @@ export interface Lab extends FromDefinition {
   readonly settlingUs: number
   /** How long a client waits for a reply before the outcome counts as unknown. */
   readonly deadlineUs: number
-  /** The data type that the checkers assume for each key. */
+  /** The data type, such as a register or a counter, that the checkers assume for each key. */
   readonly model: ModelName
   readonly knobs: readonly Knob[]
-  /** The keyboard keys that the lab binds to commands. */
   readonly keys: readonly LabKey[]
-  /** The names that commands and conditions may use. */
+  /** The names of the nodes, groups, lab keys, knobs and prices that commands and conditions may use. */
   readonly names: LabNames
   /** The commands that are part of every run. */
   readonly script: readonly ScheduledCommand[]
   readonly workloads: readonly Workload[]
-  /** The panels by name, including the default ones. `panelSourcesOf` turns them into code that reads a run. */
+  /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
   readonly tradeoff: StalenessExperiment | null
-  /** The prices from which the measure `cost` works out what a run costs. */
+  /** The unit prices from which a run's cost is computed. */
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]

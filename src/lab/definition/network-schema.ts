@@ -6,8 +6,8 @@ import { durationOption, linkProperties } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
 /**
- * Wraps an option's own validator in a schema. The same options can be set during a run, where zod is not used, and
- * both places must accept the same values. `defaultValue` is only quoted in the description, and is not filled in.
+ * Wraps the validator of a link property or duration in a schema. Commands use that validator without zod, so they
+ * accept the same values as a lab file. `defaultValue` only goes into the description.
  */
 const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOption<Value>, defaultValue?: Json) =>
   z
@@ -19,7 +19,7 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOpt
 
 /**
  * The schema of an optional duration in ms: a constant, or a distribution that is sampled on each use. `doc` and
- * `defaultValue` only go into its description, and the default is not filled in.
+ * `defaultValue` only go into its description. Whoever reads the field has to apply the default.
  */
 export const durationSchema = (doc: string, defaultValue?: number) =>
   optionSchema(durationOption({ default: 0, doc }), defaultValue)
@@ -42,9 +42,7 @@ const link = {
 
 export const linkSchema = z.strictObject(link)
 
-/**
- * The schema of link overrides, keyed by the nodes at the link's ends: `n1|n2` for both directions, `n1>n2` for one.
- */
+/** The schema of link overrides, keyed by the link's ends: `n1|n2` for both directions, `n1>n2` for one. */
 export const linksSchema = z
   .record(z.string(), linkSchema)
   .describe(
@@ -52,7 +50,7 @@ export const linksSchema = z
       'Where two entries set the same property of a link, the later one wins.',
   )
 
-/** The schema of a lab's `network`: the properties of every link, and the overrides. */
+/** A lab's `network`: the default link, overrides for some `links`, and a client's `local` link to its home server. */
 export const networkSchema = z.strictObject({
   ...link,
   links: linksSchema.exactOptional(),

@@ -9,10 +9,7 @@ import { parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
-/**
- * Reads what a lab charges for traffic, CPU time and calls, and expands the links and nodes to which each price
- * applies. Keeps the file's order. Throws LabError.
- */
+/** Expands the links and nodes to which each of a lab's prices applies. Keeps the file's order. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
   Object.entries(prices ?? {}).map(([id, price]) => {
     const path = ['prices', id]
@@ -27,7 +24,7 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
     }
   })
 
-/** The CPU time that a node has used so far, read from the `cpu` entry of its view. 0 if the view has no such entry. */
+/** The CPU time that a node has used so far, which its protocol reports as the card value `cpu`. 0 if it has none. */
 const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
   nodes.view(node).facts.find(({ label }) => label === 'cpu')?.amount ?? 0
 
@@ -47,6 +44,6 @@ const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId
   }
 }
 
-/** What one item on the bill, such as traffic between regions, has cost so far, in US dollars. */
+/** What the run has cost so far under one price, in US dollars. */
 export const costSoFarUsd = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number =>
   price.usdPerUnit * usageOf(price, counters, nodes)

@@ -4,7 +4,7 @@ import { type MeasureSelector, parseMeasure } from '../language/measure-selector
 import { RATE_COUNTERS } from '../story/rate-counts.ts'
 import type { Lab, LabChart, StalenessExperiment } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
-import type { ChartDefinition, TradeoffDefinition } from './numbers-schema.ts'
+import type { ChartDefinition, StalenessExperimentDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
 
 const resolveTable = (
@@ -21,7 +21,7 @@ const resolveTable = (
   })),
 })
 
-/** Parses a measure that a chart shows as a rate over time. Only those that count events (`RATE_COUNTERS`) have one. */
+/** Parses a measure for a chart of rates. Throws LabError unless it is a plain count of events (`RATE_COUNTERS`). */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
   const selector = parseAt(path, () => parseMeasure(measure, names))
   if (selector.name in RATE_COUNTERS && selector.statistic === undefined) return selector
@@ -31,7 +31,7 @@ const parseRate = (measure: string, path: DefinitionPath, names: LabNames): Meas
   )
 }
 
-/** Parses what each of a lab's charts measures, and fills in the defaults. Throws LabError. */
+/** Parses the measures in a lab's charts, such as `latency of alice p99`, and fills in defaults. Throws LabError. */
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
   charts.map(({ id = null, title, unit = 'count', bars = [], table, rates = [], intervalMs = 1000 }, chart) => ({
     id,
@@ -52,12 +52,9 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
     })),
   }))
 
-/**
- * Looks up the knob, the writer and the readers for the chart of latency against stale reads. The writer and the
- * readers must be clients that are located at a server. Throws LabError.
- */
+/** Looks up the knob and the clients of a lab's `tradeoff`. Each client needs a home server (`at`). Throws LabError. */
 export const resolveStalenessExperiment = (
-  { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffDefinition,
+  { knob: name, writer, readers, afterMs = 0, key = 'x' }: StalenessExperimentDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
 ): StalenessExperiment => {
   const knob = knobs.find(candidate => candidate.name === name)

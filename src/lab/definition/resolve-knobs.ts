@@ -15,10 +15,14 @@ interface Context {
   readonly registry: ProtocolRegistry
 }
 
-type Changes = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
+type ProtocolOverrides = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
 
-/** What a knob value overrides: the protocols of roles, the options of roles and the options of single nodes. */
-const changesOf = (definition: KnobValueDefinition, context: Context, path: DefinitionPath): Changes => {
+/** What a knob value overrides: the protocol and options of a `LabRole`, and the options of single nodes. */
+const protocolOverridesOf = (
+  definition: KnobValueDefinition,
+  context: Context,
+  path: DefinitionPath,
+): ProtocolOverrides => {
   const roleNames = Object.keys(context.definition.roles)
   const protocolByRole: { [role: string]: ProtocolEntry } = {}
   const optionsByRole: { [role: string]: ProtocolConfig } = {}
@@ -72,7 +76,7 @@ const resolveValue = (
 ): KnobValue => ({
   name,
   label: definition.label ?? name,
-  ...changesOf(definition, context, path),
+  ...protocolOverridesOf(definition, context, path),
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
   without: parseNodeList(definition.without ?? [], context.names, [...path, 'without']),
@@ -100,16 +104,13 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     restartsOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&
-      // In a puzzle, the learner sets the knobs (by their letters) before an attempt, not during it.
+      // A puzzle's knob that has a keyboard shortcut is set before an attempt, so it cannot change during the run.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // Removing a node or replacing a protocol requires a restart.
+      // Nor can a knob whose values leave nodes out of the run (`without`) or replace a protocol.
       values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),
   }
 }
 
-/**
- * Resolves the settings that the learner can change. Validates what each value overrides, and works out which knobs can
- * change during a run. Throws LabError.
- */
+/** Validates a lab's knobs, expands their node sets, and works out which can change in mid-run. Throws LabError. */
 export const resolveKnobs = (context: Context): readonly Knob[] =>
   Object.entries(context.definition.knobs ?? {}).map(([name, definition]) => resolveKnob(name, definition, context))

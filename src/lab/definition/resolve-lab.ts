@@ -62,16 +62,13 @@ const checkDisplaySettings = (
   for (const name of Object.keys(called ?? {})) requireNode(name, nodes, ['called', name])
 }
 
-/**
- * The object model that the checkers assume if the lab names none: the first candidate that supports every kind of
- * operation in the lab, or else `register`.
- */
+/** The data type that the checkers assume by default: the first that supports all the lab's kinds of operation. */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
 ): ModelName => {
   const runs = [
     ...lab.goals.map(goal => goal.solution),
-    ...(lab.puzzle?.scenarios ?? []).map(day => day.run),
+    ...(lab.puzzle?.scenarios ?? []).map(scenario => scenario.run),
     ...lab.claims.flatMap(claim => claim.variants),
     ...lab.predictions.map(prediction => prediction.run),
   ]
@@ -106,28 +103,27 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     knobs: Object.fromEntries(knobs.map(knob => [knob.name, knob.values.map(value => value.name)])),
     prices: prices.map(price => price.id),
   }
-  const taskContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
-  // Resolve the lab keys before the runs that press them, so that a mistake in a lab key is reported at its definition.
+  const runContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
+  // Resolve the keyboard bindings before the runs that use them, so that a mistake is reported at its definition.
   const keys = resolveKeys(definition, names)
   const script = parseAt(['script'], () => parseScript(withDefaults.script ?? '', names))
   const workloads = resolveWorkloads(definition, names)
-  const tasks = resolvePredictionsGoalsAndClaims(definition, taskContext)
+  const tasks = resolvePredictionsGoalsAndClaims(definition, runContext)
   const puzzle =
-    withDefaults.puzzle === undefined ? null : resolvePuzzle(withDefaults.puzzle, taskContext, withDefaults.openAtMs)
+    withDefaults.puzzle === undefined ? null : resolvePuzzle(withDefaults.puzzle, runContext, withDefaults.openAtMs)
   const parts = {
     keys,
     script,
     workloads,
     ...tasks,
-    // A puzzle that is solved by pressing keys (`break`) is judged like any other goal. In a puzzle with scenarios,
-    // each scenario carries its own goal.
+    // A `break` puzzle (break the system) is judged like any goal. A `hold` puzzle has a goal in each scenario.
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }
   const addresses = Object.entries(withDefaults.addresses ?? {})
   const lab: Lab = {
     ...withDefaults,
-    ...taskContext,
+    ...runContext,
     ...parts,
     definition,
     nodes,
@@ -136,7 +132,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     zones: resolveZones(definition.zones ?? {}, names, ['zones']),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
-    // No prototype, because any value that a client writes is looked up here, even `constructor`.
+    // The lab's display labels. No prototype, because any displayed value is looked up here, even `constructor`.
     words: Object.assign(Object.create(null), withDefaults.words),
     addresses: Object.fromEntries(
       addresses.map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
@@ -152,7 +148,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),
   }
-  // Creating the sources reports mistakes in the panels now, rather than during a run.
+  // Build the panels once, only to report mistakes in them now rather than during a run.
   panelSourcesOf(lab)
   return lab
 }

@@ -24,11 +24,8 @@ const positionsOf = (drawing: readonly string[]): MapPositions => {
   )
 }
 
-/**
- * Ring layouts for up to eight machines, by count, written like a lab file's `map`. They run clockwise from the top or
- * top left.
- */
-const RINGS: readonly (readonly string[])[] = [
+/** Circular layouts, by number of machines. Each letter is a machine, clockwise from the top or top left. */
+const CIRCLE_LAYOUTS: readonly (readonly string[])[] = [
   [],
   ['a'],
   ['a b'],
@@ -40,14 +37,14 @@ const RINGS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
-/** Lays out up to eight nodes in a ring, and more in a grid. */
-const layOutRingOrGrid = (nodes: readonly MapNode[]): MapPositions => {
-  const positions = positionsOf(RINGS[nodes.length] ?? [])
-  if (nodes.length < RINGS.length)
+/** Lays out up to eight nodes in a circle, and more in a grid. */
+const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
+  const positions = positionsOf(CIRCLE_LAYOUTS[nodes.length] ?? [])
+  if (nodes.length < CIRCLE_LAYOUTS.length)
     return Object.fromEntries(
       nodes.map(({ id }, index) => [id, positions[String.fromCharCode(97 + index)] ?? { x: 0.5, y: 0.5 }]),
     )
-  // There are too many nodes for a ring. Use a grid with about one and a half times as many columns as rows.
+  // The grid has about one and a half times as many columns as rows.
   const columns = Math.ceil(Math.sqrt(nodes.length * 1.5))
   const rows = Math.ceil(nodes.length / columns)
   return Object.fromEntries(
@@ -59,12 +56,12 @@ const layOutRingOrGrid = (nodes: readonly MapNode[]): MapPositions => {
 }
 
 /**
- * Puts servers of a single role in a ring. Several roles get a column each, in the order in which the lab lists their
+ * Puts servers of a single role in a circle. Several roles get a column each, in the order in which the lab lists their
  * nodes, which should be the order in which a call passes through them.
  */
 const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   const roles = [...new Set(servers.map(({ role }) => role))]
-  if (roles.length < 2) return layOutRingOrGrid(servers)
+  if (roles.length < 2) return layOutCircleOrGrid(servers)
   return Object.fromEntries(
     roles.flatMap((role, column) => {
       const inRole = servers.filter(node => node.role === role)
@@ -76,10 +73,7 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   )
 }
 
-/**
- * The fraction of the map's width that servers leave free at an edge that has clients. More would squeeze the servers,
- * and less the clients.
- */
+/** The fraction of the map's width that is reserved for the clients at an edge, at the expense of the servers. */
 const CLIENT_MARGIN = 0.26
 
 /**
@@ -89,8 +83,8 @@ const CLIENT_MARGIN = 0.26
 const MIN_CROWDED_SERVERS = 7
 
 /**
- * Puts each client in the row of its server, at the nearer of the left and right edges, and fits the servers between
- * them. Clients without a server are spread down the left edge.
+ * Puts each client in the row of its home server (`at`), at the nearer of the left and right edges, and moves the
+ * servers inwards to make room. Clients without a home server are spread down the left edge.
  */
 const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPositions => {
   const atLeft = (node: MapNode): boolean => node.at === null || (servers[node.at]?.x ?? 0) <= 0.5
@@ -106,7 +100,7 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
     side.map(({ id, at }, index) => {
       const y = at === null ? (side.length === 1 ? 0.5 : index / (side.length - 1)) : (servers[at]?.y ?? 0.5)
       const earlierAtServer = side.slice(0, index).filter(client => client.at === at && at !== null).length
-      // Stack the clients of one server downwards, 0.3 of the map's height apart.
+      // Clients that share a home server are stacked downwards, 0.3 of the map's height apart.
       return [id, { x: edge, y: Math.min(1, y + earlierAtServer * 0.3) }] as const
     }),
   )
@@ -114,8 +108,8 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
 }
 
 /**
- * Three or more numbered clients of one role (`c1` to `c8`) are drawn as one crowd. Returns the first member of the
- * node's crowd, or the node's own id if it is not in a crowd.
+ * Three or more clients of one role whose names differ only in a final number are drawn as a single figure, a crowd.
+ * Returns the first member of the node's crowd, or the node's own id if it is in none.
  */
 const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
@@ -125,8 +119,8 @@ const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): N
 
 /**
  * Positions every node on the map. `drawing` is the lab file's `map`: lines of text with each node's name where it
- * belongs. If there is no drawing, the layout is automatic. A crowd of numbered clients (`c1` to `c8`) shares one
- * position, unless the drawing places its members. Throws LabError.
+ * belongs. Without it, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`, share one
+ * position unless the drawing places them. Throws LabError.
  */
 export const resolveMap = (drawing: readonly string[] | undefined, nodes: readonly MapNode[]): MapPositions => {
   const visible = nodes.filter(node => firstOfCrowd(node, nodes) === node.id)
@@ -150,10 +144,7 @@ export const resolveMap = (drawing: readonly string[] | undefined, nodes: readon
   )
 }
 
-/**
- * Expands the ranges and groups in each zone's list of nodes. Throws LabError for an unknown node, or one that is in
- * two zones.
- */
+/** Lists the nodes in each labelled outline on the map. Throws LabError for a node that is unknown or in two zones. */
 export const resolveZones = (
   zones: { readonly [label: string]: readonly string[] },
   names: NodeNames,

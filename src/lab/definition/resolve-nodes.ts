@@ -29,14 +29,14 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
 }
 
 /**
- * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name, into node ids. Roles such as `leader`
- * are rejected, because there is no run yet. Throws a LabError that points at `path` in the lab file.
+ * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name, into node ids. Words such as
+ * `leader`, whose meaning depends on a running cluster, are rejected. Throws a LabError at `path`.
  */
 export const parseNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   parseAt(path, () => {
     const scanner = new Scanner(text)
     const nodes = scanFixedNodes(scanner, names)
-    scanner.end('the nodes end here; separate them with commas.')
+    scanner.expectEnd('the nodes end here; separate them with commas.')
     return nodes
   })
 
@@ -62,10 +62,7 @@ const createNode = (
   inboxLimit: nodeDefinition.inboxLimit ?? nodeDefaults.inboxLimit,
 })
 
-/**
- * Resolves a lab's nodes in file order. An entry for a range such as `n1..n3` gives one node for each name. Throws
- * LabError.
- */
+/** Resolves a lab's nodes in file order. A range such as `n1..n3` gives one node for each name. Throws LabError. */
 export const resolveNodes = (
   definition: LabDefinition,
   roles: { readonly [role: string]: LabRole },

@@ -36,18 +36,18 @@ const resolveExplanation = (
     )
   return {
     ...texts,
-    // The lab file numbers the puzzle's scenarios from 1. Convert the number to an array index.
+    // `day` is the lab file's word for a scenario, and counts from 1.
     scenarioIndex: Math.max(0, day - 1),
     decisiveMoment: at === undefined ? null : parseConditionAt(at, names, ['puzzle', 'why', 'at']),
   }
 }
 
 /**
- * Resolves a lab's puzzle. If the definition lists scenarios (under `days`), the learner must find knob settings that
- * hold in all of them. Otherwise the learner must break the system by pressing keys.
+ * Resolves a lab's puzzle. If it has scenarios, which the lab file calls `days`, the learner must find knob settings
+ * that work in all of them. Otherwise the learner must break the system by pressing keys.
  *
- * `openAtMs` is when the learner takes control of the run, so the solution and the wrong attempts may press no key
- * earlier. Throws LabError.
+ * `openAtMs` is when the learner takes control of the run, so the author's example attempts (`solution` and `wrong`)
+ * may press no key earlier. Throws LabError.
  */
 export const resolvePuzzle = (
   definition: PuzzleDefinition,

@@ -54,7 +54,7 @@ export const resolveProtocolOption = (
   return value
 }
 
-/** Validates every option of a config, as `resolveProtocolOption` does. It does not fill in defaults. */
+/** Validates every option of a config, and returns it with node ranges expanded. It does not fill in defaults. */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
   protocols: readonly ProtocolEntry[],

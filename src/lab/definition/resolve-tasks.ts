@@ -7,21 +7,16 @@ import { parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
 import { parseScript } from '../language/script-text.ts'
-import { findingNamesIn } from '../run/condition-holds.ts'
+import { findingsMentionedIn } from '../run/condition-holds.ts'
 import type { Claim, Goal, KnobSettings, Lab, Prediction, RunRecipe } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 
-/**
- * What is needed to resolve the runs and conditions in a lab file: the names of nodes, knobs and lab keys that they may
- * use, and the default seed and end time of a run.
- */
+/** What parsing a `RunDefinition` or a condition needs: the lab's names, and a run's default seed and end time. */
 export type RunResolutionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
-/**
- * Parses a condition in a lab definition. If it is invalid, throws a LabError that points at `path` in the lab file.
- */
+/** Parses a condition in a lab definition. If it is invalid, throws a LabError at `path`. */
 export const parseConditionAt = (text: string, names: LabNames, path: DefinitionPath): Condition =>
   parseAt(path, () => parseCondition(text, names))
 
@@ -32,10 +27,10 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 }
 
 /**
- * Parses the commands and validates the knob settings of a run in a lab file. Throws LabError.
+ * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
  *
- * `variantValues` selects one variant of a repeated run. For example, `{reads: 'local', who: 'bob'}` sets the knob
- * `reads` and, if there is no knob `who`, replaces `$who` in the commands.
+ * `variantValues` is one combination from the run's `over` lists. For example, `{reads: 'local', who: 'bob'}` sets the
+ * knob `reads` and, if there is no knob `who`, replaces `$who` in the commands.
  */
 export const resolveRunRecipe = (
   run: RunDefinition,
@@ -94,18 +89,14 @@ const resolvePrediction = (
   })),
 })
 
-/**
- * Parses a goal's conditions and its sample runs: the solution, and the plausible attempts that fail. These runs
- * inherit the goal's knob settings. Throws LabError.
- */
+/** Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError. */
 export const resolveGoal = (definition: GoalDefinition, context: RunResolutionContext, path: DefinitionPath): Goal => {
   const settings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): RunRecipe =>
     resolveRunRecipe({ ...run, knobs: { ...settings, ...run.knobs } }, context, [...path, ...subPath])
   const steps = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
     const stepPath = [...path, 'steps', index]
-    // The parts at odd indexes are the placeholders, such as `{waiting of alice}`. They are parsed here only to report
-    // mistakes.
+    // Parse the placeholders (the odd parts), such as `{waiting of alice}`, only to report mistakes.
     for (const [position, part] of splitPlaceholders(progressTemplate ?? '').entries())
       if (position % 2 === 1) parseAt([...stepPath, 'now'], () => parseMeasure(part, context.names))
     return { description, when: parseConditionAt(when, context.names, [...stepPath, 'when']), progressTemplate }
@@ -118,7 +109,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunResolutionCo
     id: definition.id,
     description: definition.say,
     requiredKnobs: definition.needs ?? [],
-    forbidsShortcuts: definition.tradeoff ?? false,
+    mustResistBruteForce: definition.tradeoff ?? false,
     reason: definition.why ?? null,
     steps,
     when:
@@ -150,7 +141,8 @@ const resolveClaim = (definition: ClaimDefinition, context: RunResolutionContext
   const variants = valueCombinations(definition.run.over ?? {}).map(chosen =>
     resolveRunRecipe(definition.run, context, [...path, 'run'], chosen),
   )
-  const finding = expect !== null && /^see \S+$/.test(definition.expect ?? '') ? findingNamesIn(expect)[0] : undefined
+  const finding =
+    expect !== null && /^see \S+$/.test(definition.expect ?? '') ? findingsMentionedIn(expect)[0] : undefined
   if (definition.orders && finding === undefined)
     throw new LabError(
       [...path, 'orders'],
@@ -174,11 +166,11 @@ export const resolvePredictionsGoalsAndClaims = (
   { predictions, goals, claims }: LabDefinition,
   context: RunResolutionContext,
 ): Pick<Lab, 'predictions' | 'goals' | 'claims'> => {
-  const resolveEach = <Definition extends { readonly id: string }, Task>(
+  const resolveEach = <Definition extends { readonly id: string }, Resolved>(
     name: string,
     list: readonly Definition[] = [],
-    resolve: (definition: Definition, context: RunResolutionContext, path: DefinitionPath) => Task,
-  ): readonly Task[] =>
+    resolve: (definition: Definition, context: RunResolutionContext, path: DefinitionPath) => Resolved,
+  ): readonly Resolved[] =>
     list.map((definition, index) => {
       if (list.findIndex(({ id }) => id === definition.id) < index)
         throw new LabError([name, index, 'id'], `the id "${definition.id}" appears twice; rename one.`)

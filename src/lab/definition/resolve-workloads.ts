@@ -5,10 +5,7 @@ import { LabError } from './lab-error.ts'
 import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
-/**
- * With `ratePerS` the load is open: requests start at that rate, without waiting for replies. Otherwise it is closed: a
- * client waits for each reply, and then for `thinkMs`.
- */
+/** Open-loop load (fixed rate) if the workload has `ratePerS`, and otherwise closed-loop (wait, then think). */
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
     ? { type: 'closed', thinkMs: thinkMs ?? 0 }

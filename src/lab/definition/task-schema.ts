@@ -115,8 +115,8 @@ const attempt = {
 }
 
 /**
- * A lab file's `puzzle`: a goal that the learner solves unaided. The learner either presses keys in one run, or chooses
- * knob settings that work in several scenarios (listed under `days`).
+ * A lab file's `puzzle`. The learner either presses keys in one run, or chooses knob settings that work in several
+ * scenarios. The file calls a scenario a "day", as in "the day the link fails": each is a separate scripted run.
  */
 export const puzzleSchema = z.strictObject({
   say: text.describe('The outcome to achieve. It names no key.'),
@@ -163,10 +163,7 @@ export const puzzleSchema = z.strictObject({
 
 const share = z.number().min(0).max(1)
 
-/**
- * An entry of a lab file's `claims`: a statement in a lesson that is verified by simulation. The lesson can quote the
- * resulting numbers.
- */
+/** An entry of a lab file's `claims`: a statement that simulation verifies. The lesson can quote the results. */
 export const claimSchema = z
   .strictObject({
     id,
@@ -212,7 +209,7 @@ export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
 /** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
 /**
- * A run as a lab file describes it: knobs, commands, seed and end time. In the `claims` section, a run may also list
- * values to repeat it with (`over`).
+ * A run as a lab file writes it: knobs, commands, seed and end time. A run that verifies a lesson's claim may add
+ * `over`, which repeats it for several values of knobs or of `$name` placeholders.
  */
 export type RunDefinition = ClaimDefinition['run']

@@ -2,10 +2,7 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
-/**
- * How many distinct orders of events the runs of a lab can have (`orders`), and how many of those show the finding that
- * is searched for (`showing`).
- */
+/** How many distinct interleavings a lab's events have (`orders`), and how many of them are `showing` the finding. */
 export interface OrderCounts {
   readonly orders: number
   readonly showing: number
@@ -22,11 +19,12 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the distinct event orders of all runs that continue until no transition is enabled. Two runs have the same
- * order if every node sees the same events in the same sequence, because no node can tell how they interleave with
- * other nodes' events (Mazurkiewicz, "Trace Theory", 1987). Only the lexicographically first run of each such class is
- * counted: the one in which no transition could be moved ahead of a transition at a node with a higher index. Returns
- * null if counting takes more than `maxTransitions`, or if a run does not end.
+ * Counts the distinct interleavings of all runs that continue until no transition is enabled. Returns null if that
+ * takes more than `maxTransitions`, or if a run does not end.
+ *
+ * Runs in which each node sees the same sequence of events count as one, because no node can tell them apart
+ * (Mazurkiewicz, "Trace Theory", 1987). Only the canonical run is followed, in which independent transitions are sorted
+ * by node index.
  */
 export const countOrders = (space: StateSpace, maxTransitions: number): OrderCounts | null => {
   let [orders, showing, transitions] = [0, 0, 0]

@@ -33,11 +33,11 @@
  * counterexample, that no counterexample is shorter.
  */
 import type { FindingName } from '../../check/finding.ts'
-import { runSubtask, type SlicedWork } from '../../check/sliced-work.ts'
+import { type InterruptibleWork, runSubtask } from '../../check/interruptible-work.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
-import { createRequestAction } from '../run/resolve-targets.ts'
+import { createRequestAction } from '../run/resolve-command.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { shortenRunStepwise, showsFinding } from '../session/shorten-run.ts'
 import { countOrders, type OrderCounts } from './count-orders.ts'
@@ -46,7 +46,7 @@ import { replayPath } from './replay-path.ts'
 import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
 import {
-  findRunWithoutInterference,
+  findRunByTryingSeeds,
   MAX_SEED_ATTEMPTS,
   shortenIfReproduced,
   withLateRead,
@@ -56,44 +56,41 @@ import { StateSpace } from './state-space.ts'
 import { type SearchLimits, StateSpaceSearch } from './state-space-search.ts'
 import type { InjectableFault, SearchTransition, StateSpaceOptions } from './transitions.ts'
 
-/** The anomaly to search for, the run to start from, and the bounds of the search. */
+/** The finding to search for, the run to start from, and the bounds of the search. */
 export interface ExploreOptions {
   readonly lab: Lab
-  /** The search branches off from this run at the simulated time `atUs`. */
-  readonly choice: RunInputs
+  /** The search branches off the run with these inputs, at the simulated time `atUs`. */
+  readonly inputs: RunInputs
   readonly atUs: number
   readonly finding: FindingName
-  /** The requests that the search interleaves. Each client makes its own in this order. */
+  /** The requests to interleave. The requests of any one client keep this order. */
   readonly requests: readonly RequestCommand[]
-  /** The kinds of fault that the search may inject, at most `maxFaults` times on a path. */
+  /** The kinds of fault that the search may inject. A path has at most `maxFaults` faults in total. */
   readonly faults: readonly InjectableFault[]
   readonly maxFaults: number
-  /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
+  /** If false, messages can be delayed arbitrarily. */
   readonly deliversBeforeTimers: boolean
   readonly limits: SearchLimits
 }
 
 /** The result of a model checker's search for a counterexample, or its progress so far. */
 export interface Exploration {
-  /**
-   * The number of states stored by the exhaustive and the delay-bounded search together. A state that both have reached
-   * counts twice.
-   */
+  /** The states stored by both searches (see the top of this file). A state that both have reached counts twice. */
   readonly states: number
   /**
-   * The number of transitions in the counterexample, or else in the longest path that the exhaustive search has
-   * explored. 0 if just running the requests in the simulator showed the finding, so that no search was needed.
+   * The number of transitions in the counterexample or, without one, in the longest path of the exhaustive search. 0 if
+   * simply running the requests in the simulator produced a counterexample.
    */
   readonly depth: number
   /** Whether a counterexample is being replayed in the simulator. No new states are visited meanwhile. */
   readonly isReplaying: boolean
-  /** Whether the result is conclusive: searching further could find no counterexample, or no shorter one. */
+  /** Whether the result is conclusive: within the bounds, no counterexample exists, or none shorter than `found`. */
   readonly complete: boolean
-  /** The counterexample, as the seed, knob settings and commands that reproduce it. Null if none has been found. */
+  /** The inputs that reproduce the counterexample, or null if there is none so far. */
   readonly found: RunInputs | null
   /** Null if the search is complete. */
   readonly incompleteReason: string | null
-  /** The memory that the tables of visited states take. */
+  /** The memory that the visited states take. */
   readonly bytes: number
 }
 
@@ -101,10 +98,10 @@ export interface Exploration {
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
 
-/**
- * Splits each command that names several clients into one command per client, and gives every write an explicit value.
- */
-const requestsOf = ({ lab, requests }: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
+const toSingleClientRequestsWithValues = ({
+  lab,
+  requests,
+}: Pick<ExploreOptions, 'lab' | 'requests'>): readonly RequestCommand[] => {
   let invented = 0
   return requests.flatMap(({ clients, ...command }) =>
     clients.map(client => {
@@ -131,33 +128,33 @@ const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly Re
 }
 
 /**
- * Replays a counterexample in the simulator and shortens its commands. It tries one seed after another, because the
- * simulator samples its timers at random and they may not fire in the path's order. Returns null if no seed replays the
- * path, or if the replay does not show the finding.
+ * Replays a counterexample in the simulator, and removes the commands that it does not need. Tries one seed after
+ * another, because timers are sampled at random and may not fire in the path's order. Returns null if no seed replays
+ * the path, or if the replay does not show the finding.
  */
 function* reproduce(
   request: ExploreOptions,
   requests: readonly RequestCommand[],
   path: readonly SearchTransition[],
 ): Generator<void, RunInputs | null, void> {
-  const { lab, choice, atUs, finding } = request
-  const firstSeed = choice.seed ?? lab.seed
+  const { lab, inputs, atUs, finding } = request
+  const firstSeed = inputs.seed ?? lab.seed
   for (let seed = firstSeed; seed < firstSeed + MAX_SEED_ATTEMPTS; seed++) {
     let wasReplayed = false
-    for (const pace of ['natural', 'at once'] as const) {
-      const commands = replayPath(lab, { ...choice, seed }, atUs, path, requests, pace)
+    for (const deliveryTiming of ['natural', 'at once'] as const) {
+      const commands = replayPath(lab, { ...inputs, seed }, atUs, path, requests, deliveryTiming)
       yield
       if (commands === null) continue
       wasReplayed = true
       // A finding with a grace period, such as a lost write, is reported only at an event after that period. So also
-      // try the run with a late read, which supplies such an event.
+      // try the run with an extra read at its end, by the client of the first request, to supply such an event.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
-        const found = yield* shortenIfReproduced(lab, { ...choice, seed, commands: variant }, finding)
+        const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
         if (found !== null) return yield* withoutHeldMessages(request, found)
       }
     }
-    // The path can be replayed but does not show the finding, and another seed would not change that.
+    // The simulator followed `path` but saw no finding. Other seeds would be forced into the same order, so give up.
     if (wasReplayed) return null
   }
   return null
@@ -193,10 +190,10 @@ function* alternateSearches(
  * Searches for a run that shows the finding, as the top of this file describes. That run has the fewest transitions
  * possible only if the result is `complete`.
  */
-export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
-  const { lab, choice, atUs, limits } = request
-  const requests = requestsOf(request)
-  const space = new StateSpace(createSearchOrigin(lab, choice, atUs), boundsOf(request, requests))
+export function* explore(request: ExploreOptions): InterruptibleWork<Exploration> {
+  const { lab, inputs, atUs, limits } = request
+  const requests = toSingleClientRequestsWithValues(request)
+  const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(request, requests))
   const exhaustive = new StateSpaceSearch(space, limits, 'exhaustive')
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
   const resultOf = (
@@ -204,8 +201,7 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
     found: RunInputs | null = null,
     depth = exhaustive.depth,
   ): Exploration => {
-    // Both searches start with the initial state. Do not count it twice while the delay-bounded search has yet to
-    // begin.
+    // Both searches start with the initial state. Count it only once until the delay-bounded search has begun.
     const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
     return {
       states,
@@ -217,7 +213,7 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
       bytes: exhaustive.table.bytes + delayBounded.table.bytes,
     }
   }
-  const plain = yield* runSubtask(findRunWithoutInterference(request, requests), resultOf)
+  const plain = yield* runSubtask(findRunByTryingSeeds(request, requests), resultOf)
   if (plain !== null) return resultOf('there may be a shorter run', plain, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
@@ -240,7 +236,11 @@ export function* explore(request: ExploreOptions): SlicedWork<Exploration> {
  * `Exploration` so that callers can report both alike: `complete` means only that the shortening has finished, and
  * `found` is null if the run does not show the finding at all.
  */
-export function* shortenCounterexample(lab: Lab, choice: RunInputs, finding: FindingName): SlicedWork<Exploration> {
+export function* shortenCounterexample(
+  lab: Lab,
+  inputs: RunInputs,
+  finding: FindingName,
+): InterruptibleWork<Exploration> {
   const result = (complete: boolean, incompleteReason: string | null, found: RunInputs | null): Exploration => ({
     states: 1,
     depth: 0,
@@ -250,29 +250,32 @@ export function* shortenCounterexample(lab: Lab, choice: RunInputs, finding: Fin
     found,
     bytes: 0,
   })
-  if (!showsFinding(lab, choice, finding)) return result(true, null, null)
-  const work = shortenRunStepwise(lab, choice, finding)
+  if (!showsFinding(lab, inputs, finding)) return result(true, null, null)
+  const work = shortenRunStepwise(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()
-    if (done) return result(true, null, { ...choice, commands })
-    yield incompleteReason => result(false, incompleteReason, { ...choice, commands })
+    if (done) return result(true, null, { ...inputs, commands })
+    yield incompleteReason => result(false, incompleteReason, { ...inputs, commands })
   }
 }
 
-/** The limit on transitions when counting orders. Reaching it takes a few seconds. */
+/** The limit on transitions when counting interleavings. Reaching it takes a few seconds. */
 const MAX_COUNTED_TRANSITIONS = 500_000
 
 /**
- * Counts the distinct orders in which the requests and their messages can happen (see `countOrders`), and those that
- * show the finding. No faults are injected, and messages arrive before any timer fires. Returns null if there are too
- * many orders, or if a run never ends.
+ * Counts the distinct interleavings of the requests and their messages (see `countOrders`), and those that show
+ * `finding`. No faults are injected, and messages arrive before any timer fires. Returns null if there are too many
+ * interleavings, or if a run never ends.
  */
 export const countRequestOrders = (
-  request: Pick<ExploreOptions, 'lab' | 'choice' | 'atUs' | 'finding' | 'requests'>,
+  request: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,
 ): OrderCounts | null => {
-  const bounds = boundsOf({ ...request, faults: [], maxFaults: 0, deliversBeforeTimers: true }, requestsOf(request))
+  const bounds = boundsOf(
+    { ...request, faults: [], maxFaults: 0, deliversBeforeTimers: true },
+    toSingleClientRequestsWithValues(request),
+  )
   return countOrders(
-    new StateSpace(createSearchOrigin(request.lab, request.choice, request.atUs), bounds),
+    new StateSpace(createSearchOrigin(request.lab, request.inputs, request.atUs), bounds),
     MAX_COUNTED_TRANSITIONS,
   )
 }

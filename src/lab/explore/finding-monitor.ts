@@ -1,5 +1,5 @@
 import type { Detector, FindingName } from '../../check/finding.ts'
-import { findingDetectors } from '../../check/findings/detectors.ts'
+import { allDetectors } from '../../check/findings/detectors.ts'
 import type { RunContext } from '../../check/run-context.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
@@ -11,11 +11,11 @@ import type { SearchOrigin } from './search-origin.ts'
 interface MonitorState {
   readonly history: History
   /**
-   * A counter that only invocations and responses advance. Detectors need timestamps, so these events are stamped `2 *
-   * logicalTime` µs. That leaves the odd microseconds for all events in between.
+   * A counter that only clients' invocations and responses advance. Detectors compare timestamps, so those are stamped
+   * `2 * logicalTime` µs, and any other event 1 µs later, which places it strictly between two of them.
    */
   readonly logicalTime: number
-  /** The opaque state of the detector that watches for the anomaly. */
+  /** The opaque state of the finding's detector. */
   readonly detectorState: unknown
   readonly isFound: boolean
 }
@@ -39,40 +39,40 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 ]
 
 /**
- * How long an anomaly must persist before the simulator reports it. For example, a missing write counts as lost only
- * after the cluster has had time to recover.
+ * The conditions under which a problem must persist before it is reported as a finding. For example, a missing write
+ * counts as lost only after the cluster has had time to recover.
  */
 export interface FindingGracePeriod {
-  /**
-   * The field of `Lab` that holds the length of the grace period: the time allowed for recovery, or a client's timeout.
-   */
+  /** The field of `Lab` that holds how long the problem must persist: the recovery time, or a client's timeout. */
   readonly durationField: 'settlingUs' | 'deadlineUs'
-  /** The grace period runs only while no fault is active. */
+  /** The problem must persist while no fault is active. Time during a fault does not count. */
   readonly requiresNoFaults?: true
-  /** The grace period starts again whenever servers exchange anything but heartbeats. */
+  /** The problem must persist while servers exchange only heartbeats. Any other message restarts the wait. */
   readonly requiresQuietNetwork?: true
-  /**
-   * Some evidence is conclusive without a grace period. For example, replicas with conflicting writes have diverged at
-   * once.
-   */
-  readonly canBeSkipped?: true
+  /** Conclusive evidence needs no wait. For example, replicas with conflicting writes have already diverged. */
+  readonly canBeReportedAtOnce?: true
 }
 
-/** The grace period of each finding that has one: how long the anomaly must persist before the simulator reports it. */
+/** How long the detectors wait before they report a finding. The search has to imitate this wait itself. */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
   'dirty-read': { durationField: 'settlingUs', requiresNoFaults: true },
-  diverged: { durationField: 'settlingUs', requiresNoFaults: true, requiresQuietNetwork: true, canBeSkipped: true },
+  diverged: {
+    durationField: 'settlingUs',
+    requiresNoFaults: true,
+    requiresQuietNetwork: true,
+    canBeReportedAtOnce: true,
+  },
   'unacked-but-kept': { durationField: 'deadlineUs', requiresNoFaults: true },
-  'refused-at-live-node': { durationField: 'deadlineUs', canBeSkipped: true },
+  'refused-at-live-node': { durationField: 'deadlineUs', canBeReportedAtOnce: true },
 }
 
-/** The notes in the trace (`out.note`) that detectors read (kernel/protocol.ts). */
+/** The texts of the protocols' `out.note` calls that detectors react to. kernel/protocol.ts documents them. */
 const DETECTOR_NOTES = ['applied', 'rolled back', 'suspect', 'trust', 'decided']
 
 /**
- * An automaton that runs one finding's detector along every path of the model checker's search. Its states are
- * interned, and each search state holds the id of one.
+ * An automaton that runs the detector for one kind of finding, such as `stale-read`, along every path of the model
+ * checker's search. Its states are interned, and each search state holds the id of one.
  *
  * The monitor replaces simulated time by logical time: the order of the clients' invocations and responses. Paths on
  * which the clients saw the same things in the same order therefore share a monitor state, whatever happened in
@@ -81,7 +81,7 @@ const DETECTOR_NOTES = ['applied', 'rolled back', 'suspect', 'trust', 'decided']
 export class FindingMonitor {
   readonly #detector: Detector
   readonly #states = new Interner<MonitorState>()
-  /** The automaton's memoised transition table: `nextStateIds[stateId].get(localTransition.id)`. */
+  /** The memoised results of `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
   readonly #parts = new Interner<unknown>()
   readonly #partIds = new WeakMap<object, number>()
@@ -89,36 +89,32 @@ export class FindingMonitor {
   readonly #relevance: boolean[] = []
   readonly initialStateId: number
   /**
-   * Whether the detector inspects the current state of the cluster, and not just the events. If so, its results cannot
-   * be cached.
+   * Whether the finding depends on the cluster's state, and not just on events. If so, `advance` cannot be memoised.
    */
   readonly readsClusterState: boolean
-  /** How long the anomaly must persist before it is reported. Undefined if it is reported at once. */
+  /** Undefined if the finding is reported as soon as it occurs. */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether each invocation and response gets a logical time of its own. Some detectors must know what happened between
-   * two invocations, such as a node becoming leader.
+   * Whether every invocation and response advances logical time. Otherwise consecutive invocations share a time, and a
+   * detector cannot tell whether an event, such as an election, came before or after one of them.
    */
   readonly #keepsExactOrder: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
-    const detector = findingDetectors.find(({ name }) => name === finding)
+    const detector = allDetectors.find(({ name }) => name === finding)
     if (detector === undefined) throw new Error(`no detector of ${finding}`)
     this.#detector = detector
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
-    // The detector continues from its state in the simulator, such as who was elected, so its timestamps must stay
-    // later than `nowUs`. One unit of logical time is stamped as 2 µs. Start at an even value above `nowUs / 2`,
-    // because even values stand for invocations (see `nextLogicalTime`).
+    // The detector's state comes from the simulator and may hold timestamps up to `nowUs`. New events are stamped `2 *
+    // logicalTime`, so start above `nowUs / 2`, at an even value as after an invocation (see `nextLogicalTime`).
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
     const logicalTime = 2 * Math.ceil(world.nowUs / 4) + 2
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
   }
 
-  /**
-   * Whether, in this monitor state, the detector has reported the anomaly and no later event can retract the report.
-   */
+  /** Whether, in this monitor state, the detector has reported the finding and no later event can retract it. */
   isFound(stateId: number): boolean {
     return this.#states.at(stateId).isFound
   }
@@ -132,7 +128,7 @@ export class FindingMonitor {
   #couldMatter({ cause, effects, changesAuthority }: LocalTransition): boolean {
     if (changesAuthority || cause.type === 'invoke' || cause.type === 'start' || cause.type === 'act') return true
     const { name } = this.#detector
-    // The convergence detector waits for the network to become quiet, so the arrival of any message can affect it.
+    // Convergence needs a quiet network, and any transition may add or remove a message in flight.
     if (name === 'converged') return true
     if (name === 'refused-at-live-node' && carriesOperationId(cause, effects)) return true
     return effects.some(
@@ -158,7 +154,7 @@ export class FindingMonitor {
     return after
   }
 
-  /** Whether the detector would report its anomaly if the run ended here. */
+  /** Whether the detector would report the finding if the run ended here. */
   isFoundAtEnd(stateId: number, cluster: ClusterSnapshot): boolean {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
@@ -194,8 +190,9 @@ export class FindingMonitor {
   }
 
   /**
-   * Invocations get even logical times, and responses odd ones. Consecutive invocations thus share a time, as do
-   * consecutive responses. Paths that differ only in the order within such a group merge into one state.
+   * Unless `keepsExactOrder` is set, invocations get even logical times and responses odd ones. Consecutive invocations
+   * thus share a time, as do consecutive responses, and paths that differ only in their order merge. This is safe
+   * because that order does not decide which operations overlap.
    */
   #nextLogicalTime(earlier: number, isInvocation: boolean): number {
     if (this.#keepsExactOrder) return earlier + 1
@@ -208,7 +205,7 @@ export class FindingMonitor {
     return this.#states.intern(parts.join(), () => state)
   }
 
-  /** Interns an operation or a detector's state, so that the key of a monitor state stays short. */
+  /** Interns an operation or a detector's state, so that the string that identifies a monitor state stays short. */
   #internPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
     const known = isObject ? this.#partIds.get(value) : undefined
@@ -269,7 +266,7 @@ const completeOperation = (
   return { ...rest, ...result, returnedUs: atUs }
 }
 
-const networkTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
+const partitionStandIn = (kind: 'cut' | 'heal'): LocalTransition => ({
   id: -1,
   nextLocalStateId: 0,
   timers: [],
@@ -279,8 +276,5 @@ const networkTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   completions: [],
   changesAuthority: false,
 })
-/**
- * Stand-ins for the start and the end of a partition. No node handles these events, but `FindingMonitor` can only
- * observe a `LocalTransition`.
- */
-export const NETWORK_TRANSITIONS = { cut: networkTransition('cut'), heal: networkTransition('heal') }
+/** Dummy transitions that tell `FindingMonitor` when a partition starts or ends. It accepts no other kind of input. */
+export const PARTITION_STAND_IN_TRANSITIONS = { cut: partitionStandIn('cut'), heal: partitionStandIn('heal') }

@@ -8,19 +8,19 @@ import { pendingSyncs } from './sync-timers.ts'
 
 /** How a state space encodes its states. */
 interface StateEncoding {
-  readonly reactions: LocalTransitionCache
-  readonly vectors: StateVectorCodec
-  /** The clients that make requests, in the order of their slots. */
+  readonly localTransitions: LocalTransitionCache
+  readonly codec: StateVectorCodec
+  /** The clients that make requests, in their order in a state vector. */
   readonly clients: readonly NodeId[]
   /** Whether any node reads its clock, so that the time is part of a state. */
   readonly isTimed: boolean
   readonly monitorStart: number
 }
 
-/** Encodes the simulator's world at the origin of a search as a state vector. */
+/** Encodes as a state vector the moment at which the search branches off the simulated run. */
 export const initialStateOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
-  { reactions: localTransitions, vectors: codec, clients, isTimed, monitorStart }: StateEncoding,
+  { localTransitions, codec, clients, isTimed, monitorStart }: StateEncoding,
 ): Int32Array => {
   const localStates: number[] = []
   const windows: number[] = []

@@ -7,10 +7,7 @@ import type { MessageRecord } from '../../kernel/trace.ts'
  * twice gives the same `SearchMessage`. `from` and `to` are indexes into the spec's nodes.
  */
 export interface SearchMessage {
-  /**
-   * The message as the trace would record it, for detectors. The model checker does not track individual sends, so the
-   * record's id and its time and position of sending are placeholders.
-   */
+  /** The message as detectors see it. Sends are not tracked, so its `id`, `sentUs` and `sentAt` are placeholders. */
   readonly record: MessageRecord
   readonly content: Json
   readonly from: number
@@ -28,8 +25,8 @@ export interface NodeLocalState {
   readonly durable: Json
   /** The names of the node's pending timers, sorted. */
   readonly timers: readonly string[]
-  /** A snapshot of the disk for each unfinished sync, oldest first. */
+  /** A snapshot of the disk for each unfinished sync (fsync), oldest first. */
   readonly syncs: readonly Json[]
-  /** How many payloads the node has encrypted with `Outbox.seal`. The count gives each of them its own id. */
+  /** How many payloads the node has encrypted (`Outbox.seal`). The count makes each ciphertext unique, like a nonce. */
   readonly sealCount: number
 }

@@ -34,14 +34,16 @@ export interface LocalTransition {
    * node's previous timers. A timer that was just set is given as its range of delays, corrected for clock drift.
    */
   readonly timers: readonly (number | TimerRange)[]
-  /** The ids of the messages sent to other nodes. */
+  /** The interned ids of the messages that the node sends to other nodes. */
   readonly sends: readonly number[]
-  /** The input, as the simulator's trace would record it. */
+  /** The event that the node handles, as the simulator's trace would record it. */
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
-  /** The client requests that this reaction completes. */
+  /** The client requests that this transition completes. */
   readonly completions: readonly { readonly op: RequestId; readonly result: Completion }[]
-  /** Whether the node gained or lost authority, such as leadership, or its authority has a new term. */
+  /**
+   * Whether the node's claim to be leader, primary or lease holder began, ended or changed. Detectors watch for this.
+   */
   readonly changesAuthority: boolean
 }
 
@@ -53,7 +55,7 @@ type ComputedTransition = Omit<LocalTransition, 'id' | 'changesAuthority'>
  * combined with different states of the other nodes.
  */
 export class LocalTransitionCache {
-  /** The nodes in the order of the spec. Every `node` parameter of this class is an index into this list. */
+  /** The nodes in the order of the `SimSpec`. Every `node` parameter of this class is an index into this list. */
   readonly compiledNodes: readonly CompiledNode[]
   readonly messages = new Interner<SearchMessage>()
   readonly inputs = new Interner<NodeInput>()
@@ -62,12 +64,12 @@ export class LocalTransitionCache {
   readonly #inputIdByMessageId: number[] = []
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
-  /** The transitions at the search's starting time, by node, local state id and input id. */
-  readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
-   * The transitions at later times, by node, local state id, input id and time. A node that ignores its clock has none,
-   * because the search always gives it the starting time.
+   * The cache for calls of `transitionOf` with `nowUs` at the search's start, by node, local state id and input id.
+   * Most nodes ignore their clock and are always given that time, so this common case avoids building a string key.
    */
+  readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
+  /** The cache for any other `nowUs`, which only nodes that read their clock are given. Its keys include the time. */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
   readonly #spec: SimSpec
@@ -103,7 +105,7 @@ export class LocalTransitionCache {
     return (this.#timerCounts[node] as number[])[localStateId] as number
   }
 
-  /** Returns the id of a local state. Each node has its own ids, and equal states share an id. */
+  /** Returns the id of one node's state. Each node has its own ids, and equal states share an id. */
   internLocalState(node: number, local: NodeLocalState): number {
     const { state, durable, timers, syncs, sealCount } = local
     const text = canonicalJson([state as unknown as Json, durable, timers, syncs, sealCount])
@@ -112,7 +114,7 @@ export class LocalTransitionCache {
     return localStateId
   }
 
-  /** The protocol's view of the node in this local state, cached. */
+  /** What the node shows of itself in this state, such as its role and values: the cached result of `Protocol.view`. */
   view(node: number, localStateId: number): NodeView {
     const views = this.#views[node] as (NodeView | undefined)[]
     const { state } = this.localState(node, localStateId)
@@ -126,8 +128,8 @@ export class LocalTransitionCache {
   }
 
   /**
-   * Returns the id of a message. `address` is a node, or a logical address such as `store` that leads to one. Returns
-   * null if it leads to no node.
+   * Registers a message if it is new, and returns its id. `address` is a node, or a logical address such as `store`.
+   * Returns null if the address has no node behind it, so that the message is lost.
    */
   internMessage(from: NodeId, address: NodeId, content: Json): number | null {
     const entry = lookup(this.#world.addresses, address)
@@ -149,9 +151,8 @@ export class LocalTransitionCache {
   }
 
   /**
-   * What the node does on an input at `nowUs`. The ids come from `internLocalState` and `internInput`. For a node that
-   * ignores its clock, callers always pass the search's starting time, so that one cached transition serves for all
-   * times.
+   * What the node does on an input at `nowUs`. The ids come from `internLocalState` and `internInput`. Unless
+   * `usesClock(node)`, pass the search's starting time, so that one cached transition serves for all times.
    */
   transitionOf(node: number, localStateId: number, inputId: number, nowUs: number): LocalTransition {
     const isTimed = nowUs !== this.#world.nowUs

@@ -21,18 +21,15 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
   return length === 0 ? `nobody ${verb}s` : `it takes ${needed} ${verb}s and there is only ${length}`
 }
 
-/**
- * Explains why no order of these requests can produce the anomaly that is searched for, such as "nobody reads". Returns
- * null if only a search can tell.
- */
-export const describeMissingRequests = ({ lab, choice, finding, requests }: ExploreOptions): string | null => {
+/** Says which requests are lacking, as in "nobody reads", if the finding needs more. Null if only a search can tell. */
+export const describeMissingRequests = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
-  // A scripted request may be counted twice: in the history and in the script. Counting too many is safe, because it
-  // can only lead to a search that finds nothing.
+  // Gather every request that might happen. A scripted one may appear twice, in the history and in the script. That is
+  // safe: at worst, a shortage goes unnoticed and the caller runs a search that finds nothing.
   const all: readonly Request[] = [
-    ...runLab(lab, choice, { findings: [], incrementalChecks: false }).history,
+    ...runLab(lab, inputs, { findings: [], incrementalChecks: false }).history,
     ...[...scripted, ...requests].flatMap(command =>
       command.verb === 'request' ? command.clients.map(() => command) : [],
     ),

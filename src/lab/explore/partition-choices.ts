@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Command } from '../language/command.ts'
-import { resolveTargets } from '../run/resolve-targets.ts'
+import { resolveCommand } from '../run/resolve-command.ts'
 import type { RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 
@@ -12,13 +12,13 @@ export interface PartitionChoice {
   readonly links: ReadonlySet<string>
 }
 
-/** With more servers than this there are too many partitions, so only single servers are cut off. */
+/** With more servers, trying every partition would make the search too wide, so it only isolates single servers. */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
 
 /**
  * Lists the ways to split the servers in two, with the smaller side named first. A large cluster gets only the splits
  * that isolate one server. Only the first 16 servers can be isolated, because the loop enumerates every subset of them.
- * A client stays with the server that it is located at.
+ * A client stays with its home server.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.setup
@@ -33,7 +33,7 @@ export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] =>
   return sides.flatMap(side => {
     const others = servers.filter(server => !side.includes(server))
     const command: Command = { verb: 'cut', sides: [side, others], oneWay: false }
-    const result = resolveTargets(command, view)
+    const result = resolveCommand(command, view)
     if (!('acts' in result)) return []
     const links = result.acts.flatMap(action =>
       action.act === 'cut' ? action.from.flatMap(a => action.to.flatMap(b => [`${a}>${b}`, `${b}>${a}`])) : [],

@@ -14,7 +14,6 @@ import { syncTimerName } from './sync-timers.ts'
 
 type WithoutNow<Event> = Event extends unknown ? Omit<Event, 'now'> : never
 
-/** Interns messages and looks them up by id. */
 interface MessageRegistry {
   internMessage(from: NodeId, address: NodeId, content: Json): number | null
   readonly messages: { at(id: number): SearchMessage }
@@ -30,19 +29,17 @@ export class RecordingOutbox implements Outbox<Json, string> {
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: Completion }[] = []
   /**
-   * The node's pending timers, by name. A timer that keeps running maps to its index in the previous
-   * `NodeLocalState.timers`. A timer that was just set maps to the range within which it may fire, corrected for clock
-   * drift.
+   * The node's pending timers, by name. A timer that was just set maps to its range of delays, corrected for clock
+   * drift. Any other maps to its index in the previous state, where the search looks up its remaining time.
    */
   readonly timers: Map<string, number | TimerRange>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
   readonly immediateEvents: WithoutNow<NodeEvent<Json, string, Json>>[] = []
-  /** A snapshot of the disk for each unfinished sync, oldest first. */
+  /** A snapshot of the disk for each unfinished sync (fsync), oldest first. */
   readonly syncs: Json[]
-  // Set by `sync`. Once the protocol has handled the event, `LocalTransitionCache` clears this flag and starts the
-  // sync.
+  // Whether the protocol has asked to sync its disk. `LocalTransitionCache` starts the sync after the event.
   wantsSync = false
-  // How many times the node has called `seal`, earlier events included.
+  // How many payloads the node has ever encrypted (`seal`). The count makes each ciphertext unique.
   sealCount: number
   readonly #registry: MessageRegistry
   readonly #seed: number
@@ -89,8 +86,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Starts a sync of `disk`, which a search models as a timer. Its range is that of `syncMs` without the extreme tails,
-   * which may be unbounded. Unlike other timers, it is not affected by the drift of the node's clock.
+   * Starts a sync of `disk`, which the model checker treats as a timer. The delay can be anything that `syncMs` allows,
+   * except its extreme tails, which may be unbounded. The drift of the node's clock does not affect it.
    */
   startSync(disk: Json, syncMs: NodeSpec['syncMs']): void {
     const range = {
@@ -102,8 +99,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Ends the oldest disk sync and returns the disk that it made durable. Sync timers are named by their position in the
-   * queue, so the remaining ones are renumbered.
+   * Ends the oldest disk sync and returns the snapshot that is now durable. Sync timers are named by their position in
+   * the queue, so the remaining ones are renumbered.
    */
   finishSync(): Json | undefined {
     for (const position of this.syncs.keys()) {

@@ -15,16 +15,15 @@ import type { SearchTransition } from './transitions.ts'
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 
 /**
- * How a replay times its deliveries. With `natural`, messages keep their simulated latency, and are held back only if
- * they would overtake an earlier transition of the path. With `at once`, each message is delivered at the same instant
- * as the previous transition.
+ * When a replay delivers a message. With `natural`, it arrives after its simulated latency, unless it has to be held
+ * back to keep the path's order. With `at once`, it arrives as soon as its turn comes, with no latency.
  */
-type Pace = 'natural' | 'at once'
+type DeliveryTiming = 'natural' | 'at once'
 
 /**
  * Turns a path that the model checker found into simulator commands, which hold and release messages to force the
- * path's order. The path starts at the time `atUs` of `baseRun`, whose own commands come first in the result.
- * `requests` are the commands behind the path's `request` transitions, in each client's order.
+ * path's order. The path starts at the time `atUs` of `baseRun`, whose own commands come first in the result. A
+ * client's n-th `request` transition becomes that client's n-th command in `requests`.
  *
  * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
  * seed may then work.
@@ -35,12 +34,12 @@ export const replayPath = (
   atUs: number,
   path: readonly SearchTransition[],
   requests: readonly RequestCommand[],
-  pace: Pace,
+  deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
   const run = startRun(lab, baseRun, { findings: [], incrementalChecks: false })
   while (advanceRun(run, atUs) !== undefined);
   advanceRunClock(run, atUs)
-  const replayer = new PathReplayer(run, requests, pace)
+  const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
     ? [...(baseRun.commands ?? []), ...replayer.commands]
     : null
@@ -50,18 +49,17 @@ class PathReplayer {
   readonly commands: ScheduledCommand[] = []
   readonly #run: RunState
   readonly #requests: readonly RequestCommand[]
-  readonly #pace: Pace
+  readonly #deliveryTiming: DeliveryTiming
   readonly #requestCounts = new Map<NodeId, number>()
   /** When any server last restarted. */
   #lastRestartUs = 0
 
-  constructor(run: RunState, requests: readonly RequestCommand[], pace: Pace) {
+  constructor(run: RunState, requests: readonly RequestCommand[], deliveryTiming: DeliveryTiming) {
     this.#run = run
     this.#requests = requests
-    this.#pace = pace
+    this.#deliveryTiming = deliveryTiming
   }
 
-  /** Releases all held messages. */
   releaseAll(): boolean {
     return (
       this.#run.world.held.length === 0 || this.#execute({ verb: 'message', do: 'release', selector: { which: 'all' } })
@@ -75,8 +73,8 @@ class PathReplayer {
         return this.#deliver(transition.message)
       case 'drop':
         return this.#actOnMessage(this.#findMessageId(transition.message), 'drop')
-      case 'delay':
-      case 'cleanup':
+      case 'withhold':
+      case 'isolation-step':
         return true
       case 'timer':
         return this.#waitFor(transition.node, transition.timer)
@@ -105,8 +103,8 @@ class PathReplayer {
   }
 
   /**
-   * The checkers treat a request as concurrent with a reply or a server's restart in the same microsecond. To put it
-   * after them, move the clock on by 1 µs, unless an event is due by then.
+   * Moves the clock on by 1 µs if a response or a restart has just happened, unless an event is due by then. The
+   * checkers order events by time, and would otherwise not see that the next request came afterwards.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
@@ -150,12 +148,12 @@ class PathReplayer {
     if (id === undefined) return false
     const isTarget = ({ event }: QueueEntry): boolean => event.type === 'deliver' && event.envelope.message.id === id
     const isHeld = this.#run.world.held.some(({ envelope }) => envelope.message.id === id)
-    if (isHeld || this.#pace === 'at once') {
+    if (isHeld || this.#deliveryTiming === 'at once') {
       if (!this.#actOnMessage(id, 'deliver')) return false
-      return this.#advanceTo(isTarget) === 'there'
+      return this.#advanceTo(isTarget) === 'reached'
     }
-    if (this.#advanceTo(isTarget) === 'there') return true
-    return this.#actOnMessage(id, 'deliver') && this.#advanceTo(isTarget) === 'there'
+    if (this.#advanceTo(isTarget) === 'reached') return true
+    return this.#actOnMessage(id, 'deliver') && this.#advanceTo(isTarget) === 'reached'
   }
 
   #waitFor(node: NodeId, timer: string): boolean {
@@ -163,14 +161,14 @@ class PathReplayer {
       timer === OLDEST_SYNC_TIMER
         ? event.type === 'synced' && event.node === node
         : event.type === 'timer' && event.node === node && event.timer === timer
-    return this.#advanceTo(isTarget) === 'there'
+    return this.#advanceTo(isTarget) === 'reached'
   }
 
   /**
-   * Advances the run to the target event, holding back every message that would arrive before it. Gives up if a timer
-   * that is not the target would fire first.
+   * Advances the run to the target event. Every message that would arrive earlier is held until a later command
+   * releases it. Gives up if another timer would fire first.
    */
-  #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'there' | 'not next' {
+  #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'reached' | 'not next' {
     for (;;) {
       const next = this.#run.world.queue[0]
       if (next === undefined) return 'not next'
@@ -187,7 +185,7 @@ class PathReplayer {
         }
       }
       while (advanceRun(this.#run, next.us) === null);
-      if (isTarget(next)) return 'there'
+      if (isTarget(next)) return 'reached'
     }
   }
 }

@@ -8,13 +8,16 @@ export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb === 'request'
 
 /**
- * Extracts the client requests that a search interleaves from `commands`, expanding key presses. If `commands` is
- * empty, it uses every lab key that is bound only to requests.
+ * The client requests for the model checker to interleave: those in `commands`, with key presses expanded. If
+ * `commands` is empty, they come from every lab key that is bound only to requests.
  *
  * Returns null if a command has a timing (`@…`) or is not a request. The commands then describe one particular run, and
  * leave nothing to search.
  */
-export const searchRequestsOf = (lab: Lab, commands: readonly ScheduledCommand[]): readonly RequestCommand[] | null => {
+export const requestsToInterleave = (
+  lab: Lab,
+  commands: readonly ScheduledCommand[],
+): readonly RequestCommand[] | null => {
   if (commands.some(({ when }) => when.type !== 'soon')) return null
   const keys = lab.keys
     .map(({ commands: keyCommands }) => keyCommands)
@@ -26,8 +29,8 @@ export const searchRequestsOf = (lab: Lab, commands: readonly ScheduledCommand[]
 }
 
 /**
- * The simulated time at which a search starts: when the lab opens for the learner, or at the last fixed time in its
- * script, whichever is later.
+ * The simulated time at which the model checker starts: when the learner takes control of the run (`openAtMs`), or the
+ * last fixed time in the lab's script, whichever is later.
  */
 export const searchStartUs = (lab: Lab): number =>
   Math.max((lab.openAtMs ?? 0) * 1000, ...lab.script.map(({ when }) => (when.type === 'at' ? when.atUs : 0)))

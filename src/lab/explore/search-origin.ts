@@ -14,19 +14,15 @@ export interface SearchOrigin {
   readonly spec: SimSpec
   readonly world: World
   /**
-   * When each timer was last set, and the range of delays that the protocol asked for, not yet corrected for clock
-   * drift. The map's keys look like `n1 election`. The search needs the whole range, and not just the delay that the
-   * simulator sampled from it.
+   * When each timer was last set and with which range of delays, before correcting for clock drift. It is keyed by node
+   * and timer name, as in `n1 election`. The simulator keeps only the delay that it sampled from the range.
    */
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }
 
-/**
- * Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. It also records
- * each timer's range of delays, because the search considers timings other than the one that the simulator sampled.
- */
-export const createSearchOrigin = (lab: Lab, choice: RunInputs, atUs: number): SearchOrigin => {
-  const run = startRun(lab, choice, { incrementalChecks: false })
+/** Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. */
+export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
+  const run = startRun(lab, inputs, { incrementalChecks: false })
   const timerRanges = new Map<string, TimerRange & { readonly setUs: number }>()
   const { spec } = run.setup
   const observed: RunState = {

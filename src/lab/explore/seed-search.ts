@@ -5,28 +5,22 @@ import type { RunInputs } from '../run/run-state.ts'
 import { shortenRunStepwise, showsFinding } from '../session/shorten-run.ts'
 import type { RequestCommand } from './requests.ts'
 
-/**
- * How many seeds are tried to make the simulator reproduce an anomaly. The seed decides latencies and timeouts, and so
- * the order of events.
- */
+/** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
 export const MAX_SEED_ATTEMPTS = 300
 
-/** The gaps to try between consecutive requests. Each attempt uses the next gap in this list for all its requests. */
+/** The gaps to try between consecutive requests. Each new seed is tried with the next gap in this list. */
 const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 
-type SearchTarget = { readonly lab: Lab; readonly choice: RunInputs; readonly finding: FindingName }
+type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
-/**
- * A time by which the cluster has safely settled: the time of the last timed command, plus twice the lab's
- * `settlingUs`.
- */
+/** A time by which the cluster has surely recovered from the commands: twice its usual allowance after the last one. */
 const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Appends a command with which each client of the given request reads that request's key. The read comes after earlier
- * requests have timed out and the cluster has settled. The simulator runs the checkers only after events, so in an idle
- * cluster it takes a request to reveal a lost write.
+ * Appends a read of the given request's key, by the same clients. The read comes after earlier requests have timed out
+ * and the cluster has recovered. The simulator runs the checkers only after events, so in an idle cluster it takes a
+ * request to reveal a lost write.
  */
 export const withLateRead = (
   lab: Lab,
@@ -47,10 +41,10 @@ export const withLateRead = (
  */
 export function* shortenIfReproduced(
   lab: Lab,
-  choice: RunInputs,
+  inputs: RunInputs,
   finding: FindingName,
 ): Generator<void, RunInputs | null, void> {
-  const run = { ...choice, untilUs: Math.max(lab.untilUs, settledUs(lab, choice.commands)) }
+  const run = { ...inputs, untilUs: Math.max(lab.untilUs, settledUs(lab, inputs.commands)) }
   if (!showsFinding(lab, run, finding)) return null
   const work = shortenRunStepwise(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
@@ -62,17 +56,17 @@ export function* shortenIfReproduced(
   }
 }
 
-/** Tries seeds until the checkers report the target's finding, and returns that run, shortened. */
+/** Tries seeds until a run shows `finding`, and returns that run without the commands that it does not need. */
 function* searchSeeds(
-  { lab, choice, finding }: SearchTarget,
+  { lab, inputs, finding }: SearchTarget,
   commandsOf: (attempt: number) => readonly ScheduledCommand[],
 ): Generator<void, RunInputs | null, void> {
-  const firstSeed = choice.seed ?? lab.seed
+  const firstSeed = inputs.seed ?? lab.seed
   for (let attempt = 0; attempt < MAX_SEED_ATTEMPTS; attempt++) {
     const commands = commandsOf(attempt)
-    const run = { ...choice, seed: firstSeed + attempt, commands }
+    const run = { ...inputs, seed: firstSeed + attempt, commands }
     yield
-    // Stop once the cluster has settled, because full runs of some labs are slow and little happens at their end.
+    // Cut this trial off once the cluster has recovered: full runs of some labs are slow, and little happens then.
     if (!showsFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
     const found = yield* shortenIfReproduced(lab, run, finding)
     if (found !== null) return found
@@ -81,11 +75,11 @@ function* searchSeeds(
 }
 
 /**
- * Looks for a run that produces the finding without held messages or injected faults. Each attempt adds `requests` to
- * the target's commands, starting at `target.atUs`, and uses another seed and another gap between the requests. Returns
- * the first such run, shortened, or null.
+ * Looks for the finding by simply running `requests` from `target.atUs` on, with different seeds and gaps between them.
+ * It neither holds messages back nor injects faults. Returns the first run that shows the finding, without the commands
+ * that it does not need, or null.
  */
-export const findRunWithoutInterference = (
+export const findRunByTryingSeeds = (
   target: SearchTarget & { readonly atUs: number },
   requests: readonly RequestCommand[],
 ): Generator<void, RunInputs | null, void> =>
@@ -94,7 +88,7 @@ export const findRunWithoutInterference = (
     const scheduled = requests.map(
       (request, index): ScheduledCommand => ({ do: request, when: { type: 'at', atUs: target.atUs + index * gapUs } }),
     )
-    return [...(target.choice.commands ?? []), ...scheduled]
+    return [...(target.inputs.commands ?? []), ...scheduled]
   })
 
 const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
@@ -105,11 +99,11 @@ const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
  * Otherwise returns the run unchanged.
  */
 export function* withoutHeldMessages(
-  { lab, finding }: Omit<SearchTarget, 'choice'>,
+  { lab, finding }: Omit<SearchTarget, 'inputs'>,
   found: RunInputs,
 ): Generator<void, RunInputs, void> {
   const commands = found.commands ?? []
   const remaining = commands.filter(command => !holdsBack(command))
   if (remaining.length === commands.length) return found
-  return (yield* searchSeeds({ lab, choice: found, finding }, () => remaining)) ?? found
+  return (yield* searchSeeds({ lab, inputs: found, finding }, () => remaining)) ?? found
 }

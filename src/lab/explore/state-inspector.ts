@@ -45,10 +45,7 @@ export class StateInspector {
     }
   }
 
-  /**
-   * Whether a server is down or any link is blocked. Links are blocked by a partition, and also while the delay-bounded
-   * search isolates a node.
-   */
+  /** Whether a server is down or any link is blocked, by a partition or to withhold one server's messages. */
   hasActiveFault(state: Int32Array): boolean {
     return (
       state[BLOCKED_LINKS_SLOT] !== 0 ||
@@ -56,7 +53,7 @@ export class StateInspector {
     )
   }
 
-  /** Whether no messages other than heartbeats are in flight between servers. */
+  /** Whether heartbeats are the only messages in flight between servers. */
   isQuiet(state: Int32Array): boolean {
     for (let index = this.#codec.firstMessageSlot(state); index < state.length; index++) {
       const { from, to, info } = this.#localTransitions.messages.at(state[index] as number).record

@@ -3,30 +3,29 @@ import type { StateSpace } from './state-space.ts'
 import { MONITOR_SLOT } from './state-vectors.ts'
 
 /**
- * The most transitions that are simulated within a finding's grace period. Messages take no time in a search, so
- * without a limit, nodes that reply to each other forever would never let the period end.
+ * The most transitions that are simulated while waiting to see whether a problem persists. Messages take no time in a
+ * search, so nodes that reply to each other forever would otherwise never let the wait end.
  */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
 /**
- * Whether the state has the anomaly that is searched for. Some anomalies, such as a lost write, count only if they
- * outlast a grace period (`GRACE_PERIOD_BY_FINDING`).
+ * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if the
+ * problem persists for a while, their grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * The delay-bounded search passes `isDelayBounded`. If that search may have withheld messages, only anomalies that are
- * reported at once count, because those messages would arrive during the grace period and might repair the state.
+ * The delay-bounded search may have withheld messages that would repair the state during that period. In that case,
+ * only a finding that is reported at once counts.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space
   if (monitor.isFound(state[MONITOR_SLOT] as number)) return true
   const { gracePeriod } = monitor
-  if (gracePeriod === undefined || (isDelayBounded && space.mayDelayForever)) return false
+  if (gracePeriod === undefined || (isDelayBounded && space.mayWithholdMessages)) return false
   return isFoundAtEnd(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)
 }
 
 /**
- * Whether the finding would be reported if the run ended in this state. Always false if the grace period cannot start
- * yet: servers are still exchanging messages other than heartbeats, or a fault is active and the period
- * `requiresNoFaults`.
+ * Whether the detector would report the finding if the run ended in this state. False while the cluster may still
+ * recover: servers are exchanging more than heartbeats, or a fault is active and `requiresNoFaults` is set.
  */
 const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
@@ -34,11 +33,11 @@ const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }
 }
 
 /**
- * Whether the anomaly is still there after the run has continued for its grace period, without delays or new faults.
+ * Whether the problem persists while the cluster gets its time to recover, with prompt delivery and no new faults.
  *
- * A quiet network does not prove that the anomaly will last, because recovery waits for timers: a restarted Raft server
- * has an empty state machine until a leader tells it what is committed. Only one schedule is followed, because a
- * counterexample needs only one, and the search visits the others.
+ * A quiet network does not prove that the problem will last, because recovery waits for timers: a restarted Raft server
+ * has an empty state machine until a leader tells it what is committed. Only one schedule is followed. Any other starts
+ * with a successor of this state, which the search checks in turn.
  */
 const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
   let state = start

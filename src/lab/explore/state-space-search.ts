@@ -3,8 +3,8 @@ import type { StateSpace } from './state-space.ts'
 import { StateTable } from './state-table.ts'
 import {
   decodeTransition,
-  KIND_CLEANUP,
   KIND_DELIVER,
+  KIND_ISOLATION_STEP,
   KIND_TIMER,
   type SearchTransition,
   TRANSITION_KIND_COUNT,
@@ -19,13 +19,13 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search. Deliveries are free. So is `cleanup`, which only
- * carries out a delay that is already paid for. The other weights are a heuristic: a timer costs twice as much as a
- * request, a delay or a fault, so paths with few timeouts come first.
+ * The cost of an encoded transition in the delay-bounded search. Deliveries are free, and so are the steps that keep up
+ * a server's isolation, because starting it was charged. The other weights are a heuristic: a timer costs twice as much
+ * as a request, a fault or withholding messages, so paths with few timeouts come first.
  */
 const transitionCost = (transition: number): number => {
   const kind = transition % TRANSITION_KIND_COUNT
-  return kind === KIND_DELIVER || kind === KIND_CLEANUP ? 0 : kind === KIND_TIMER ? 2 : 1
+  return kind === KIND_DELIVER || kind === KIND_ISOLATION_STEP ? 0 : kind === KIND_TIMER ? 2 : 1
 }
 
 /**
@@ -47,7 +47,7 @@ export class StateSpaceSearch {
   readonly #isDelayBounded: boolean
   readonly #costs: number[] = [0]
   readonly #depths: number[] = [0]
-  /** The frontier: the indexes of the states that are waiting to be expanded, by the cost of their path. */
+  /** The indexes of the states that await expansion. `frontier[cost]` holds those whose path has that total cost. */
   readonly #frontier: number[][]
 
   constructor(space: StateSpace, limits: SearchLimits, order: 'exhaustive' | 'delay-bounded') {
@@ -58,9 +58,9 @@ export class StateSpaceSearch {
   }
 
   /**
-   * Yields each path to a state with the anomaly that is searched for, and null at intervals so that the caller can
-   * pause. A path is only a candidate until the simulator has replayed it, because the search models time more loosely
-   * than the simulator does.
+   * Yields each path to a state that shows the finding, and null at intervals so that the caller can pause. A path is
+   * only a candidate until the simulator has replayed it, because the search ignores latencies and lets a timer fire
+   * anywhere in its range.
    */
   *counterexamples(): Generator<readonly SearchTransition[] | null, void, void> {
     const { table } = this
@@ -74,7 +74,7 @@ export class StateSpaceSearch {
         this.depth = Math.max(this.depth, depth)
         if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {
           yield table.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
-          // Its successors show the finding too, and would only repeat this counterexample.
+          // Do not expand this state: its successors would only repeat the counterexample.
           continue
         }
         if (depth >= this.#limits.depth) continue
@@ -97,7 +97,7 @@ export class StateSpaceSearch {
     this.isDone = true
   }
 
-  // Adds a state to the frontier, unless it has already been reached at the same cost or less.
+  // Adds a state to the frontier, unless already reached as cheaply. In the exhaustive search, cost equals depth.
   #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
     const { table } = this
     const oldSize = table.size

@@ -1,7 +1,7 @@
 import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
-import { FindingMonitor, NETWORK_TRANSITIONS } from './finding-monitor.ts'
+import { FindingMonitor, PARTITION_STAND_IN_TRANSITIONS } from './finding-monitor.ts'
 import { initialStateOf } from './initial-state.ts'
 import { LocalTransitionCache } from './local-transition-cache.ts'
 import { type PartitionChoice, partitionChoicesOf } from './partition-choices.ts'
@@ -19,17 +19,17 @@ import {
 } from './state-vectors.ts'
 import { isQueuedSync } from './sync-timers.ts'
 import {
-  KIND_CLEANUP,
   KIND_CRASH,
   KIND_CUT,
-  KIND_DELAY,
   KIND_DELIVER,
   KIND_DROP,
   KIND_EMPTY_RESTART,
   KIND_HEAL,
+  KIND_ISOLATION_STEP,
   KIND_REQUEST,
   KIND_RESTART,
   KIND_TIMER,
+  KIND_WITHHOLD,
   MAX_SEARCH_NODES,
   type StateSpaceOptions,
   TRANSITION_KIND_COUNT,
@@ -42,11 +42,8 @@ import {
  */
 type SuccessorVisitor = (transition: number, state: Int32Array, length: number) => void
 
-/**
- * A timer that can fire next. Timers are set with a range of delays, and `earliestInUs` is the time until that range
- * begins.
- */
-interface DueTimer {
+/** A timer that can fire next. `earliestInUs` is the time until its range of delays begins. */
+interface EnabledTimer {
   readonly node: number
   readonly name: string
   readonly earliestInUs: number
@@ -63,9 +60,9 @@ export class StateSpace {
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
-   * Every set of links that a state can block. First comes one set for each of `partitions`. Then comes one set for
-   * each node, with which the delay-bounded search isolates that node from all servers. A state's `BLOCKED_LINKS_SLOT`
-   * holds an index into this list plus 1, because 0 means that no link is blocked.
+   * Every set of links that a state can block: one for each of `partitions`, and then one for each node, which cuts it
+   * off from all servers so that the delay-bounded search can withhold all its messages. A state's `BLOCKED_LINKS_SLOT`
+   * holds an index into this list plus 1, or 0 if no link is blocked.
    */
   readonly #blockedLinkSets: readonly ReadonlySet<string>[]
   readonly #ids: readonly NodeId[]
@@ -120,19 +117,18 @@ export class StateSpace {
       isTimed,
       isFifo: this.#ids.flatMap(a => this.#ids.map(b => linkSpecOf(spec, a, b).fifo)),
       keepsMessages: bounds.keepsMessages === true,
-      spanUs: run.setup.lab.untilUs - world.nowUs,
+      timeLeftUs: run.setup.lab.untilUs - world.nowUs,
     })
     this.inspector = new StateInspector(this.localTransitions, this.#codec, run.setup.lab)
     this.start = initialStateOf(origin, {
-      reactions: this.localTransitions,
-      vectors: this.#codec,
+      localTransitions: this.localTransitions,
+      codec: this.#codec,
       clients: clientIds,
       isTimed,
       monitorStart: this.monitor.initialStateId,
     })
   }
 
-  /** Visits every successor of a state. */
   expand(state: Int32Array, visit: SuccessorVisitor): void {
     const firstMessage = this.#codec.firstMessageSlot(state)
     for (let index = firstMessage; index < state.length; index++)
@@ -148,7 +144,7 @@ export class StateSpace {
     for (let index = 0; index < this.#clients.length; index++) {
       const { node, inputIds } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
-      // `progress` is twice the number of requests made, plus one while the client waits for a reply.
+      // `progress` is twice the number of requests sent, plus 1 while one is outstanding. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
         this.#applyInput(state, node, inputId, KIND_REQUEST + TRANSITION_KIND_COUNT * index, visit, {
@@ -158,9 +154,9 @@ export class StateSpace {
   }
 
   /**
-   * Like `expand`, but visits fewer successors, so that the search gets deeper. By default, every message arrives
-   * before any timer fires or any client makes a request. The only alternative is a delay, which withholds a message
-   * forever and makes the path more expensive.
+   * Like `expand`, but visits fewer successors, so that the search gets deeper. Every message arrives before any timer
+   * fires or any client makes a request, unless it is withheld for the rest of the path. Withholding is the "delay" of
+   * delay-bounded search: it adds to the path's `transitionCost` but, unlike a drop, is not a fault.
    *
    * Deliveries to different nodes are independent. So only one node receives next: the receiver of the first message in
    * the state vector.
@@ -171,7 +167,7 @@ export class StateSpace {
     const isolatedNode = (state[BLOCKED_LINKS_SLOT] as number) - this.#partitions.length - 1
     if (firstMessage === state.length) {
       if (isolatedNode >= 0) {
-        this.#visitSuccessor(state, KIND_CLEANUP, visit, { blockedLinksId: 0 })
+        this.#visitSuccessor(state, KIND_ISOLATION_STEP, visit, { blockedLinksId: 0 })
         return
       }
       this.#expandTimers(state, firstMessage, visit)
@@ -181,7 +177,7 @@ export class StateSpace {
     }
     const { from, to } = localTransitions.messages.at(state[firstMessage] as number)
     if (isolatedNode >= 0 && (from === isolatedNode || to === isolatedNode)) {
-      this.#visitSuccessor(state, KIND_CLEANUP, visit, { removedMessageSlot: firstMessage })
+      this.#visitSuccessor(state, KIND_ISOLATION_STEP, visit, { removedMessageSlot: firstMessage })
       return
     }
     for (let index = firstMessage; index < state.length; index++)
@@ -190,12 +186,11 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Try two kinds of delay, as separate successors. One withholds only the first message, by removing it from the
-    // state. The other withholds all messages to and from its sender, by isolating that server.
-    if (this.mayDelayForever) {
-      this.#visitSuccessor(state, KIND_DELAY, visit, { removedMessageSlot: firstMessage })
+    // Withhold either just the first message in the vector, or all messages of its sender, by isolating that server.
+    if (this.mayWithholdMessages) {
+      this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
-        this.#visitSuccessor(state, KIND_DELAY, visit, { blockedLinksId: this.#partitions.length + 1 + from })
+        this.#visitSuccessor(state, KIND_WITHHOLD, visit, { blockedLinksId: this.#partitions.length + 1 + from })
     }
     if (isolatedNode < 0) this.#expandFaults(state, visit, to)
   }
@@ -228,31 +223,31 @@ export class StateSpace {
   }
 
   #expandTimers(state: Int32Array, end: number, visit: SuccessorVisitor): void {
-    for (const timer of this.#dueTimers(state, end)) this.#fire(state, timer, visit)
+    for (const timer of this.#enabledTimers(state, end)) this.#fire(state, timer, visit)
   }
 
   /**
-   * The timers that can fire next. Each timer fires within a window of time, and is ruled out if another timer's window
-   * closes before its own opens.
+   * The timers that can fire next. A timer is set with a range of delays, so it has an earliest and a latest time. It
+   * cannot be next if its earliest time is after another timer's latest.
    */
-  #dueTimers(state: Int32Array, end: number): DueTimer[] {
+  #enabledTimers(state: Int32Array, end: number): EnabledTimer[] {
     let latest = Number.MAX_SAFE_INTEGER
     for (let index = this.#codec.firstTimerSlot; index < end; index += 2)
       latest = Math.min(latest, state[index + 1] as number)
-    const due: DueTimer[] = []
+    const enabled: EnabledTimer[] = []
     let index = this.#codec.firstTimerSlot
     for (let node = 0; node < this.#ids.length; node++) {
       for (const name of this.#codec.timersOf(state, node)) {
         const earliestInUs = state[index] as number
         index += 2
         if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isQueuedSync(name))
-          due.push({ node, name, earliestInUs })
+          enabled.push({ node, name, earliestInUs })
       }
     }
-    return due
+    return enabled
   }
 
-  #fire(state: Int32Array, { node, name, earliestInUs }: DueTimer, visit: SuccessorVisitor): void {
+  #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
     const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_SEARCH_NODES + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
@@ -348,7 +343,7 @@ export class StateSpace {
     if (localTransition !== undefined) {
       if (localTransition.completions.length > 0) {
         const index = this.#clients.findIndex(entry => entry.node === node)
-        // Clearing the lowest bit marks the client as no longer waiting.
+        // The lowest bit of a client's slot says that it has a request outstanding. Clear it.
         if (index >= 0) next[FIRST_CLIENT_SLOT + index] = (next[FIRST_CLIENT_SLOT + index] as number) & ~1
       }
       if (monitor.isRelevant(localTransition))
@@ -359,7 +354,7 @@ export class StateSpace {
       const snapshot = this.inspector.snapshotOf(next.subarray(0, length))
       next[MONITOR_SLOT] = monitor.advance(
         state[MONITOR_SLOT] as number,
-        NETWORK_TRANSITIONS[networkAction],
+        PARTITION_STAND_IN_TRANSITIONS[networkAction],
         () => snapshot,
       )
     }
@@ -372,15 +367,15 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages forever. It may not if the anomaly always has to outlast a
-   * grace period, because a delayed message would arrive during that period.
+   * Whether the delay-bounded search may withhold messages. It may not if the finding always needs the problem to
+   * persist for a while, because the replay releases withheld messages at its end, and they might repair it.
    */
-  get mayDelayForever(): boolean {
+  get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
-    return gracePeriod === undefined || gracePeriod.canBeSkipped === true
+    return gracePeriod === undefined || gracePeriod.canBeReportedAtOnce === true
   }
 
-  /** The state after the first message in flight has arrived; undefined if there is none. */
+  /** The state after the message that sorts first in the state vector has arrived. Undefined if none is in flight. */
   deliverFirst(state: Int32Array): Int32Array | undefined {
     const firstMessage = this.#codec.firstMessageSlot(state)
     if (firstMessage === state.length) return undefined
@@ -389,14 +384,13 @@ export class StateSpace {
 
   /** The state after the earliest timer has fired, and the time that took; undefined if none is due `withinUs`. */
   fireEarliest(state: Int32Array, withinUs: number): { state: Int32Array; elapsedUs: number } | undefined {
-    const [timer] = this.#dueTimers(state, this.#codec.firstMessageSlot(state)).sort(
+    const [timer] = this.#enabledTimers(state, this.#codec.firstMessageSlot(state)).sort(
       (a, b) => a.earliestInUs - b.earliestInUs,
     )
     if (timer === undefined || timer.earliestInUs > withinUs) return undefined
     return { state: onlySuccessor(visit => this.#fire(state, timer, visit)), elapsedUs: timer.earliestInUs }
   }
 
-  /** The tables that are needed to decode transitions. */
   get tables(): TransitionTables {
     const { localTransitions } = this
     return {
@@ -412,7 +406,7 @@ export class StateSpace {
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
 
-/** A copy of the one state that `expand` visits. */
+/** A copy of the successor that `expand` visits. It must visit exactly one. */
 const onlySuccessor = (expand: (visit: SuccessorVisitor) => void): Int32Array => {
   let successor = new Int32Array()
   expand((_, next, length) => {

@@ -1,23 +1,20 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
-/**
- * The slot (array index) of a state vector that holds the simulated time in µs, or 0 if no node reads its clock.
- * `StateVectorCodec` describes the whole vector.
- */
+/** Where a state vector (see `StateVectorCodec`) holds the time in µs. The time stays 0 if no node reads its clock. */
 export const NOW_SLOT = 0
 /**
  * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
  * `StateSpace.blockedLinkSets`.
  */
 export const BLOCKED_LINKS_SLOT = 1
-/** The slot of a state vector that counts the faults injected so far. */
+/** Where a state vector (see `StateVectorCodec`) counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const MONITOR_SLOT = 3
 /**
- * The first of the slots in a state vector that track the clients, one slot per client that makes requests. Each holds
- * `2 * requestsMade`, plus 1 while the client waits for a reply.
+ * Where the clients' slots start in a state vector (see `StateVectorCodec`). Each client that makes requests has one,
+ * which holds `2 * requestsMade`, plus 1 while the client waits for a response.
  */
 export const FIRST_CLIENT_SLOT = 4
 
@@ -32,7 +29,7 @@ const remainingUs = (us: number, elapsedUs: number): number =>
 
 /** How a successor differs from the current state. */
 export interface StateDelta {
-  /** The index of the node that handled an input, if any. */
+  /** The index of the node that handled a message, timer, request, crash or restart, if any. */
   node?: number
   localTransition?: LocalTransition
   /** The time that passes before the transition. */
@@ -43,7 +40,7 @@ export interface StateDelta {
   readonly blockedLinksId?: number
   /** How many faults the transition injects. They count against the search's `maxFaults`. */
   readonly injectedFaults?: number
-  /** The index of the client that makes a request, among the clients that have requests to make. */
+  /** The client that makes a request, as an offset from `FIRST_CLIENT_SLOT`. */
   readonly requestingClient?: number
 }
 
@@ -63,7 +60,7 @@ export class StateVectorCodec {
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
   readonly #keepsMessages: boolean
-  readonly #spanUs: number
+  readonly #timeLeftUs: number
   /** The index in a state vector at which the first node's timers start. */
   readonly firstTimerSlot: number
   readonly #firstNodeSlot: number
@@ -71,25 +68,21 @@ export class StateVectorCodec {
 
   constructor(options: {
     readonly localTransitions: LocalTransitionCache
-    /** How many clients make requests. */
     readonly clientCount: number
     /** Whether any node reads its clock, which makes the time part of the state. */
     readonly isTimed: boolean
     /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]
-    /**
-     * Whether delivered messages stay in the network and can be delivered again, as in specifications that keep all
-     * messages in a set.
-     */
+    /** Whether delivered messages can be delivered again, as in TLA+ specifications that keep them all in a set. */
     readonly keepsMessages: boolean
-    /** The time from the search's start to the end of the run. A timer that takes longer never fires. */
-    readonly spanUs: number
+    /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
+    readonly timeLeftUs: number
   }) {
     this.#localTransitions = options.localTransitions
     this.#isTimed = options.isTimed
     this.#isFifo = options.isFifo
     this.#keepsMessages = options.keepsMessages
-    this.#spanUs = options.spanUs
+    this.#timeLeftUs = options.timeLeftUs
     this.#firstNodeSlot = FIRST_CLIENT_SLOT + options.clientCount
     this.#nodeCount = options.localTransitions.compiledNodes.length
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
@@ -125,19 +118,13 @@ export class StateVectorCodec {
     return this.#isFifo[link] ? -1 - link : message
   }
 
-  /**
-   * Whether the message in this slot must wait for an earlier message on the same FIFO link. Only FIFO links have
-   * negative sort keys.
-   */
+  /** Whether the message in this slot must wait for an earlier one on the same FIFO link (see `sortKey`). */
   isQueuedBehindAnother(state: Int32Array, firstMessage: number, slot: number): boolean {
     const sortKey = this.#sortKey(state[slot] as number)
     return sortKey < 0 && slot > firstMessage && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /**
-   * Builds a state vector. `head` holds all the slots that precede the messages. The messages in flight are appended in
-   * canonical order.
-   */
+  /** Builds a state vector from `head`, its slots up to and including the timers, and the messages in flight. */
   withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
     this.next = new Int32Array(head.length + messages.length + 1024)
     this.next.set(head)
@@ -159,8 +146,7 @@ export class StateVectorCodec {
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
     if (change.requestingClient !== undefined)
-      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`. The client makes a request and starts waiting, so add
-      // 2 + 1.
+      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`, and both terms go up.
       next[FIRST_CLIENT_SLOT + change.requestingClient] =
         (state[FIRST_CLIENT_SLOT + change.requestingClient] as number) + 3
     if (localTransition !== undefined) next[this.#firstNodeSlot + node] = localTransition.nextLocalStateId
@@ -196,7 +182,7 @@ export class StateVectorCodec {
         next[to++] = remainingUs(state[from + 2 * timer] as number, elapsedUs)
         next[to++] = remainingUs(state[from + 2 * timer + 1] as number, elapsedUs)
       } else {
-        const isNever = timer.minUs > this.#spanUs
+        const isNever = timer.minUs > this.#timeLeftUs
         next[to++] = isNever ? NEVER_US : timer.minUs
         next[to++] = isNever ? NEVER_US : timer.maxUs
       }

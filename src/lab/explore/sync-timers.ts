@@ -5,21 +5,20 @@ import type { World } from '../../sim/world.ts'
 const PREFIX = '#sync '
 
 /**
- * The model checker treats an unfinished disk sync as a timer, since both end after a delay. Returns that timer's name.
- * `position` counts from 0 for the node's oldest sync. Syncs overlap, but finish in order.
+ * The name of the timer by which the model checker represents an unfinished disk sync. `position` is 0 for the node's
+ * oldest sync, so the name changes as older ones finish. Syncs overlap, but finish in order.
  */
 export const syncTimerName = (position: number): string => `${PREFIX}${position}`
 
-/** The model checker treats an unfinished disk sync as a timer. This timer belongs to the sync that finishes next. */
+/**
+ * The name of the timer that represents a node's oldest disk sync. Syncs finish in order, so only this one can fire.
+ */
 export const OLDEST_SYNC_TIMER = syncTimerName(0)
 
-/** Whether the timer models a disk sync that cannot finish yet, because an older sync is unfinished. */
+/** Whether this timer name represents a disk sync that has to wait for an older one. */
 export const isQueuedSync = (timer: string): boolean => timer !== OLDEST_SYNC_TIMER && timer.startsWith(PREFIX)
 
-/**
- * A node's unfinished disk syncs in the simulator, oldest first. The model checker treats each sync as a timer, whose
- * name is in `timer`.
- */
+/** A node's unfinished disk syncs in the simulator, oldest first, each with its `timer` name in the model checker. */
 export const pendingSyncs = (
   { queue }: World,
   node: NodeId,

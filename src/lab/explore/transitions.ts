@@ -6,15 +6,13 @@ import type { PartitionChoice } from './partition-choices.ts'
 
 /**
  * The faults that a search can inject, in addition to delaying and reordering messages. `cut` partitions the servers,
- * and `drop` loses one message. `crash` lets a server crash and restart, and `disk` also lets it restart with an empty
- * disk.
+ * and `drop` loses one message. `crash` lets a server crash and restart. `disk` implies `crash`, and adds restarts with
+ * an empty disk.
  */
 export const INJECTABLE_FAULTS = ['cut', 'crash', 'drop', 'disk'] as const
 export type InjectableFault = (typeof INJECTABLE_FAULTS)[number]
 
-/**
- * Defines a state space for the model checker: the anomaly to watch for, the clients' requests and the faults allowed.
- */
+/** Defines a state space for the model checker: the finding to watch for, the requests and the faults allowed. */
 export interface StateSpaceOptions {
   readonly finding: FindingName
   /**
@@ -25,19 +23,13 @@ export interface StateSpaceOptions {
   readonly faults: readonly InjectableFault[]
   /** The maximum number of faults in one run. Heals and restarts do not count. */
   readonly maxFaults: number
-  /** Whether messages are delivered promptly, before any timer fires. Otherwise they can be delayed arbitrarily. */
+  /** If false or omitted, messages can be delayed arbitrarily. */
   readonly deliversBeforeTimers?: boolean
-  /**
-   * Whether a delivered message stays in the network and can be delivered again, as in specifications that keep all
-   * messages in a set. Only tests set it.
-   */
+  /** Whether a delivered message stays in the network and can be delivered again. Only tests set it. */
   readonly keepsMessages?: boolean
 }
 
-/**
- * A transition from one state of the model checker to the next, in readable form. During a search, transitions are
- * packed into integers.
- */
+/** A transition from one state of the model checker to the next. A search packs it into an integer. */
 export type SearchTransition =
   | { readonly type: 'deliver' | 'drop'; readonly message: SearchMessage }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
@@ -46,11 +38,11 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * Only the delay-bounded search has these. `delay` withholds one message forever, or isolates a server in order to
-   * withhold all its messages. While a server is isolated, each `cleanup` discards one message to or from it. Once no
-   * messages are in flight, a last `cleanup` ends the isolation.
+   * Only the delay-bounded search has these. `withhold` holds back one message for the rest of the path, or isolates a
+   * server to hold back all its messages. Each `isolation-step` then removes one of that server's messages from the
+   * state, as it comes up for delivery. Once no messages are in flight, a last one ends the isolation.
    */
-  | { readonly type: 'delay' | 'cleanup' }
+  | { readonly type: 'withhold' | 'isolation-step' }
 
 const KINDS = [
   'deliver',
@@ -62,8 +54,8 @@ const KINDS = [
   'empty restart',
   'cut',
   'heal',
-  'delay',
-  'cleanup',
+  'withhold',
+  'isolation-step',
 ] as const
 
 /**
@@ -82,8 +74,8 @@ export const [
   KIND_EMPTY_RESTART,
   KIND_CUT,
   KIND_HEAL,
-  KIND_DELAY,
-  KIND_CLEANUP,
+  KIND_WITHHOLD,
+  KIND_ISOLATION_STEP,
 ] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
 /**
  * The most nodes that a search can tell apart, because it encodes a timer and its node as `timerId * MAX_SEARCH_NODES +
@@ -103,7 +95,7 @@ export interface TransitionTables {
   readonly partitions: readonly PartitionChoice[]
 }
 
-/** The index of the node at which an encoded transition happens, or -1 for `cut`, `heal`, `delay` and `cleanup`. */
+/** The index of the node at which an encoded transition happens, or -1 if it has none, as with `cut` and `heal`. */
 export const nodeOfTransition = (transition: number, { messages, clients }: TransitionTables): number => {
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
   const kind = transition % TRANSITION_KIND_COUNT
@@ -112,10 +104,7 @@ export const nodeOfTransition = (transition: number, { messages, clients }: Tran
   return kind >= KIND_CUT ? -1 : operand % MAX_SEARCH_NODES
 }
 
-/**
- * Unpacks a transition from its integer form, `operand * TRANSITION_KIND_COUNT + kind`, and looks up the message, node
- * or partition that the operand refers to.
- */
+/** Unpacks a transition from its integer form (see `TRANSITION_KIND_COUNT`). */
 export const decodeTransition = (transition: number, tables: TransitionTables): SearchTransition => {
   const type = KINDS[transition % TRANSITION_KIND_COUNT] as (typeof KINDS)[number]
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
@@ -131,8 +120,8 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
     case 'heal':
-    case 'delay':
-    case 'cleanup':
+    case 'withhold':
+    case 'isolation-step':
       return { type }
     default:
       return { type, node }

@@ -3,10 +3,9 @@ import type { Command } from './command.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import { scanLinkChange, scanLinkSides } from './link-text.ts'
 import { scanMessageSelector } from './message-selector.ts'
-import { checkNodeWords, scanClients, scanNodeSet } from './node-set.ts'
+import { checkNodeSetEntries, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
-/** The syntax of one command. */
 interface CommandSyntax {
   /** The first example shows the usual form, and error messages quote it. */
   readonly examples: SyntaxExamples
@@ -37,7 +36,7 @@ const scanClock = (scanner: Scanner): Command => {
   const nodes = scanNodeSet(scanner, 'a node')
   const change: { stepMs?: number; ratePpm?: number } = {}
   do {
-    const name = scanner.choice('change of a clock', ['stepMs', 'ratePpm'])
+    const name = scanner.expectOneOf('change of a clock', ['stepMs', 'ratePpm'])
     scanner.expect('=', name)
     change[name] = scanner.number(name)
   } while (!atClosingParen(scanner))
@@ -79,7 +78,7 @@ const messageSyntax = (
   read: scanner => ({ verb: 'message', do: action, selector: scanMessageSelector(scanner) }),
 })
 
-/** The syntax of every command, by name. The parser, its error messages and docs/labs.md are based on this table. */
+/** The syntax of every command, by name. The parser uses this table, and docs/labs.md lists its examples. */
 export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   read: requestSyntax('read', { 'read(alice x)': 'Alice asks for x' }),
   write: requestSyntax('write', {
@@ -163,7 +162,7 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
     },
     read: scanner => {
       const nodes = scanNodeSet(scanner, 'a node')
-      const direction = scanner.choice('direction', ['send', 'receive'])
+      const direction = scanner.expectOneOf('direction', ['send', 'receive'])
       return { verb: 'omit', nodes, direction, probability: scanProbability(scanner) }
     },
   },
@@ -230,7 +229,7 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       if (scanner.eatWord('none')) return { verb: 'address', address, node: null }
       const start = scanner.at
       const node = scanner.word('the node, or none')
-      checkNodeWords(scanner, [node], start)
+      checkNodeSetEntries(scanner, [node], start)
       return { verb: 'address', address, node }
     },
   },

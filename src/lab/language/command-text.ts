@@ -7,7 +7,7 @@ import { printNodeSet } from './node-set.ts'
 import { printValue, type Scanner, withoutUndefined } from './scanner.ts'
 
 /** Scans the name of a command, such as `crash`. */
-export const scanVerb = (scanner: Scanner): string => scanner.choice('command', Object.keys(COMMAND_SYNTAX))
+export const scanVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
 
 /**
  * Scans one command without its timing: either a press of a lab's key (one letter) or a verb with its arguments in
@@ -16,7 +16,7 @@ export const scanVerb = (scanner: Scanner): string => scanner.choice('command', 
 export const scanCommand = (scanner: Scanner): Command => {
   const letter = scanner.peekWord()
   if (letter?.length === 1)
-    return { verb: 'key', key: scanner.choice('key of this lab', scanner.names?.keys ?? [letter]) }
+    return { verb: 'key', key: scanner.expectOneOf('key of this lab', scanner.names?.keys ?? [letter]) }
   const verb = scanVerb(scanner)
   const { examples, read } = COMMAND_SYNTAX[verb] ?? scanner.fail(`there is no command "${verb}".`)
   if (!scanner.eat('(')) {

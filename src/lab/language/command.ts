@@ -21,7 +21,7 @@ export type Command =
    * cut off from one another. `oneWay` blocks only the first side's messages to the second.
    */
   | ({ readonly verb: 'cut' } & LinkSides)
-  /** Restores cut links. If `sides` is empty, it restores all of them. */
+  /** Restores the cut links between the groups of nodes in `sides`, or all cut links if it is empty. */
   | ({ readonly verb: 'heal' } & LinkSides)
   /** `default` restores the properties that the lab gives these links. */
   | ({ readonly verb: 'link'; readonly set: Partial<LinkSpec> | 'default' } & LinkSides)
@@ -70,10 +70,7 @@ export type Command =
       readonly key: string
       readonly value?: Json
     }
-  /**
-   * Acts on the selected messages. `deliver` makes them arrive now, `release` frees held ones, and `garble` flips a
-   * bit.
-   */
+  /** Acts on the messages that match `selector`. `deliver` makes them arrive now, and `garble` flips a bit in each. */
   | {
       readonly verb: 'message'
       readonly do: 'hold' | 'release' | 'deliver' | 'drop' | 'duplicate' | 'garble'
@@ -84,14 +81,12 @@ export type Command =
 
 /**
  * A position between two events of a run, given by simulated time. An event index would not do, because it shifts
- * whenever a fault adds or removes earlier events. In a script, `@500` is the position after all events at 500 ms, and
- * `@500+2` is the position after the first two of them.
+ * whenever a fault adds or removes earlier events. In a script, `@500+2` is the position after the first two events at
+ * 500 ms, and a plain `@500` is the position after all of them.
  */
 export interface RunPosition {
   readonly atUs: number
-  /**
-   * How many of the events at `atUs` precede the position (default: all). Events caused by commands are not counted.
-   */
+  /** The position is after this many of the events at `atUs` (default: all), not counting the commands' own events. */
   readonly after?: number
 }
 
@@ -100,10 +95,7 @@ export const RUN_START: RunPosition = { atUs: 0, after: 0 }
 
 /** When a command is executed. Times are microseconds of simulated time. */
 export type CommandTiming =
-  /**
-   * The default for a command without a time. It runs as early as it can, which is once its targets exist:
-   * `crash(leader)` waits for a leader.
-   */
+  /** As soon as the command's targets exist: `crash(leader)` waits for a leader. This is the default. */
   | { readonly type: 'soon' }
   | ({ readonly type: 'at' } & RunPosition)
   /** Right after the event with this index in the run's trace. */

@@ -1,5 +1,5 @@
-import { findingDetectors } from '../../check/findings/detectors.ts'
-import { CONSISTENCIES, type Consistency } from '../../check/verdict.ts'
+import { allDetectors } from '../../check/findings/detectors.ts'
+import { CONSISTENCIES, type ConsistencyModel } from '../../check/verdict.ts'
 import { scanVerb } from './command-text.ts'
 import type { Condition, OperationStatus } from './condition.ts'
 import { scanKnobSetting } from './knob-text.ts'
@@ -9,17 +9,17 @@ import { type NodeSet, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
 const scanFindingCondition = (scanner: Scanner): Condition => {
-  const finding = scanner.choice(
+  const finding = scanner.expectOneOf(
     'finding',
-    findingDetectors.map(({ name }) => name),
+    allDetectors.map(({ name }) => name),
   )
   const filters = withoutUndefined({
-    by: scanner.after('by', () => scanClients(scanner)),
-    at: scanner.after('at', () => scanNodeSet(scanner, 'the node')),
-    key: scanner.after('key', () => scanner.word('the key')),
-    min: scanner.after('min', () => scanner.number('how often')),
-    beforeMs: scanner.after('before', () => scanner.number('the time in ms')),
-    afterMs: scanner.after('after', () => scanner.number('the time in ms')),
+    by: scanner.optionalClause('by', () => scanClients(scanner)),
+    at: scanner.optionalClause('at', () => scanNodeSet(scanner, 'the node')),
+    key: scanner.optionalClause('key', () => scanner.word('the key')),
+    min: scanner.optionalClause('min', () => scanner.number('how often')),
+    beforeMs: scanner.optionalClause('before', () => scanner.number('the time in ms')),
+    afterMs: scanner.optionalClause('after', () => scanner.number('the time in ms')),
   })
   return { type: 'see', finding, ...filters }
 }
@@ -42,16 +42,16 @@ const messageSyntax = (happened: 'sent' | 'delivered' | 'lost', examples: Syntax
   read: scanner => ({ type: 'message', happened, selector: scanMessageSelector(scanner) }),
 })
 
-const verdictSyntax = (consistency: Consistency, examples: SyntaxExamples): ConditionSyntax => ({
+const verdictSyntax = (consistency: ConsistencyModel, examples: SyntaxExamples): ConditionSyntax => ({
   examples,
   read: scanner => ({
     type: 'verdict',
     consistency,
-    answer: scanner.choice('verdict', ['holds', 'violated', 'unknown']),
+    answer: scanner.expectOneOf('verdict', ['holds', 'violated', 'unknown']),
   }),
 })
 
-/** The conditions that start with a keyword. The parser and docs/labs.md are based on this table. */
+/** The conditions that start with a keyword. The parser uses this table, and docs/labs.md lists its examples. */
 export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   see: {
     examples: {
@@ -94,14 +94,14 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   ...Object.fromEntries(
     Object.entries(CONSISTENCIES).map(([name, definition]) => [
       name,
-      verdictSyntax(name as Consistency, { [`${name} holds`]: definition }),
+      verdictSyntax(name as ConsistencyModel, { [`${name} holds`]: definition }),
     ]),
   ),
 }
 
 interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
-  /** Parses the rest of the condition. In `n1 is leader`, that is `leader`. */
+  /** Parses what follows the node set and the keyword. In `n1 is leader`, that is `leader`. */
   readonly read: (scanner: Scanner, nodes: NodeSet) => Condition
 }
 
@@ -136,10 +136,7 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
   },
 }
 
-/**
- * The statuses that a condition can test a client's request for, as in `alice.write ok`, each with examples. The parser
- * and the documentation are based on this table.
- */
+/** The statuses that a condition can test a request for, as in `alice.write ok`, each with examples for the docs. */
 export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatus]: SyntaxExamples } = {
   ok: {
     'alice ok': "one of Alice's requests succeeded",

@@ -5,11 +5,11 @@ import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from
 import type { LabNames } from './lab-names.ts'
 import { printMeasureSelector } from './measure-selector.ts'
 import { printMessageSelector } from './message-selector.ts'
-import { type NodeSet, printNodeSet, rejectServers, scanNodeSet } from './node-set.ts'
+import { type NodeSet, printNodeSet, requireNoServers, scanNodeSet } from './node-set.ts'
 import { printOperationSelector, scanOperationSelector } from './operation-selector.ts'
 import { printValue, Scanner, withoutUndefined } from './scanner.ts'
 
-/** If the next word is a key of `table`, consumes the word and returns the table's entry for it. */
+/** If the next word is a key of `table`, consumes the word and returns its entry. */
 const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: Entry }): Entry | undefined =>
   table[scanner.eatOneOf(Object.keys(table)) ?? '']
 
@@ -24,10 +24,10 @@ const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition =
   }
   const filters = withoutUndefined({
     value: scanner.eat('=') ? scanner.value('the value') : undefined,
-    key: scanner.after('key', () => scanner.word('the key')),
-    servedBy: scanner.after('from', () => scanNodeSet(scanner, 'the node that answers')),
-    after: scanner.after('after', () => scanVerb(scanner)),
-    min: scanner.after('min', () => scanner.number('how many')),
+    key: scanner.optionalClause('key', () => scanner.word('the key')),
+    servedBy: scanner.optionalClause('from', () => scanNodeSet(scanner, 'the node that answers')),
+    after: scanner.optionalClause('after', () => scanVerb(scanner)),
+    min: scanner.optionalClause('min', () => scanner.number('how many')),
   })
   return { type: 'operation', selector, is, ...filters }
 }
@@ -38,7 +38,7 @@ const scanNodeOrOperationCondition = (scanner: Scanner): Condition => {
   const nodes = scanNodeSet(scanner, 'a condition')
   const syntax = eatKeyword(scanner, NODE_CONDITION_SYNTAX)
   if (syntax !== undefined) return syntax.read(scanner, nodes)
-  return scanOperationCondition(scanner, rejectServers(scanner, nodes, start))
+  return scanOperationCondition(scanner, requireNoServers(scanner, nodes, start))
 }
 
 const scanAtom = (scanner: Scanner): Condition => {
@@ -67,14 +67,11 @@ const scanJoined = (
 export const scanCondition = (scanner: Scanner): Condition =>
   scanJoined(scanner, 'any', 'or', s => scanJoined(s, 'all', 'and', scanAtom))
 
-/**
- * Parses a text that holds exactly one condition. Throws ScriptError for bad syntax or, if `names` is given, for a name
- * that the lab does not define.
- */
+/** Parses one condition. Throws ScriptError for bad syntax, or for a name that is not in `names`, if given. */
 export const parseCondition = (text: string, names: LabNames | null = null): Condition => {
   const scanner = new Scanner(text, names)
   const condition = scanCondition(scanner)
-  scanner.end('the condition ends here, but more follows; join conditions with "and" or "or".')
+  scanner.expectEnd('the condition ends here, but more follows; join conditions with "and" or "or".')
   return condition
 }
 

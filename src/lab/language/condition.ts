@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { Consistency } from '../../check/verdict.ts'
+import type { ConsistencyModel } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { MeasureSelector } from './measure-selector.ts'
@@ -19,53 +19,52 @@ export type OperationStatus = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | '
  * when a command is due, which answer to a prediction is right and what a simulation must show.
  */
 export type Condition =
-  /** The finding has occurred at least `min` times (default 1), counting only occurrences that pass all filters. */
+  /** The finding has occurred at least `min` times (default 1). The optional fields narrow which occurrences count. */
   | {
       readonly type: 'see'
       readonly finding: FindingName
-      /** The client that experienced the finding, such as the reader in a stale read, is in this set. */
+      /** Counts only findings that affected one of these clients, such as the reader of a stale value. */
       readonly by?: NodeSet
-      /** The finding involves a node in this set. */
+      /** Counts only findings that involve one of these nodes. */
       readonly at?: NodeSet
       readonly key?: string
       readonly min?: number
-      /**
-       * Counts only findings strictly before `beforeMs` and strictly after `afterMs`, both from the start of the run.
-       */
+      /** Exclusive bounds on the time of a finding, from the start of the run. */
       readonly beforeMs?: number
       readonly afterMs?: number
     }
-  /** At least `min` (default 1) of the selected operations have the status `is` and pass the optional filters. */
+  /** At least `min` (default 1) of the selected operations have the status `is` and match the optional fields. */
   | {
       readonly type: 'operation'
       readonly selector: OperationSelector
       readonly is: OperationStatus
-      /** Only reads that returned this value, and other operations that had it as their input. */
+      /** Counts only reads that returned this value, and other operations that had it as their input. */
       readonly value?: Json
       readonly key?: string
-      /** Only operations that a node in this set served. */
+      /** Counts only operations that one of these nodes served. */
       readonly servedBy?: NodeSet
-      /** Only operations invoked after the last command with this verb. */
+      /** A command's verb, such as `heal`. Counts only operations invoked since the last such command. */
       readonly after?: string
       readonly min?: number
     }
-  /** Every node of the set has this role (or status) now. */
+  /** Every node of the set currently has this protocol role (such as `leader`) or status (such as `down`). */
   | { readonly type: 'is'; readonly nodes: NodeSet; readonly is: NodeStatus | string }
   /** Every node of the set currently stores this value for the key, possibly as one of several concurrent versions. */
   | { readonly type: 'has'; readonly nodes: NodeSet; readonly key: string; readonly value: Json }
-  /**
-   * Every node of the set shows this value now for the fact labelled `fact`, such as `commitIndex`, in its protocol's
-   * view.
-   */
+  /** Every node of the set currently shows `value` on its card, under the label `fact`, such as `commitIndex`. */
   | { readonly type: 'shows'; readonly nodes: NodeSet; readonly fact: string; readonly value: string }
-  /** No direct link from a node in `nodes` to a node in `to` is cut. Indirect paths do not count. */
+  /** Every node in `nodes` has an uncut direct link to every node in `to`. */
   | { readonly type: 'reaches'; readonly nodes: NodeSet; readonly to: NodeSet }
   /** The latest event sent, delivered or lost a matching message. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
-  /** The checker of this consistency model currently gives this answer for the run's history. */
-  | { readonly type: 'verdict'; readonly consistency: Consistency; readonly answer: 'holds' | 'violated' | 'unknown' }
+  /** The consistency checker currently gives this answer for the run's history. */
+  | {
+      readonly type: 'verdict'
+      readonly consistency: ConsistencyModel
+      readonly answer: 'holds' | 'violated' | 'unknown'
+    }
   | { readonly type: 'knob'; readonly knob: string; readonly value: string }
-  /** A comparison of a run's metric with a constant, as in `measure latency p99 <= 100`. */
+  /** Compares a measure with a constant, as in `measure latency p99 <= 100`. */
   | {
       readonly type: 'measure'
       readonly measure: MeasureSelector
@@ -74,7 +73,7 @@ export type Condition =
     }
   /** A command with this verb has been executed (`cut`, `crash`, `drop`, ...). */
   | { readonly type: 'did'; readonly verb: string }
-  /** A fault is currently active (`faulty` in a lab file) or, if `is` is false, none is (`calm`). */
+  /** With `is: true` (`faulty` in a lab file), some fault is active. With `is: false` (`calm`), none is. */
   | { readonly type: 'faulty'; readonly is: boolean }
   | { readonly type: 'ended' }
   | { readonly type: 'all'; readonly of: readonly Condition[] }

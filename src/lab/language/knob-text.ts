@@ -3,10 +3,13 @@ import { Scanner } from './scanner.ts'
 
 export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
   const { names } = scanner
-  const knob = names === null ? scanner.word('the knob') : scanner.choice('knob of this lab', Object.keys(names.knobs))
+  const knob =
+    names === null ? scanner.word('the knob') : scanner.expectOneOf('knob of this lab', Object.keys(names.knobs))
   scanner.expect('=', `the knob "${knob}"`)
   const value =
-    names === null ? scanner.word('the value') : scanner.choice(`value of the knob ${knob}`, names.knobs[knob] ?? [])
+    names === null
+      ? scanner.word('the value')
+      : scanner.expectOneOf(`value of the knob ${knob}`, names.knobs[knob] ?? [])
   return { knob, value }
 }
 
@@ -21,13 +24,10 @@ export const scanKnobSettings = (scanner: Scanner): { readonly [knob: string]: s
   return values
 }
 
-/**
- * Parses a text that holds only knob settings, such as `policy=AP conflict=siblings`. Throws ScriptError, also for a
- * knob or a value that is not in `names`.
- */
+/** Parses a text such as `policy=AP conflict=siblings`. Throws ScriptError, also for unknown knobs and values. */
 export const parseKnobSettings = (text: string, names: LabNames): { readonly [knob: string]: string } => {
   const scanner = new Scanner(text, names)
   const values = scanKnobSettings(scanner)
-  scanner.end('write knob=value, as in policy=AP.')
+  scanner.expectEnd('write knob=value, as in policy=AP.')
   return values
 }

@@ -8,10 +8,10 @@ export interface NodeNames {
 
 /** Everything that a lab file defines by name. The parsers check commands and conditions against these names. */
 export interface LabNames extends NodeNames {
-  /** The keyboard letters that the lab binds to an action or to a knob. */
+  /** The keyboard keys that the lab binds to commands or to a knob. */
   readonly keys: readonly string[]
   /** The names of the values that each knob can take. */
   readonly knobs: { readonly [knob: string]: readonly string[] }
-  /** The ids in the lab file's `prices` list, which says what traffic and machines cost. `cost of ID` selects one. */
+  /** The ids in the lab file's price list for traffic and machines, for use in `cost of ID`. */
   readonly prices: readonly string[]
 }

@@ -6,12 +6,10 @@ import { linkProperties } from './link-properties.ts'
 import { type NodeSet, printNodeSet, scanFixedNodes, scanNodeSet } from './node-set.ts'
 import { printValue, Scanner } from './scanner.ts'
 
-/**
- * The links that a command such as `cut(n1,n2|n3)` acts on, given as sets of nodes: the links between any two different
- * sets or, if `oneWay`, only those from the first to the second.
- */
+/** The links that a command such as `cut(n1,n2|n3)` acts on: all those that run from one side to another. */
 export interface LinkSides {
   readonly sides: readonly NodeSet[]
+  /** Whether only the links from the first side to the second are meant. */
   readonly oneWay: boolean
 }
 
@@ -26,12 +24,10 @@ export const scanLinkSides = (scanner: Scanner): LinkSides => {
   return { sides, oneWay: false }
 }
 
+/** Formats the sides as a script writes them, such as `n1,n2|n3` or `gate>p1`. */
 export const printLinkSides = ({ sides, oneWay }: LinkSides): string => sides.map(printNodeSet).join(oneWay ? '>' : '|')
 
-/**
- * Every directed link `[from, to]` between nodes on different sides, without duplicates. With `oneWay`, only those from
- * an earlier side to a later one.
- */
+/** Every distinct link `[from, to]` between two sides. With `oneWay`, only from an earlier side to a later one. */
 export const linksBetween = (
   sides: readonly (readonly NodeId[])[],
   oneWay: boolean,
@@ -46,29 +42,23 @@ export const linksBetween = (
   return [...links.values()]
 }
 
-/**
- * Parses a link pattern of a lab file (`n1|n2`, `gate>p1..p5`, `eu|us`) into directed links of the form `n1>n2`. Throws
- * ScriptError.
- */
+/** Parses a pattern such as `eu|us` or `gate>p1..p5` into directed links such as `n1>n2`. Throws ScriptError. */
 export const parseLinks = (text: string, names: NodeNames): readonly string[] => {
   const scanner = new Scanner(text)
   const sides = [scanFixedNodes(scanner, names)]
   const oneWay = scanner.eat('>')
   if (!oneWay && !scanner.eat('|')) scanner.fail('a link has two ends; write n1|n2 for both ways or n1>n2 for one.')
   sides.push(scanFixedNodes(scanner, names))
-  scanner.end('a link has only two ends.')
+  scanner.expectEnd('a link has only two ends.')
   return linksBetween(sides, oneWay).map(([from, to]) => `${from}>${to}`)
 }
 
-/**
- * Scans what a `link` command changes: properties such as `loss=0.3 latencyMs=200`, up to the closing parenthesis, or
- * `default`, which restores the lab's own.
- */
+/** Scans link properties such as `loss=0.3 latencyMs=200`, or `default`, which restores those in the lab file. */
 export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' => {
   if (scanner.eatWord('default')) return 'default'
   const overrides: { [name: string]: Json } = {}
   while (!scanner.ended && scanner.text[scanner.at] !== ')') {
-    const name = scanner.choice('property of a link', Object.keys(linkProperties) as readonly (keyof LinkSpec)[])
+    const name = scanner.expectOneOf('property of a link', Object.keys(linkProperties) as readonly (keyof LinkSpec)[])
     scanner.expect('=', name)
     const start = scanner.at
     const value = scanner.value(`the value of ${name}`)

@@ -3,15 +3,12 @@ import { type NodeSet, printNodeSet, scanNodeSet } from './node-set.ts'
 import { printValue, Scanner, withoutUndefined } from './scanner.ts'
 
 const STATISTICS = ['count', 'sum', 'mean', 'median', 'p90', 'p95', 'p99', 'max', 'min'] as const
-/**
- * How a measure's values are reduced to one number, as by the `p99` in `latency of alice p99`. `count` is how many
- * values there are.
- */
+/** How the samples of a measure, such as the latencies of all requests, are reduced to one number. */
 export type Statistic = (typeof STATISTICS)[number]
 
 interface MeasureDefinition {
   readonly description: string
-  /** The statistic to use if the selector names none. */
+  /** The statistic for an expression that names none, such as `latency of alice`. */
   readonly defaultStatistic: Statistic
   readonly example: string
 }
@@ -23,8 +20,8 @@ const defineMeasure = (example: string, defaultStatistic: Statistic, description
 })
 
 /**
- * Everything that can be measured in a run. `run/measure.ts` computes the values. The parser and docs/labs.md are based
- * on this table.
+ * The measures: the metrics of a run that a lab file can refer to. `run/measure.ts` computes them. The parser and
+ * docs/labs.md are based on this table.
  */
 export const MEASURES = {
   operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),
@@ -67,43 +64,40 @@ export const MEASURES = {
 
 type MeasureName = keyof typeof MEASURES
 
-/** Selects a number to measure, such as `calls of n1`, `latency of alice p99` or `fact queue of n1 max`. */
+/** A parsed measure expression, such as `calls of n1` or `latency of alice p99`. */
 export interface MeasureSelector {
   readonly name: MeasureName
-  /** For the measure `fact`: the label of a number that a protocol reports about a node, such as `commitIndex`. */
+  /** For `fact commitIndex`, the label `commitIndex`. A fact is a labelled value that a node shows on its card. */
   readonly fact?: string
-  /**
-   * The nodes to measure; all of them by default. For example, `latency of alice` covers Alice's requests, and
-   * `messages of n1` the messages that n1 sent.
-   */
+  /** The nodes to measure (default all): `latency of alice` covers Alice's requests, `messages of n1` what n1 sent. */
   readonly of?: NodeSet
-  /**
-   * For the measure `cost`: the id of one entry in the lab file's `prices` list. By default, all costs are added up.
-   */
+  /** For `cost of traffic`, the id `traffic` from the lab file's `prices` list. By default, all costs are added up. */
   readonly price?: string
-  /** How several values are reduced to one number. Each measure has its own default. */
+  /** Overrides the measure's default statistic. */
   readonly statistic?: Statistic
 }
 
-/** Scans a measure such as `latency of alice p99`, `fact queue of n1 max` or `cost of traffic`. */
+/** Parses the measure expression at the cursor, such as `latency of alice p99` or `cost of traffic`. */
 export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
-  const name = scanner.choice('measure', Object.keys(MEASURES) as readonly MeasureName[])
+  const name = scanner.expectOneOf('measure', Object.keys(MEASURES) as readonly MeasureName[])
   const scanSubject = (): Pick<MeasureSelector, 'of' | 'price'> => {
     if (name !== 'cost') return { of: scanNodeSet(scanner, 'the node or client') }
     const { names } = scanner
-    return { price: names === null ? scanner.word('the price') : scanner.choice('price of this lab', names.prices) }
+    return {
+      price: names === null ? scanner.word('the price') : scanner.expectOneOf('price of this lab', names.prices),
+    }
   }
   return {
     name,
     ...withoutUndefined({
       fact: name === 'fact' ? String(scanner.value('the label of the fact')) : undefined,
-      ...scanner.after('of', scanSubject),
+      ...scanner.optionalClause('of', scanSubject),
       statistic: scanner.eatOneOf(STATISTICS),
     }),
   }
 }
 
-/** Prints a metric expression, such as `latency of alice p99`, in the form that `parseMeasure` parses. */
+/** Prints a measure expression in the form that `parseMeasure` parses. */
 export const printMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
   [
     name,
@@ -115,19 +109,13 @@ export const printMeasureSelector = ({ name, fact, of, price, statistic }: Measu
     .filter(part => part !== undefined)
     .join(' ')
 
-/**
- * Parses a text that holds exactly one measure: a metric of a run, such as `latency of alice p99`. Throws ScriptError
- * for bad syntax or, if `names` is given, for a name that the lab does not define.
- */
+/** Parses one measure, such as `latency of alice p99`. Throws ScriptError as `parseCondition` does. */
 export const parseMeasure = (text: string, names: LabNames | null = null): MeasureSelector => {
   const scanner = new Scanner(text, names)
   const selector = scanMeasureSelector(scanner)
-  scanner.end('the measure ends here; a statistic like p99 comes last.')
+  scanner.expectEnd('the measure ends here; a statistic like p99 comes last.')
   return selector
 }
 
-/**
- * Splits a template such as `so far: {waiting of alice} s`. Even indexes hold literal text, and odd ones the contents
- * of braces.
- */
+/** Splits a template such as `so far: {waiting of alice} s` into text (even indexes) and placeholders (odd). */
 export const splitPlaceholders = (text: string): readonly string[] => text.split(/\{([^{}]+)\}/)

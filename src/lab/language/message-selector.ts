@@ -2,7 +2,7 @@ import type { MessageId } from '../../kernel/ids.ts'
 import type { MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import {
-  checkNodeWords,
+  checkNodeSetEntries,
   isInNodeSet,
   type NodeSet,
   type NodeSetContext,
@@ -18,25 +18,22 @@ import {
 } from './operation-selector.ts'
 import { printValue, type Scanner, withoutUndefined } from './scanner.ts'
 
-/**
- * Selects messages: either one by its id, such as `n1>n2#5` for the fifth from n1 to n2, or those that pass all the
- * given filters.
- */
+/** Selects one message by its id (`n1>n2#5` is the fifth from n1 to n2), or the messages that match all fields. */
 export type MessageSelector =
   | { readonly id: MessageId }
   | {
       /** Which of the matching messages a command acts on. */
       readonly which: 'oldest' | 'newest' | 'all'
       readonly purpose?: MessagePurpose
-      /** Only messages that belong to these client operations. */
+      /** Matches only messages whose `info.op` names one of the selected operations. */
       readonly op?: OperationSelector
-      /** Only messages whose label starts with this text. A script writes it as `like TEXT`. */
+      /** A prefix of the message's label, written `like TEXT` in a script. */
       readonly like?: string
       readonly from?: NodeSet
       readonly to?: NodeSet
     }
 
-/** The categories of message that all protocols share. A selector can filter by them, as in `reply to alice`. */
+/** What a message can be for, in any protocol. A selector can filter by purpose, as in `reply to alice`. */
 export const MESSAGE_PURPOSES: readonly MessagePurpose[] = [
   'request',
   'reply',
@@ -52,7 +49,7 @@ const scanId = (scanner: Scanner): MessageId | null => {
   const [id, from, to] =
     /^([A-Za-z0-9-]+)>([A-Za-z0-9-]+)#[0-9]+(?:\+[0-9]+)?/.exec(scanner.text.slice(scanner.at)) ?? []
   if (id === undefined || from === undefined || to === undefined) return null
-  checkNodeWords(scanner, [from, to], scanner.at)
+  checkNodeSetEntries(scanner, [from, to], scanner.at)
   scanner.at += id.length
   return id as MessageId
 }
@@ -72,9 +69,9 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
   const filters = withoutUndefined({
     purpose,
     op: isClient ? scanOperationSelector(scanner) : undefined,
-    like: scanner.after('like', () => String(scanner.value('the start of the label'))),
-    from: scanner.after('from', () => scanNodeSet(scanner, 'the sender')),
-    to: scanner.after('to', () => scanNodeSet(scanner, 'the receiver')),
+    like: scanner.optionalClause('like', () => String(scanner.value('the start of the label'))),
+    from: scanner.optionalClause('from', () => scanNodeSet(scanner, 'the sender')),
+    to: scanner.optionalClause('to', () => scanNodeSet(scanner, 'the receiver')),
   })
   if (which === undefined && Object.keys(filters).length === 0) {
     scanner.fail('a message is missing; write it like "reply alice#1", "oldest to n3" or "n1>n2#5".', start)
@@ -94,17 +91,12 @@ export const printMessageSelector = (selector: MessageSelector): string => {
   return (selector.which === 'oldest' && parts.length > 0 ? parts : [selector.which, ...parts]).join(' ')
 }
 
-/**
- * Whether a message passes the selector's filters. Choosing the oldest or newest match (`selector.which`) is left to
- * the caller.
- *
- * `context` resolves roles such as `leader`, and `kinds` resolves selectors such as `alice.write#2`.
- */
+/** Whether a message matches the selector. The caller applies `selector.which`, to pick the oldest or newest match. */
 export const matchesMessage = (
   selector: MessageSelector,
   message: MessageRecord,
   context: NodeSetContext,
-  kinds: OperationKindLookup,
+  lookUpKind: OperationKindLookup,
 ): boolean => {
   if ('id' in selector) return message.id === selector.id
   const { purpose, label, op } = message.info
@@ -113,6 +105,6 @@ export const matchesMessage = (
     (selector.like === undefined || label.startsWith(selector.like)) &&
     (selector.from === undefined || isInNodeSet(message.from, selector.from, context)) &&
     (selector.to === undefined || isInNodeSet(message.to, selector.to, context)) &&
-    (selector.op === undefined || (op !== undefined && matchesOperation(selector.op, op, context, kinds)))
+    (selector.op === undefined || (op !== undefined && matchesOperation(selector.op, op, context, lookUpKind)))
   )
 }

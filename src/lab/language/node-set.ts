@@ -6,7 +6,7 @@ import type { NodeNames } from './lab-names.ts'
 import type { Scanner } from './scanner.ts'
 
 /**
- * A set of nodes as a script writes it, before it is resolved to node ids. Each word is one of:
+ * A set of nodes as a script writes it, before it is resolved to node ids. Each entry is one of:
  * - the name of a node or a group. The parser expands a range such as `n1..n3` into names.
  * - `servers`, `clients` or `all`.
  * - `others`: the remaining servers. In `cut(n1|others)`, that is every server but n1.
@@ -19,10 +19,7 @@ export type NodeSet = readonly string[]
 
 const SET_KEYWORDS: readonly string[] = ['servers', 'clients', 'all', 'others']
 
-/**
- * Expands a range such as `n1..n3` into node names. Returns null for any other text, and for a range that runs
- * backwards or has more than 1000 names.
- */
+/** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most 1000 names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {
   const [, stem, from, stem2, to] =
     /^([A-Za-z][A-Za-z0-9-]*?)([0-9]+)\.\.([A-Za-z][A-Za-z0-9-]*?)([0-9]+)$/.exec(text) ?? []
@@ -31,16 +28,13 @@ export const expandNodeRange = (text: string): readonly string[] | null => {
   return Array.from({ length: count }, (_, k) => `${stem}${Number(from) + k}`)
 }
 
-/**
- * Throws ScriptError, at the offset `start`, for a word that is not a node, a group, a role or a keyword such as
- * `servers`. Checks nothing if the scanner was created without a lab's names.
- */
-export const checkNodeWords = (scanner: Scanner, words: readonly string[], start: number): void => {
+/** Throws ScriptError at the text offset `start` for an unknown entry. Checks nothing if `scanner.names` is null. */
+export const checkNodeSetEntries = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
   const { servers, clients, groups } = scanner.names
   const declared = [...servers, ...clients, ...Object.keys(groups)]
   const known = new Set<string>([...declared, ...SET_KEYWORDS, ...ROLES, ...ROLES.map(role => `${role}s`)])
-  const unknown = words.find(word => !known.has(word))
+  const unknown = entries.find(entry => !known.has(entry))
   if (unknown !== undefined)
     scanner.fail(`there is no node "${unknown}"; ${formatSuggestion(unknown, declared)}`, start)
 }
@@ -53,68 +47,58 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSet => {
     const start = scanner.at
     const first = scanner.word(what)
     const range = scanner.eat('..') ? `${first}..${scanner.word('the end of the range')}` : null
-    const words = range === null ? [first] : expandNodeRange(range)
-    if (words === null) return scanner.fail(`"${range}" is not a range; write it like n1..n5.`, start)
-    checkNodeWords(scanner, words, start)
-    set.push(...words)
+    const entries = range === null ? [first] : expandNodeRange(range)
+    if (entries === null) return scanner.fail(`"${range}" is not a range; write it like n1..n5.`, start)
+    checkNodeSetEntries(scanner, entries, start)
+    set.push(...entries)
   } while (scanner.eat(','))
   return set
 }
 
-/**
- * Returns the set, or throws ScriptError at the offset `start` if it names a server, because only clients make
- * requests.
- */
-export const rejectServers = (scanner: Scanner, set: NodeSet, start: number): NodeSet => {
+/** Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. */
+export const requireNoServers = (scanner: Scanner, set: NodeSet, start: number): NodeSet => {
   const server = scanner.names?.servers.find(node => set.includes(node))
   if (server !== undefined) scanner.fail(`${server} is a server and cannot make requests; name a client.`, start)
   return set
 }
 
-/** Scans a set of clients, such as `alice` or `c1..c3`. */
+/** Parses the set of clients at the cursor, such as `alice` or `c1..c3`. */
 export const scanClients = (scanner: Scanner): NodeSet => {
   const start = scanner.at
-  return rejectServers(scanner, scanNodeSet(scanner, 'a client'), start)
+  return requireNoServers(scanner, scanNodeSet(scanner, 'a client'), start)
 }
 
 export const printNodeSet = (set: NodeSet): string => set.join(',')
 
-/**
- * What it takes to resolve a node set at one moment of a run: the lab's names and, for words such as `leader`, each
- * node's current view and status.
- */
+/** The lab's node and group names, plus the nodes' current state, which is needed to resolve a role like `leader`. */
 export interface NodeSetContext extends NodeNames {
+  /** What the node's protocol reports about it, including its role and term. */
   view(node: NodeId): NodeView
   status(node: NodeId): NodeStatus
 }
 
 /**
- * Resolves one word of a node set, such as `n1` or `servers`, without looking at a run. Returns null for a role or an
- * unknown word.
- *
+ * Resolves an entry such as `n1` or `servers` without a run. Returns null for a role or an unknown name.
  * `others` selects the servers that are not in `namedNodes`, and gives null if that argument is omitted.
  */
-const resolveStaticWord = (
-  word: string,
+const resolveStaticEntry = (
+  entry: string,
   names: NodeNames,
   namedNodes?: readonly NodeId[],
 ): readonly NodeId[] | null => {
   const isNode = (node: NodeId): boolean => names.servers.includes(node) || names.clients.includes(node)
-  if (isNode(word as NodeId)) return [word as NodeId]
-  const group = Object.hasOwn(names.groups, word) ? names.groups[word] : undefined
+  if (isNode(entry as NodeId)) return [entry as NodeId]
+  const group = Object.hasOwn(names.groups, entry) ? names.groups[entry] : undefined
   if (group !== undefined) return group.filter(isNode)
-  if (word === 'servers') return names.servers
-  if (word === 'clients') return names.clients
-  if (word === 'all') return [...names.servers, ...names.clients]
-  return word === 'others' && namedNodes ? names.servers.filter(node => !namedNodes.includes(node)) : null
+  if (entry === 'servers') return names.servers
+  if (entry === 'clients') return names.clients
+  if (entry === 'all') return [...names.servers, ...names.clients]
+  return entry === 'others' && namedNodes ? names.servers.filter(node => !namedNodes.includes(node)) : null
 }
 
-/**
- * Whether the set selects the same nodes throughout a run. A role such as `leader` does not, and neither may `others`
- * (the servers that a command does not name). An omitted set counts as fixed.
- */
+/** Whether the set is sure to select the same nodes throughout a run: it is omitted, or has no role or `others`. */
 export const isFixedNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
-  set === undefined || set.every(word => resolveStaticWord(word, names) !== null)
+  set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
 
 const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =>
   [...context.servers, ...context.clients]
@@ -123,19 +107,18 @@ const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =
     .sort((a, b) => b.term - a.term)
     .map(({ node }) => node)
 
-const resolveWord = (word: string, context: NodeSetContext, namedNodes: readonly NodeId[]): readonly NodeId[] => {
-  const fixed = resolveStaticWord(word, context, namedNodes)
+const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readonly NodeId[]): readonly NodeId[] => {
+  const fixed = resolveStaticEntry(entry, context, namedNodes)
   if (fixed !== null) return fixed
-  const inRole = nodesInRole(word, context)
+  const inRole = nodesInRole(entry, context)
   if (inRole.length > 0) return inRole.slice(0, 1)
-  return word.endsWith('s') ? nodesInRole(word.slice(0, -1), context) : []
+  return entry.endsWith('s') ? nodesInRole(entry.slice(0, -1), context) : []
 }
 
 /**
- * Resolves a node set at this moment, without duplicates. If a word selects no node, such as `leader` during an
- * election, returns that word as `missing`.
- *
- * `others` selects the servers that are not in `namedNodes`, and is never reported as missing.
+ * The distinct nodes that the set selects now. If an entry selects none, such as `leader` during an election, returns
+ * that entry as `missing` instead. `others` is never missing: it selects the servers outside `namedNodes`, which are
+ * the nodes that the rest of the command names.
  */
 export const resolveNodeSet = (
   set: NodeSet,
@@ -143,24 +126,21 @@ export const resolveNodeSet = (
   namedNodes: readonly NodeId[] = [],
 ): { readonly nodes: readonly NodeId[] } | { readonly missing: string } => {
   const nodes = new Set<NodeId>()
-  for (const word of set) {
-    const found = resolveWord(word, context, namedNodes)
-    if (found.length === 0 && word !== 'others') return { missing: word }
+  for (const entry of set) {
+    const found = resolveEntry(entry, context, namedNodes)
+    if (found.length === 0 && entry !== 'others') return { missing: entry }
     for (const node of found) nodes.add(node)
   }
   return { nodes: [...nodes] }
 }
 
-/**
- * The nodes that the set selects at this moment. Unlike `resolveNodeSet`, it skips words that select no node, and keeps
- * duplicates.
- */
+/** The nodes that the set selects now, with duplicates. An entry such as `leader` may contribute none. */
 export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
-  set.flatMap(word => resolveWord(word, context, []))
+  set.flatMap(entry => resolveEntry(entry, context, []))
 
-/** Whether the set selects this node at this moment. */
+/** Whether the set selects this node now. */
 export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext): boolean =>
-  set.some(word => word === node || resolveWord(word, context, []).includes(node))
+  set.some(entry => entry === node || resolveEntry(entry, context, []).includes(node))
 
 /**
  * Scans a node set in a lab file and resolves it to node ids, without duplicates. It accepts names, ranges, groups,
@@ -168,11 +148,11 @@ export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext)
  */
 export const scanFixedNodes = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at
-  const nodes = scanNodeSet(scanner, 'a node').flatMap(word => {
+  const nodes = scanNodeSet(scanner, 'a node').flatMap(entry => {
     const known = [...names.servers, ...names.clients, ...Object.keys(names.groups)]
     return (
-      resolveStaticWord(word, names) ??
-      scanner.fail(`there is no node "${word}"; ${formatSuggestion(word, known)}`, start)
+      resolveStaticEntry(entry, names) ??
+      scanner.fail(`there is no node "${entry}"; ${formatSuggestion(entry, known)}`, start)
     )
   })
   return [...new Set(nodes)]

@@ -15,7 +15,7 @@ export interface OperationSelector {
   readonly nth?: number
 }
 
-/** Scans an operation selector. Pass `clients` if they have been scanned already. */
+/** Parses a selector such as `alice.write#2` at the cursor. Pass `clients` if that part is already consumed. */
 export const scanOperationSelector = (scanner: Scanner, clients: NodeSet = scanClients(scanner)): OperationSelector => {
   const start = scanner.at
   const word = scanner.eat('.') ? scanner.word('the kind of operation') : undefined
@@ -46,11 +46,11 @@ export const matchesOperation = (
   selector: OperationSelector,
   id: string,
   context: NodeSetContext,
-  kinds: OperationKindLookup,
+  lookUpKind: OperationKindLookup,
 ): boolean => {
   const hash = id.lastIndexOf('#')
   if (!isInNodeSet(nodeId(id.slice(0, hash)), selector.clients, context)) return false
   if (selector.kind === undefined) return selector.nth === undefined || Number(id.slice(hash + 1)) === selector.nth
-  const known = kinds(id)
+  const known = lookUpKind(id)
   return known?.kind === selector.kind && (selector.nth === undefined || known.nthOfKind === selector.nth)
 }

@@ -6,8 +6,8 @@ export const reservedNameMessage = (name: string = PROTO): string =>
   `"${name}" is a reserved name in JavaScript; choose another one.`
 
 /**
- * The path to the first `__proto__` in a JSON value, whether it is a key or a string, which may later be used as one.
- * Returns null if there is none. Callers reject that name, because assigning to it replaces an object's prototype.
+ * The path to the first key or string `__proto__` in a JSON value, or null. Strings count because they may later be
+ * used as keys, and assigning to that key replaces an object's prototype.
  */
 export const pathToProto = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTO ? [] : null

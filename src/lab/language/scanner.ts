@@ -3,10 +3,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
 import { pathToProto, reservedNameMessage } from './reserved-name.ts'
 
-/**
- * A parse error in a command, condition or measure. `at` is its offset in `text`, and `message` says what is wrong and
- * how to fix it.
- */
+/** A parse error in a command, condition or measure, at offset `at` of `text`. The message includes the remedy. */
 export class ScriptError extends Error {
   readonly text: string
   readonly at: number
@@ -18,10 +15,7 @@ export class ScriptError extends Error {
   }
 }
 
-/**
- * Examples of a syntax, each mapped to its meaning. They are listed in the documentation, and tests check that they
- * parse.
- */
+/** Examples of a syntax, each with its meaning. The documentation lists them, and tests check that they parse. */
 export type SyntaxExamples = { readonly [text: string]: string }
 
 const WORD = /[A-Za-z0-9_-]+/y
@@ -69,8 +63,7 @@ export class Scanner {
     return this.at >= this.text.length
   }
 
-  /** Fails with this message unless the text ends here. */
-  end(message: string): void {
+  expectEnd(message: string): void {
     if (!this.ended) this.fail(message)
   }
 
@@ -108,12 +101,9 @@ export class Scanner {
     return words.find(word => this.eatWord(word))
   }
 
-  /**
-   * If `word` comes next, consumes it and returns what `read` scans after it, as in `min 3`. Otherwise returns
-   * undefined.
-   */
-  after<T>(word: string, read: () => T): T | undefined {
-    return this.eatWord(word) ? read() : undefined
+  /** Parses an optional clause such as `min 3`: if `keyword` comes next, consumes it and calls `parseRest`. */
+  optionalClause<T>(keyword: string, parseRest: () => T): T | undefined {
+    return this.eatWord(keyword) ? parseRest() : undefined
   }
 
   /** Consumes and returns the next word. `what` names it in the error message if it is missing. */
@@ -125,15 +115,15 @@ export class Scanner {
     return found
   }
 
-  /** Consumes the next word, which must be one of `words`. `what` names it in the error message. */
-  choice<Word extends string>(what: string, words: readonly Word[]): Word {
+  /** Consumes and returns the next word, or fails. `category` is for the error message: `"x" is not a <category>`. */
+  expectOneOf<Word extends string>(category: string, words: readonly Word[]): Word {
     const word = this.peekWord()
     const found = words.find(candidate => candidate === word)
     if (found === undefined)
       return this.fail(
         word === undefined
-          ? `a ${what} is missing; use one of ${words.join(', ')}.`
-          : `"${word}" is not a ${what}; ${formatSuggestion(word, words)}`,
+          ? `a ${category} is missing; use one of ${words.join(', ')}.`
+          : `"${word}" is not a ${category}; ${formatSuggestion(word, words)}`,
       )
     this.at += found.length
     return found
@@ -156,7 +146,7 @@ export class Scanner {
     this.skipSpace()
     const start = this.at
     const next = this.text[start]
-    if (next === '[' || next === '{') return this.#structure(what)
+    if (next === '[' || next === '{') return this.#jsonArrayOrObject(what)
     const literal = this.#match(STRING) ?? this.#match(NUMBER)
     if (literal !== undefined) {
       this.at += literal.length
@@ -181,8 +171,7 @@ export class Scanner {
     if (pathToProto(value) !== null) this.fail(reservedNameMessage(), at)
   }
 
-  /** Consumes a JSON array or object. */
-  #structure(what: string): Json {
+  #jsonArrayOrObject(what: string): Json {
     const start = this.at
     let depth = 0
     while (this.at < this.text.length) {

@@ -76,8 +76,8 @@ export const parseScript = (text: string, names: LabNames | null = null): readon
   scanScript(new Scanner(text, names))
 
 /**
- * Parses knob settings followed by commands, as in `policy=AP p@500 w@1000`, with which a lesson's page sets up its
- * lab. Throws ScriptError.
+ * Parses the knob settings and commands with which a lesson's page sets up its lab. For example, `policy=AP p@500` sets
+ * a knob and presses the lab key `p` at 500 ms. Throws ScriptError.
  */
 export const parseKnobsAndScript = (
   text: string,

@@ -7,12 +7,9 @@ import type { Picture } from './picture.ts'
 
 /** What a panel needs to know about the lesson page on which it is shown. */
 export interface PanelPageContext {
-  /** The simulated time at which the page's set-up of the run ends and the learner starts to watch. */
+  /** The simulated time at which the learner starts to watch. The page plays the run up to here unseen, as set-up. */
   readonly setupEndUs: number
-  /**
-   * The colour for a text such as a value or a node's name. A colour from the lab file comes first. Failing that, the
-   * text is highlighted if the page's prose highlights it.
-   */
+  /** The lab file's colour for a value or name. Failing that, `highlight` if the page's prose highlights the text. */
   colourOf(text: string): LabelColour | undefined
 }
 
@@ -22,18 +19,15 @@ export interface PanelPageContext {
  */
 export interface PanelDataSource<State = unknown> {
   /**
-   * Folds an event into the panel's state. The state is saved with every snapshot of the run, so it must be immutable
-   * and bounded. `run.trace` is no substitute, because it holds only the latest events.
+   * Returns the panel's state after an event. A panel must remember here whatever it needs of the past, because
+   * `run.trace` holds only the latest events. The state goes into every snapshot, so it must be immutable and bounded.
    */
   observe?(state: State | undefined, event: TraceEvent, run: RunView): State | undefined
-  /** What the panel shows now. `state` is the latest result of `observe`, if there is one. */
+  /** The panel's current content. `state` is undefined until `observe` has returned one. */
   picture(run: RunView, pageContext: PanelPageContext, state: State | undefined): Picture
 }
 
-/**
- * Creates a panel's data source from the panel's entry in a lab file. Throws LabError at `path` if the entry does not
- * fit the lab.
- */
+/** Creates a data source from a panel's entry in a lab file. Throws LabError if the entry does not fit the lab. */
 export type PanelDataSourceFactory<Definition, State = unknown> = (
   definition: Definition,
   lab: Lab,

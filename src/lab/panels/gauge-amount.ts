@@ -8,26 +8,21 @@ import { parseMeasure } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-/**
- * Computes a number for a gauge from the run, or returns null while there is nothing to measure. `totals` holds the
- * panel's running totals, such as the bytes delivered so far.
- */
+/** Computes one of a gauge's numbers, or null while there is nothing to measure. For `totals`, see `increments`. */
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/** Returns how much an event adds to a running total: 1 for a matching event, say, or the size of its message. */
+/** A function that gives what an event adds to a running total, such as the size of the message that it delivered. */
 export type EventIncrement = (event: TraceEvent, run: RunView) => number
 
-/** What `compileGaugeAmount` needs from the gauge's panel. */
+/** The inputs and the output list for turning a gauge's expressions in the lab file into functions. */
 export interface GaugeCompileContext {
   readonly names: LabNames
-  /**
-   * The text that replaces the wildcard `*` in measures and conditions. In a gauge that is repeated for several nodes,
-   * it is the node's name. Other gauges pass `*`, so that nothing is replaced.
-   */
+  /** The node that `*` stands for, as in `calls of *`, in a gauge that is repeated per node. Otherwise `*` itself. */
   readonly wildcardValue: string
   /**
-   * One function for each running total of the panel; `compileGaugeAmount` appends to this list. After every event, the
-   * panel must add the result of `increments[i]` to `totals[i]`.
+   * An output list. An expression such as `{ bytes: CONDITION }` is a running total over the run's events, and
+   * compiling it appends a function here. The panel must sum `increments[i]` over all events, and pass that sum to the
+   * `AmountEvaluator` as `totals[i]`.
    */
   readonly increments: EventIncrement[]
 }
@@ -69,12 +64,12 @@ const compileOperand = (
 
 /**
  * Compiles the lab file's expression for one of a gauge's numbers into a function of the run. The expression is one of:
- * - an operand: a constant, a measure such as `calls of n1`, or a running total of events or bytes.
- * - a formula of operands, `(of / per) - minus`. It never goes below 0, and has no value while `per` is 0 or its `when`
- *   condition is false.
+ * - an operand: a constant, a measure such as `calls of n1`, or a running total (see `context.increments`).
+ * - a map `{ of, per, minus, when }`, meaning `max(0, of / per - minus)`. It has no value while `per` is 0 or the
+ *   condition `when` is false.
  * - a list of alternatives, of which the first with a value is used.
  *
- * Appends to `context.increments` for each running total. Throws LabError.
+ * Throws LabError.
  */
 export const compileGaugeAmount = (
   amount: GaugeAmountDefinition | undefined,

@@ -14,10 +14,7 @@ import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
 import { colourOfTint, type Label } from './label.ts'
 import { formatKeyCopy, formatStoredValue } from './value-text.ts'
 
-/**
- * A label that is computed from the run. The lab file may give alternatives with conditions, and the result is
- * undefined while none of them applies.
- */
+/** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
 export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
 
 type Context = Pick<Lab, 'names' | 'nodes' | 'knobs' | 'words'>
@@ -109,9 +106,9 @@ const isList = (definition: LiveLabelDefinition): definition is readonly Alterna
  * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
  * - `{bob.answer}`: the result of Bob's latest successful operation.
  * - `{knob reads}`: the setting of the knob `reads`.
- * - `{latency of bob max|ms}`: a measure, with an optional unit.
+ * - `{latency of bob max|ms}`: a metric from `MEASURES`, with an optional unit.
  *
- * `wildcardValue` replaces `*` in texts and conditions. It is the node for which a row or a gauge is repeated.
+ * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardValue` replaces that `*`.
  */
 export const compileLiveLabel = (
   definition: LiveLabelDefinition | undefined,

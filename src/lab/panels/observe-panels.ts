@@ -3,8 +3,8 @@ import type { PanelStates } from '../run/run-state.ts'
 import type { RunView } from '../run/run-view.ts'
 import { panelSourcesOf } from './resolve-panels.ts'
 
-/** Folds an event into every panel's state. Returns the same object if nothing changes. */
-export const observePanels = (before: PanelStates, event: TraceEvent, run: RunView): PanelStates => {
+/** Returns the panels' states after an event, or `before` itself if none changes. */
+export const panelStatesAfterEvent = (before: PanelStates, event: TraceEvent, run: RunView): PanelStates => {
   let states = before
   for (const [name, dataSource] of panelSourcesOf(run.lab)) {
     const state = dataSource.observe?.(before.get(name), event, run)

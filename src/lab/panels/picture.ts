@@ -6,10 +6,7 @@ import type { StatesShape } from './shapes/states.ts'
 import type { TextShape } from './shapes/text.ts'
 import type { BranchesShape, TreeShape } from './shapes/tree.ts'
 
-/**
- * A drawing as plain data, independent of protocols and of the screen. Each kind has one renderer in
- * `tui/stage/shapes/`.
- */
+/** A whole diagram, such as a grid or a tree, as plain data. Each kind has a renderer in `tui/stage/shapes/`. */
 export type Shape =
   | SpansShape
   | TreeShape
@@ -20,7 +17,7 @@ export type Shape =
   | PoolShape
   | TextShape
 
-/** The content of a panel at one moment, as plain data: a heading, and shapes one below the other. */
+/** The content of a panel at one moment, as plain data: a title, and diagrams one below the other. */
 export interface Picture {
   readonly title: string
   /** A text to the right of the title, such as `TTL 3 s`. */

@@ -1,10 +1,7 @@
 import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 
-/**
- * Checks that the panel at `path` has something to show. Throws LabError unless a role runs the protocol `name`, under
- * some setting of the knobs.
- */
+/** Throws LabError unless some role runs the protocol `name`, under at least one setting of the knobs. */
 export const requireProtocolInLab = (
   name: string,
   { roles, knobs }: Pick<Lab, 'roles' | 'knobs'>,

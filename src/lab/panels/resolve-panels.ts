@@ -11,7 +11,7 @@ import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
 import { createRequestsDataSource } from './sources/requests.ts'
 import { createStatesDataSource } from './sources/states.ts'
-import { createStaticTextDataSource } from './sources/still.ts'
+import { createStaticTextDataSource } from './sources/static-text.ts'
 import { createTableDataSource } from './sources/table.ts'
 import { createTimelineDataSource } from './sources/timeline.ts'
 import { createTreeDataSource } from './sources/tree.ts'
@@ -41,7 +41,7 @@ const DATA_SOURCE_FACTORIES: {
   still: createStaticTextDataSource,
 }
 
-/** The default panel for each protocol, for labs that declare none. Each is named after its kind. */
+/** By protocol, the panel for a lab that declares none. `chain` is the blockchain. */
 const DEFAULT_PANELS: { readonly [protocol: string]: PanelDefinition } = {
   chain: { kind: 'chain' },
   quorum: { kind: 'quorum' },
@@ -61,17 +61,17 @@ export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [n
   definition.panels ?? defaultPanels(definition)
 
 /** Keyed by a lab's `panels`, which copies of the lab share. */
-const sourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
+const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
-/** The source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */
+/** The data source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */
 export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
-  const cached = sourcesCache.get(lab.panels)
+  const cached = dataSourcesCache.get(lab.panels)
   if (cached !== undefined) return cached
   const sources = new Map<string, PanelDataSource>()
   for (const [name, definition] of lab.panels) {
     const create = DATA_SOURCE_FACTORIES[definition.kind] as PanelDataSourceFactory<PanelDefinition>
     sources.set(name, create(definition, lab, ['panels', name]))
   }
-  sourcesCache.set(lab.panels, sources)
+  dataSourcesCache.set(lab.panels, sources)
   return sources
 }

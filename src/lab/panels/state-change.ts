@@ -1,8 +1,8 @@
 import type { StateArrow } from './shapes/states.ts'
 
 /**
- * The latest transition of a state machine that a panel draws. `from` and `to` are names of states, or undefined for no
- * state. For example, `from` is undefined while the machine is in its initial state.
+ * The latest transition of a state machine that a panel draws. Undefined means that no state applies, as before the
+ * first event. Entering the initial state is thus a transition from undefined.
  */
 export interface StateChange {
   readonly from: string | undefined
@@ -15,7 +15,7 @@ export const trackStateChange = (
   state: string | undefined,
 ): StateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
 
-/** Sets `isLatest` on the arrow of a state diagram that matches the latest change of state. */
+/** Sets `isLatest` on the arrow of a state diagram that matches `latest`. */
 export const markLatestTransition = (
   transitions: readonly Omit<StateArrow, 'isLatest'>[],
   latest: StateChange | undefined,

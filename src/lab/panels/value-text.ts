@@ -1,10 +1,7 @@
 import type { Json } from '../../kernel/json.ts'
 import type { KeyCopy } from '../../kernel/view.ts'
 
-/**
- * Formats a stored value for the stage: null and an empty list as `nothing`, and other lists with spaces between the
- * items. It does not apply the lab's `words`, the texts that replace values on the screen.
- */
+/** Formats a stored value for the stage. The caller applies any display aliases from the lab's `words`. */
 export const formatStoredValue = (value: Json): string => {
   if (value === null || (Array.isArray(value) && value.length === 0)) return 'nothing'
   if (Array.isArray(value)) return value.map(formatStoredValue).join(' ')

@@ -1,6 +1,6 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import type { RunContext } from '../../check/run-context.ts'
-import type { Consistency, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
@@ -17,29 +17,23 @@ import type { OperationKindLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
 export interface ConditionContext extends RunContext, Pick<NodeSetContext, 'groups'> {
-  /** The latest event, which conditions on messages test. Null if there is none to test. */
+  /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
-  /**
-   * When a command with each verb, such as `crash` or `write`, last took effect, in microseconds. A verb that has not
-   * been used has no entry.
-   */
+  /** When a command with each verb, such as `crash`, last took effect. Unused verbs have no entry. */
   readonly lastExecutedUs: { readonly [verb: string]: number }
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
-  verdict(consistency: Consistency): Verdict
+  verdict(consistency: ConsistencyModel): Verdict
   measure(selector: MeasureSelector): number | null
-  /** How many operations match the condition. The caller compares that with the condition's `min`. */
+  /** How many operations match the condition. The required number (`condition.min`) is ignored. */
   countOperations(condition: OperationCondition): number
 }
 
 /** A condition on clients' operations, such as `alice.write ok`. */
 export type OperationCondition = ConditionOf<'operation'>
 
-/**
- * Returns a lookup from an operation's id to its kind and its position (from 1) among its client's operations of that
- * kind.
- */
+/** Returns a function that finds an operation's kind, and its position among its client's operations of that kind. */
 export const createOperationKindLookup =
   (history: History): OperationKindLookup =>
   id => {
@@ -49,10 +43,7 @@ export const createOperationKindLookup =
     return { kind: target.kind, nthOfKind: sameKind.findIndex(op => op.id === id) + 1 }
   }
 
-/**
- * The findings that a `see` condition counts: those of the kind that it names which also pass its filters on client,
- * node, key and time.
- */
+/** The occurrences of a finding that count towards a `see` condition, such as `see stale-read by bob`. */
 export const matchingFindings = (c: ConditionOf<'see'>, context: ConditionContext): readonly Finding[] =>
   context
     .findingsOf(c.finding)
@@ -85,10 +76,7 @@ const hasStatus = (operation: Operation, status: OperationStatus, ended: boolean
   }
 }
 
-/**
- * The operations that match a condition such as `alice,bob ok`. They are grouped by client, and in order of invocation
- * within each group.
- */
+/** The operations that match a condition, by client and then by invocation. `alice ok` matches Alice's successes. */
 export const matchingOperations = (c: OperationCondition, context: ConditionContext): readonly Operation[] =>
   context.clients
     .filter(client => isInNodeSet(client, c.selector.clients, context))
@@ -163,6 +151,7 @@ const satisfiesComparison = (c: ConditionOf<'measure'>, value: number | null): b
   }
 }
 
+/** Whether a lab file's condition is true of the run now. `Condition` documents each type. */
 export const conditionHolds = (c: Condition, context: ConditionContext): boolean => {
   switch (c.type) {
     case 'see':
@@ -182,8 +171,10 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
         matchingNodes(c.to, context).every(to => !context.isCut(from, to)),
       )
     case 'message': {
-      const kinds = createOperationKindLookup(context.history)
-      return messagesOf(context.event, c.happened).some(message => matchesMessage(c.selector, message, context, kinds))
+      const lookUpKind = createOperationKindLookup(context.history)
+      return messagesOf(context.event, c.happened).some(message =>
+        matchesMessage(c.selector, message, context, lookUpKind),
+      )
     }
     case 'verdict':
       return context.verdict(c.consistency).answer === c.answer
@@ -208,9 +199,9 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
   }
 }
 
-/** The names of the findings that a condition refers to. */
-export const findingNamesIn = (c: Condition): readonly FindingName[] => {
+/** The kinds of finding, such as `stale-read`, that a condition mentions. */
+export const findingsMentionedIn = (c: Condition): readonly FindingName[] => {
   if (c.type === 'see') return [c.finding]
-  if (c.type === 'all' || c.type === 'any') return c.of.flatMap(findingNamesIn)
-  return c.type === 'not' ? findingNamesIn(c.of) : []
+  if (c.type === 'all' || c.type === 'any') return c.of.flatMap(findingsMentionedIn)
+  return c.type === 'not' ? findingsMentionedIn(c.of) : []
 }

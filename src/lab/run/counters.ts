@@ -1,34 +1,27 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 
-/**
- * Counts of messages, bytes or operations. The key is usually a node's name; each field of `RunCounters` says which key
- * it uses.
- */
+/** Counts by node name, unless the field of `RunCounters` says otherwise. */
 export type CountsByName = { [node: string]: number }
 
-/** Running totals from which measures are computed, so that a run need not keep its trace. */
+/** Running totals, so that a run need not keep its trace. A measure such as `calls` reads the field of that name. */
 export interface RunCounters {
   /** Messages sent, by sender. */
   readonly messages: CountsByName
   /** Bytes sent, by sender. */
   readonly bytes: CountsByName
-  /** Messages sent for elections, by sender. */
+  /** Messages with the purpose `election`, by sender. */
   readonly elections: CountsByName
   /** Messages that did not arrive, by sender. */
   readonly lost: CountsByName
-  /** Request messages delivered, by receiver. The measure `calls` reads this counter by its name. */
+  /** Request messages delivered, by receiver. */
   readonly calls: CountsByName
-  /** Writes applied, by server, as counted from the protocol's `applied` notes. */
+  /** Writes applied, by server. A protocol reports each with `out.note('applied')`. */
   readonly applied: CountsByName
   /** How many requests the client has sent so far for each pending operation, by operation id. */
   readonly pendingAttempts: CountsByName
-  /**
-   * A histogram of attempts per completed operation. For example, the key `alice 3` counts Alice's operations that took
-   * three attempts.
-   */
+  /** A histogram of attempts: the key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attempts: CountsByName
-  /** Messages sent, by category (`MessagePurpose`), such as `heartbeat`. */
-  readonly purposes: CountsByName
+  readonly messagesByPurpose: CountsByName
   /** Bytes sent, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByName }
 }
@@ -42,7 +35,7 @@ export const createRunCounters = (): RunCounters => ({
   applied: {},
   pendingAttempts: {},
   attempts: {},
-  purposes: {},
+  messagesByPurpose: {},
   linkBytes: {},
 })
 
@@ -53,7 +46,7 @@ const add = (counts: CountsByName, name: string, by = 1): void => {
 const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose, op } }: MessageRecord): void => {
   add(counters.messages, from)
   add(counters.bytes, from, bytes)
-  add(counters.purposes, purpose)
+  add(counters.messagesByPurpose, purpose)
   counters.linkBytes[from] ??= {}
   add(counters.linkBytes[from], to, bytes)
   if (purpose === 'election') add(counters.elections, from)
@@ -61,9 +54,10 @@ const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose,
     add(counters.pendingAttempts, op)
 }
 
-/** Adds what happened in an event to the counters, which are changed in place. */
-export const countEvent = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
+/** Adds an event's messages, writes and attempts to the counters, in place. */
+export const updateRunCounters = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
   if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.calls, cause.node)
+  // Adding 0 registers the operation as pending, so that `countMessage` counts its attempts.
   if (cause.type === 'invoke' && cause.waited !== true) add(counters.pendingAttempts, cause.request.id, 0)
   for (const effect of effects) {
     if (effect.type === 'sent') countMessage(counters, effect.message)

@@ -6,9 +6,7 @@ import { linkSpecOf } from '../definition/lab-spec.ts'
 
 const YEAR_MS = 365.25 * 24 * 3600 * 1000
 
-/**
- * The probability that fewer than `needed` components are up, given the fraction of the time for which each is down.
- */
+/** The probability that fewer than `needed` components are up, given the unavailability of each. */
 const probabilityTooFewUp = (unavailabilities: readonly number[], needed: number): number => {
   // Element k is the probability that exactly k of the components so far are up.
   let probabilities: readonly number[] = [1]
@@ -20,9 +18,9 @@ const probabilityTooFewUp = (unavailabilities: readonly number[], needed: number
 }
 
 /**
- * The fraction of the time for which `to` does not reply to `from`: either their link is down, or `to` is a load
- * balancer and too few of the servers behind it reply. A link's loss rate is taken as the fraction of the time for
- * which it is down.
+ * The fraction of the time for which `to` does not reply to `from`: their link is down, or `to` is a load balancer with
+ * too few backends up. By convention, a link that loses 1 % of its messages stands for one that is down 1 % of the
+ * time.
  */
 const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
   const { loss } = linkSpecOf(spec, from, to)

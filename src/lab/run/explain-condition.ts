@@ -28,8 +28,8 @@ const explainMissingFinding = (c: ConditionOf<'see'>, context: ConditionContext)
 }
 
 const explainMissingOperation = (c: ConditionOf<'operation'>, context: ConditionContext): string => {
-  const kinds = createOperationKindLookup(context.history)
-  const selected = context.history.filter(op => matchesOperation(c.selector, op.id, context, kinds))
+  const lookUpKind = createOperationKindLookup(context.history)
+  const selected = context.history.filter(op => matchesOperation(c.selector, op.id, context, lookUpKind))
   if (selected.length === 0) return `there was no ${printOperationSelector(c.selector)}`
   return `${selected.slice(0, 3).map(describeOperation).join(', ')}${selected.length > 3 ? `, and ${selected.length - 3} more` : ''}, not ${printCondition(c)}`
 }

@@ -8,18 +8,15 @@ import {
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { type ObjectModel, objectModels } from '../../check/model.ts'
 import { checkSequential } from '../../check/sequential.ts'
-import { checkSession } from '../../check/sessions.ts'
+import { checkSessionGuarantee } from '../../check/sessions.ts'
 import { inferModel } from '../../check/subhistory.ts'
-import type { Consistency, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 
-/**
- * The sequential specification of the object that the lab's clients use, such as a register, starting from the lab's
- * initial value.
- */
+/** The sequential specification of the lab's object, such as a register, starting from the lab's initial value. */
 export const modelOfLab = ({ model: name, initial }: Lab): ObjectModel => {
   const model = objectModels[name]
   return initial === null ? model : { ...model, init: () => model.init(initial) }
@@ -35,7 +32,7 @@ const supportsHistory = (model: ObjectModel, history: History): boolean =>
  * lacks, the model is inferred from the history.
  */
 export const checkRunHistory = (
-  consistency: Consistency,
+  consistency: ConsistencyModel,
   history: History,
   lab: Lab,
   budget: number,
@@ -56,41 +53,35 @@ export const checkRunHistory = (
     case 'monotonic-writes':
     case 'writes-follow-reads':
       return lab.initial === null
-        ? checkSession(history, model, consistency)
-        : checkSession(history, model, consistency, lab.initial)
+        ? checkSessionGuarantee(history, model, consistency)
+        : checkSessionGuarantee(history, model, consistency, lab.initial)
     default:
       return assertNever(consistency)
   }
 }
 
-/**
- * The state of the linearizability check that is updated after each event. Null if the check is off, or has given up
- * because a client invoked a kind of operation that the lab's object model lacks.
- */
-export type LinearizabilityCheck = IncrementalCheckState | null
+/** The state of the incremental linearizability checker. Null if the checker is off or has given up. */
+export type LinearizabilityCheckState = IncrementalCheckState | null
 
-export const INITIAL_LINEARIZABILITY_CHECK: LinearizabilityCheck = INITIAL_INCREMENTAL_CHECK_STATE
+export const INITIAL_LINEARIZABILITY_CHECK: LinearizabilityCheckState = INITIAL_INCREMENTAL_CHECK_STATE
 
 /**
- * Returns the state of the incremental linearizability check after one more event. Null means that the check is off, or
- * has been abandoned because the lab's object model lacks an invoked kind of operation.
+ * Returns the checker's state after an event. The checker gives up (null) if a client invokes an operation that the
+ * lab's object model does not support.
  */
 export const updateLinearizabilityCheck = (
-  check: LinearizabilityCheck,
+  check: LinearizabilityCheckState,
   event: TraceEvent,
   history: History,
   lab: Lab,
-): LinearizabilityCheck => {
+): LinearizabilityCheckState => {
   if (check === null) return null
   if (event.cause.type === 'invoke' && !objectModels[lab.model].kinds.includes(event.cause.request.kind)) return null
   return updateIncrementalCheck(check, event, { history }, modelOfLab(lab))
 }
 
-/**
- * The verdict of the incremental linearizability check. Null if the check is off or cannot decide, in which case the
- * caller must use `checkRunHistory`.
- */
-export const incrementalVerdictOf = (check: LinearizabilityCheck, history: History, lab: Lab): Verdict | null => {
+/** The incremental checker's verdict. Null if it is off or undecided: the caller must then use `checkRunHistory`. */
+export const incrementalVerdictOf = (check: LinearizabilityCheckState, history: History, lab: Lab): Verdict | null => {
   if (check === null) return null
   const verdict = incrementalVerdict(check, history, modelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict

@@ -8,17 +8,12 @@ import { MEASURES, type MeasureSelector, type Statistic } from '../language/meas
 import { matchingNodes, type NodeSetContext } from '../language/node-set.ts'
 import type { CountsByName, RunCounters } from './counters.ts'
 
-/**
- * The parts of a run's state that are needed to compute a metric, such as `term` or `cost`. The history and the
- * `RunCounters` are passed separately.
- */
+/** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
 export interface MeasureContext extends NodeSetContext {
-  /**
-   * A client's expected downtime per year, in ms. It is calculated from the links' loss rates, not observed in the run.
-   */
+  /** How long per year the client can expect no replies, if a link with 1 % loss is down for 1 % of the time. */
   downtimeMs(client: NodeId): number
   readonly nowUs: number
-  /** What the lab file charges for traffic and machines, from which the metric `cost` is computed. */
+  /** The lab file's unit prices for traffic and machines, for the measure `cost`. */
   readonly prices?: readonly Price[]
 }
 
@@ -66,9 +61,9 @@ const stalenessUs = (read: Operation, writes: History): number => {
 }
 
 /**
- * The staleness of each successful read that `includes` accepts, in ms: how long its value had been overwritten when
- * the read was invoked, or 0 if it was fresh. The values written to a key must be unique, because a read's write is
- * found by its value.
+ * The staleness of each successful read that `includes` accepts: the time from when its value was overwritten until the
+ * read was invoked, or 0 if the value was fresh. The values written to a key must be unique, because the value
+ * identifies the write that a read saw.
  */
 export const stalenessOfReadsMs = (
   history: History,
@@ -104,7 +99,7 @@ const factsOf = (label: string | undefined, context: MeasureContext, isIncluded:
     .flatMap(node => context.view(node).facts.filter(fact => fact.label === label))
     .flatMap(fact => fact.amount ?? [])
 
-/** The metrics that depend only on the history of operations, so that their values can be cached until it changes. */
+/** The measures whose values can be cached until the history of operations changes. */
 export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
   'ok',
@@ -131,7 +126,7 @@ export const measuredValues = (
 ): readonly number[] => {
   const selectedNodes = selector.of && new Set<string>(matchingNodes(selector.of, context))
   const isIncluded: NodeFilter = node => selectedNodes === undefined || selectedNodes.has(node)
-  // Filtered on demand: a metric may be evaluated after every event, and many metrics do not need the history at all.
+  // Filtered on demand: a measure may be evaluated after every event, and many do not need the history at all.
   const selectedHistory = (): History =>
     selectedNodes === undefined ? history : history.filter(op => isIncluded(op.client))
   switch (selector.name) {
@@ -174,10 +169,7 @@ export const measuredValues = (
 export const statisticOf = (selector: MeasureSelector): Statistic =>
   selector.statistic ?? MEASURES[selector.name].defaultStatistic
 
-/**
- * Computes a metric of the run so far, such as `latency of alice p99`. Returns null if there are no samples to compute
- * it from.
- */
+/** Computes a measure, such as `latency of alice p99`, for the run so far. Null if the statistic lacks samples. */
 export const evaluateMeasure = (
   selector: MeasureSelector,
   history: History,

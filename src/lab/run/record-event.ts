@@ -1,10 +1,10 @@
 import { type DetectorWithSkipHint, onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { observePanels } from '../panels/observe-panels.ts'
-import { narrateRun } from '../story/narrate-run.ts'
+import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
+import { storyAfterEvent } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
-import { countEvent } from './counters.ts'
+import { updateRunCounters } from './counters.ts'
 import { updateLinearizabilityCheck } from './history-check.ts'
 import { markDueCommands } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
@@ -20,8 +20,8 @@ const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
 /**
- * Records in `run.goals` the goals that have just been reached. A goal is reached when its condition holds under the
- * knob settings that it requires. Does nothing if goal checking is off for this run.
+ * Adds to `run.goals` each goal whose condition now holds under the knob settings that it requires. Does nothing if
+ * `setup.incrementalChecks` is off.
  */
 export const recordReachedGoals = (run: RunState, view: RunView): void => {
   const { lab, incrementalChecks } = run.setup
@@ -35,20 +35,18 @@ export const recordReachedGoals = (run: RunState, view: RunView): void => {
 }
 
 /**
- * Passes an event to the detectors, which look for findings.
- *
- * Most events only send messages and set timers, and `canSkip` is set for those. Each detector declares until when such
- * events cannot change its state. To save time, it is not called for them until then.
+ * Passes an event to the detectors, which look for findings. `canSkip` is set for the many events that only send
+ * messages and set timers. To save time, a detector gets those only from its wake time on.
  */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
-  const { setup, detectorStates, canSkipEventsUntilUs } = run
-  for (let i = 0; i < canSkipEventsUntilUs.length; i++) {
-    if (canSkip && event.atUs < (canSkipEventsUntilUs[i] as number)) continue
+  const { setup, detectorStates, detectorWakeTimesUs } = run
+  for (let i = 0; i < detectorWakeTimesUs.length; i++) {
+    if (canSkip && event.atUs < (detectorWakeTimesUs[i] as number)) continue
     const detector = setup.detectors[i] as DetectorWithSkipHint
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // No detector may skip events until it has seen one after time 0. Nodes that have yet to start are down at time 0,
-    // so being down counts as a fault only afterwards, and the detectors must not miss that change.
-    if (event.atUs > 0) canSkipEventsUntilUs[i] = detector.canSkipEventsUntilUs?.(detectorStates[i]) ?? 0
+    // A node that is down counts as a fault only after time 0, because it may not have started before. No event marks
+    // that change, so no detector may skip events until it has seen one after time 0.
+    if (event.atUs > 0) detectorWakeTimesUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }
 
@@ -61,8 +59,8 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   run.event = event
   const isSkippable = onlySendsAndSetsTimers(event)
   if (!isSkippable) run.workloadStates = workloadsAfterEvent(run.workloadStates, event, spec.seed)
-  if (event.cause.type === 'act' || event.cause.type === 'start') run.faulty = undefined
-  countEvent(run.counters, event)
+  if (event.cause.type === 'act' || event.cause.type === 'start') run.cachedHasActiveFault = undefined
+  updateRunCounters(run.counters, event)
   if (!isSkippable && changesHistory(event)) {
     run.verdicts = new Map()
     run.measureCache = new WeakMap()
@@ -71,9 +69,9 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const view = new RunView(run)
   runDetectors(run, event, view, isSkippable && !run.ended)
   run.linearizabilityCheck = updateLinearizabilityCheck(run.linearizabilityCheck, event, view.history, lab)
-  if (run.setup.narrating) {
-    run.story = narrateRun(run, event, view.history)
-    run.panelStates = observePanels(run.panelStates, event, view)
+  if (run.setup.collectsDisplayData) {
+    run.story = storyAfterEvent(run, event, view.history)
+    run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }
   recordReachedGoals(run, view)
   markDueCommands(run)

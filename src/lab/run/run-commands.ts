@@ -6,11 +6,9 @@ import { printCommand } from '../language/command-text.ts'
 import { printScheduledCommand } from '../language/script-text.ts'
 import { narrateCommand } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
-import { resolveTargets } from './resolve-targets.ts'
+import { resolveCommand } from './resolve-command.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
-
-// A new entry for the run's command log, in the state `waiting`.
 
 const createLogEntry = (id: string, command: ScheduledCommand, isScheduledByKeyPress: boolean): CommandLogEntry => ({
   id,
@@ -39,18 +37,18 @@ export const addCommand = (run: RunState, command: ScheduledCommand): void => {
 }
 
 /**
- * Marks a command as done in the command log, records its event, if any, and adds a line to the story. If a key press
- * scheduled the command (id `2.0`), the key press (id `2`) is marked as done too.
+ * Marks a command as done in the command log, records its event, if any, and adds a line to the story. An id such as
+ * `2.0` belongs to a delayed command of the key press `2`, which is then marked as done too.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const [parentId] = id.split('.')
   const { nowUs } = run.world
   const parentEntry = run.commandLog.find(entry => entry.id === parentId)
-  if (run.setup.narrating && parentEntry && parentEntry.state !== 'done')
+  if (run.setup.collectsDisplayData && parentEntry && parentEntry.state !== 'done')
     run.story = narrateCommand(run, parentEntry.command.do, event)
-  // A key press gets one story line, when the first of its commands takes effect. If it repairs the whole network
-  // later, that `heal` gets a line of its own, so that the learner is told of the repair.
-  else if (run.setup.narrating && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
+  // A key press gets one story line, when its first command takes effect. The exception is a delayed `heal` of the
+  // whole network, which gets a line of its own, so that the learner is told of the repair.
+  else if (run.setup.collectsDisplayData && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
     const delayedEntry = run.commandLog.find(entry => entry.id === id)
     if (delayedEntry && printCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
       run.story = narrateCommand(run, delayedEntry.command.do, event)
@@ -62,7 +60,7 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   })
 }
 
-/** Marks a command as skipped, with the reason, unless it has already had an effect. */
+/** Marks a command as skipped. A command with several actions stays `done` if an earlier action succeeded. */
 const logSkipped = (run: RunState, id: string, reason: string): void => {
   const { nowUs } = run.world
   run.commandLog = run.commandLog.map(entry =>
@@ -73,18 +71,19 @@ const logSkipped = (run: RunState, id: string, reason: string): void => {
 const isImmediate = ({ when }: ScheduledCommand): boolean =>
   when.type === 'soon' || (when.type === 'at' && when.atUs === 0)
 
-/** Makes the time of a lab key's command absolute. In the lab file it is relative to the key press. */
+/** Makes the timing of a command that is bound to a keyboard key absolute. The lab file counts from the key press. */
 const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming => {
   if (when.type === 'at') return { ...when, atUs: when.atUs + pressedUs }
   return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, after: 0 } } : when
 }
 
 /**
- * Handles a waiting command whose time has come. Nothing is applied to the simulator yet.
+ * Moves a waiting command on when the scheduler selects it. Nothing is applied to the simulator yet.
  *
- * - A command with a condition (`@when`) that it is not yet awaiting begins to await it.
- * - Any other command is queued in `run.commandSteps`.
- * - A key press is expanded into the lab key's commands. Those with a delay or condition wait, and the rest are queued.
+ * A command such as `@500&when(…)` is selected twice. At 500 ms, the run starts to check its condition. Once the
+ * condition has held, the command is queued in `run.commandSteps`, like any other.
+ *
+ * A key press is expanded into the key's commands. Those with a delay or condition wait, and the rest are queued.
  */
 export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void => {
   const { id, command } = waiting
@@ -93,8 +92,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   }
   if (command.when.type === 'when' && !waiting.isAwaitingCondition) {
     replace([{ ...waiting, isAwaitingCondition: true }])
-    // The condition may already hold, so it is checked now. The latest event is hidden meanwhile, because it happened
-    // before the command began to wait, so its messages must not satisfy the condition.
+    // The condition may already hold, so it is checked now. The check must not see the latest event, whose messages
+    // date from before the command began to wait.
     const { event } = run
     run.event = null
     markDueCommands(run)
@@ -115,18 +114,17 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
 }
 
 /**
- * Whether there is no point in delaying a command until its target appears, as `crash(leader)` waits for a leader to be
- * elected. An invalid command is ready too, because waiting would not help. A key press is ready unless all the
- * commands that it runs at once lack their targets.
+ * False while a command should wait for its target, as `crash(leader)` does during an election. An invalid command does
+ * not wait. A key press waits only if it has undelayed commands, and every one of them lacks its target.
  */
-const isReady = (command: Command, view: RunView): boolean => {
+const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
-  return parts.length === 0 || parts.some(part => !('missing' in resolveTargets(part.do, view)))
+  return parts.length === 0 || parts.some(part => !('missing' in resolveCommand(part.do, view)))
 }
 
 /**
- * Sets `dueUs` for the waiting commands that have no fixed time. A `when` command is scheduled as soon as the condition
- * that it awaits holds. A `soon` command is due once all nodes have started and its targets (such as a leader) exist.
+ * Sets `dueUs` for the waiting commands that have no fixed time. A `@when(…)` command is due once its condition holds,
+ * plus any delay. A command without a timing (`soon`) is due once all nodes have started and its target exists.
  */
 export const markDueCommands = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
@@ -140,7 +138,7 @@ export const markDueCommands = (run: RunState): void => {
     if (dueUs !== null) return waiting
     if (when.type === 'when' && isAwaitingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
-    return when.type === 'soon' && hasStarted && isReady(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
+    return when.type === 'soon' && hasStarted && canStartNow(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
   })
 }
 
@@ -149,7 +147,7 @@ const verbOf = (command: Command): string =>
   command.verb === 'message' ? command.do : command.verb === 'request' ? command.kind : command.verb
 
 const queueActions = (run: RunState, id: string, command: Command): void => {
-  const result = resolveTargets(command, new RunView(run))
+  const result = resolveCommand(command, new RunView(run))
   if (!('acts' in result)) {
     logSkipped(run, id, 'missing' in result ? result.missing : result.refused)
     return
@@ -186,8 +184,8 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
 }
 
 /**
- * Whether the run has dealt with this command for now: it was executed or skipped, or it awaits its condition. False
- * while any command is only partly applied, as `crash(n1,n2)` is between the two crashes.
+ * Whether the caller that issued `command` can stop advancing the run: the command was executed or skipped, or now
+ * depends on its condition. Never true midway through any command, such as between the crashes of `crash(n1,n2)`.
  */
 export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean =>
   run.commandSteps.length === 0 &&
@@ -198,7 +196,7 @@ const whyNeverStarted = (run: RunState, { command, isAwaitingCondition, dueUs }:
   const { when } = command
   if (when.type === 'index') return `the run ended before its event ${when.index}`
   if (when.type === 'soon') {
-    const result = resolveTargets(command.do, new RunView(run))
+    const result = resolveCommand(command.do, new RunView(run))
     if ('missing' in result) return result.missing
   }
   if (isAwaitingCondition && dueUs === null) return 'its condition did not hold before the run ended'

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Goal, Lab } from '../definition/lab.ts'
-import { findingNamesIn } from './condition-holds.ts'
+import { findingsMentionedIn } from './condition-holds.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { advanceRun, advanceRunClock } from './scheduler.ts'
@@ -36,7 +36,7 @@ export const runLab = (
  */
 export const runToGoal = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingNamesIn(goal.when) })
+  const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)
     if (advanceRun(run, untilUs) === undefined) advanceRunClock(run, untilUs)
   return new RunView(run)

@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { DetectorWithSkipHint } from '../../check/findings/event-skipping.ts'
-import type { Consistency, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -14,7 +14,7 @@ import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
-import type { LinearizabilityCheck } from './history-check.ts'
+import type { LinearizabilityCheckState } from './history-check.ts'
 import type { WorkloadState } from './workloads.ts'
 
 /** The inputs that, together with a lab, determine one run. An omitted seed or knob takes the lab's default. */
@@ -32,12 +32,12 @@ export interface RunInputs {
 
 /** Which analyses to perform during a run. Those that are turned off cost no time. */
 export interface AnalysisOptions {
-  /** The findings to detect (default all). */
+  /** The kinds of anomaly, such as `stale-read`, to detect (default all). */
   readonly findings?: readonly FindingName[]
-  /** Whether to check the lab's goals and linearizability after every event (default true). */
+  /** Whether to check goals and linearizability after each event (default true). If false, goals are never checked. */
   readonly incrementalChecks?: boolean
-  /** Whether to collect what is only needed for display: the story and the panels' states (default false). */
-  readonly narrating?: boolean
+  /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
+  readonly collectsDisplayData?: boolean
 }
 
 /** The fixed part of a run: its inputs, and the analyses to perform. */
@@ -55,17 +55,14 @@ export interface RunSetup {
   /** One detector for each kind of finding that the run looks for. */
   readonly detectors: readonly DetectorWithSkipHint[]
   readonly incrementalChecks: boolean
-  readonly narrating: boolean
+  readonly collectsDisplayData: boolean
 }
 
 /** An entry of `RunState.commandLog`: a command that was given to the run, and what became of it. */
 export interface CommandLogEntry {
-  /**
-   * The command's index in the order issued, such as `2`. If command `2` is a key press that schedules further commands
-   * for later, those get `2.0`, `2.1` and so on.
-   */
+  /** The index in the order issued, such as `2`. The delayed commands of key press `2` get `2.0`, `2.1` and so on. */
   readonly id: string
-  /** Whether a lab key scheduled this command to run some time after the key was pressed. */
+  /** Whether this is a delayed command of one of the lab's keyboard keys. */
   readonly isScheduledByKeyPress: boolean
   readonly command: ScheduledCommand
   /** The command as it would be written in a script. */
@@ -73,30 +70,29 @@ export interface CommandLogEntry {
   readonly state: 'waiting' | 'done' | 'skipped'
   /** The reason, if the command was skipped. */
   readonly why: string | null
-  /** When the command was executed or skipped. */
+  /** When the command was executed or skipped; null while it is waiting. */
   readonly atUs: number | null
   /** The indexes of the events that the command produced. */
   readonly events: readonly number[]
 }
 
-/** A command that has not been executed yet. */
+/** A command that is waiting for its time, its condition or its target. */
 export interface WaitingCommand {
-  /** The id of the command's log entry. */
+  /** The id of the command's entry in `RunState.commandLog`. */
   readonly id: string
   readonly command: ScheduledCommand
   /** Whether the command's condition is being checked after every event. */
   readonly isAwaitingCondition: boolean
   /**
-   * When to execute a command that has no fixed time. Null until its condition has held, or until what it acts on (such
-   * as a leader) exists. Always null for a command with a fixed time or event index.
+   * When the command is due, as worked out by `markDueCommands`; null until then. A command with a fixed time or event
+   * index does not use this field.
    */
   readonly dueUs: number | null
 }
 
 /**
- * A piece of work left in a command that is being executed. The `command` is first resolved into simulator actions,
- * such as one crash per node, and then each `action` is applied. `id` identifies the command's log entry, and `verb` is
- * its word in a script, such as `crash`.
+ * One step in executing a command: either resolving the `command` into simulator actions, such as one crash per node,
+ * or applying one such `action`. `id` identifies the log entry, and `verb` is the command's verb, such as `crash`.
  */
 export type CommandStep = { readonly id: string } & (
   | { readonly command: Command }
@@ -106,7 +102,6 @@ export type CommandStep = { readonly id: string } & (
 /** The state that each panel has accumulated from a run's events, by panel name. */
 export type PanelStates = ReadonlyMap<string, unknown>
 
-/** When a goal was reached, and the index of the event that reached it. */
 export interface GoalReached {
   readonly atUs: number
   readonly atIndex: number
@@ -114,7 +109,7 @@ export interface GoalReached {
 
 /**
  * The mutable state of a run, with everything derived from it so far. `advanceRun` (scheduler.ts) updates it in place.
- * The contents of `world`, `counters`, `views`, `detectorStates` and `canSkipEventsUntilUs` are modified, so `copyRun`
+ * The contents of `world`, `counters`, `views`, `detectorStates` and `detectorWakeTimesUs` are modified, so `copyRun`
  * copies those. The other fields get a new value when the run changes, so copies can share them.
  */
 export interface RunState {
@@ -124,7 +119,7 @@ export interface RunState {
   event: TraceEvent | null
   ended: boolean
   settings: KnobSettings
-  /** Every command in the order issued. A key press is followed by the commands that it scheduled for later. */
+  /** Every command in the order issued. A key press is a command too, and its delayed commands directly follow it. */
   commandLog: readonly CommandLogEntry[]
   /** In the order of `commandLog`. Commands that are due at the same moment are executed in this order. */
   waitingCommands: readonly WaitingCommand[]
@@ -134,47 +129,39 @@ export interface RunState {
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The latest microsecond in which events happened, and their number so far. With it, a command can be scheduled
-   * between two events of one microsecond (see `RunPosition`). Events caused by commands are not counted, so that
-   * adding a command does not shift the others.
+   * The time of the latest event, and how many events have happened at exactly that time, for `RunPosition.after`.
+   * Events caused by commands are not counted, so that adding a command does not shift the others.
    */
   latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
-  /** A cache of each node's view, invalidated by the node's next event. */
+  /** A cache of what each node's protocol reports about it, invalidated by the node's next event. */
   readonly views: Map<NodeId, NodeView | undefined>
   /** One state for each of `setup.detectors`. */
   readonly detectorStates: unknown[]
-  /** For each detector, the time until which it can skip the events that only send messages and set timers. */
-  readonly canSkipEventsUntilUs: number[]
   /**
-   * Caches whether a fault is active; undefined if that has to be computed again. Only a simulator action (an `act`
-   * event) or the start of a node can change the answer, so those clear it.
+   * For each detector, its latest result of `detectorWakeTimesUs`, such as the end of a grace period. Until then, the
+   * detector is spared the events that only send messages and set timers.
    */
-  faulty: boolean | undefined
+  readonly detectorWakeTimesUs: number[]
+  /** Caches `hasActiveFault`. Cleared by the events that can change it: a simulator action, or a node coming up. */
+  cachedHasActiveFault: boolean | undefined
   // The incremental linearizability check. Null if `incrementalChecks` is off or the check cannot handle the history.
-  linearizabilityCheck: LinearizabilityCheck
-  /** A cache of the checkers' verdicts on the current history, each with the step budget that it was given. */
-  verdicts: Map<Consistency, { readonly budget: number; readonly verdict: Verdict }>
+  linearizabilityCheck: LinearizabilityCheckState
+  /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
+  verdicts: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
   /**
-   * Caches measures (metrics of the run, such as latency) and operation counts, because goals read them after every
+   * Caches the value of each measure, and how many operations match each condition, because goals read them after every
    * event. Valid until `history`, `lastExecutedUs` or `ended` changes.
    */
   measureCache: WeakMap<MeasureSelector | Condition, number | null>
-  /** The goals reached so far, by id. */
   goals: { readonly [goal: string]: GoalReached }
-  /**
-   * When a command with each verb, such as `crash` or `write`, last took effect, in microseconds. Conditions such as
-   * `did crash` read it.
-   */
+  /** When a command with each verb last took effect, for conditions such as `did crash`. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
-  /** The story so far; empty unless the run is narrated. */
+  /** Empty unless `setup.collectsDisplayData` is on. */
   story: Story
-  /**
-   * What each panel has collected from the events so far. Empty unless `setup.narrating` is on, which means that the
-   * run is displayed.
-   */
+  /** Empty unless `setup.collectsDisplayData` is on. */
   panelStates: PanelStates
 }
 
@@ -185,5 +172,5 @@ export const copyRun = (run: RunState): RunState => ({
   counters: copyJson(run.counters),
   views: new Map(run.views),
   detectorStates: [...run.detectorStates],
-  canSkipEventsUntilUs: [...run.canSkipEventsUntilUs],
+  detectorWakeTimesUs: [...run.detectorWakeTimesUs],
 })

@@ -1,6 +1,6 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import { type OperationTally, tallyOperations } from '../../check/findings/operation-tally.ts'
-import type { Consistency, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -29,13 +29,10 @@ import { checkRunHistory, incrementalVerdictOf } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalReached, RunState } from './run-state.ts'
 
-/** The default limit on a checker's steps. */
+/** The default limit on a consistency checker's search steps. */
 const DEFAULT_STEP_BUDGET = 20_000
 
-/**
- * A read-only view of a run for detectors, conditions, commands and the screen. It is valid only until the run
- * advances.
- */
+/** Read-only access to a run, for detectors, conditions and the screen. It is valid only until the run advances. */
 export class RunView implements ConditionContext {
   protected readonly run: RunState
   /**
@@ -105,7 +102,7 @@ export class RunView implements ConditionContext {
   get rateCounts(): RunState['story']['rateCounts'] {
     return this.run.story.rateCounts
   }
-  // The time without faults after which the cluster counts as settled.
+  // How long the cluster gets to repair itself without faults, before detectors report lost writes or divergence.
   get settlingUs(): number {
     return this.lab.settlingUs
   }
@@ -137,18 +134,12 @@ export class RunView implements ConditionContext {
     this.run.views.set(node, view)
     return view
   }
-  /**
-   * The typed data that a node's protocol provides for panels, such as its Raft log. Empty if the node is down or the
-   * protocol provides none.
-   */
+  /** Protocol-specific data for panels, such as a Raft log, beyond the generic `view`. Empty if the node is down. */
   details(node: NodeId): NodeDetails {
     const state = this.world.nodes[node]?.state
     return (state && compileSpec(this.spec).nodes.get(node)?.protocol.details?.(state)) ?? {}
   }
-  /**
-   * The `details` that a crashed node would have after recovering from its disk, so that a panel can show what it still
-   * holds. The run is not changed.
-   */
+  /** The panel data that a crashed node would have after recovering from its disk. The run is not changed. */
   detailsAfterRestart(node: NodeId): NodeDetails {
     const compiledNode = compileSpec(this.spec).nodes.get(node)
     if (compiledNode?.protocol.details === undefined) return {}
@@ -157,19 +148,13 @@ export class RunView implements ConditionContext {
       compiledNode.protocol.boot(node, compiledNode.spec.peers, durable && copyJson(durable), config),
     )
   }
-  /**
-   * What the node believes itself to be in charge of, and in which term, as a leader does. It equals
-   * `view(node).authority`, but avoids building the whole view if the protocol can tell it directly.
-   */
+  /** The node's belief that it is a leader or holds a lock. Equals `view(node).authority`, but can be cheaper. */
   authority(node: NodeId): NodeView['authority'] {
     const state = this.world.nodes[node]?.state
     const protocol = compileSpec(this.spec).nodes.get(node)?.protocol
     return state && protocol?.authority ? protocol.authority(state) : this.view(node).authority
   }
-  /**
-   * A client's expected downtime per year. It is calculated from the lab's network with the current knob values, not
-   * measured in this run.
-   */
+  /** A client's expected downtime per year, calculated from the lab's network with the current knob values. */
   downtimeMs(client: NodeId): number {
     return yearlyDowntimeMs(buildSimSpec(this.lab, this.settings, this.seed), client)
   }
@@ -183,20 +168,19 @@ export class RunView implements ConditionContext {
   isCut(from: NodeId, to: NodeId): boolean {
     return isCut(this.run.world, from, to)
   }
-  // Whether any fault is active.
+  // Whether any injected fault is active now.
   get faulty(): boolean {
-    // Not cached at time 0, when nodes that have yet to start are down without that being a fault.
+    // Not cached at time 0: a node that is down only counts as a fault later, and no event marks that change.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
-    this.run.faulty ??= hasActiveFault(this.spec, this.world)
-    return this.run.faulty
+    this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
+    return this.run.cachedHasActiveFault
   }
-  /** The messages in flight in order of arrival, followed by those that are held back. */
+  /** The messages in flight in order of arrival, followed by those that a `hold` command has stopped. */
   get messagesInFlight(): readonly InFlightMessage[] {
     this.#cache.messagesInFlight ??= messagesInFlight(this.run.world)
     return this.#cache.messagesInFlight
   }
-  // How many messages that could still change a replica are in flight: those between servers, other than heartbeats.
-  // `messagesInFlight` lists all messages.
+  // How many messages that could still change a replica are in flight: those between servers, except heartbeats.
   get serverMessagesInFlight(): number {
     this.#cache.serverMessagesInFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
@@ -207,7 +191,7 @@ export class RunView implements ConditionContext {
   get history(): History {
     return this.run.world.history
   }
-  /** A lookup from an operation's id to its kind, and its position among its client's operations of that kind. */
+  /** Given an operation's id, finds both its kind and its position among its client's operations of that kind. */
   get operationKinds(): OperationKindLookup {
     return createOperationKindLookup(this.history)
   }
@@ -223,7 +207,7 @@ export class RunView implements ConditionContext {
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.#cache.findings
   }
-  /** Counts of the operations' outcomes, such as how many acknowledged writes were kept and how many were lost. */
+  /** Counts the operations by outcome, such as the acknowledged writes that were kept and those that were lost. */
   get operationTally(): OperationTally {
     return tallyOperations(this.history, this.findings)
   }
@@ -244,7 +228,7 @@ export class RunView implements ConditionContext {
    * can. Otherwise the whole history is checked, and the verdict is cached until the history changes. `budget` limits
    * the steps of that check (see `checkRunHistory`).
    */
-  verdict(consistency: Consistency, budget: number = DEFAULT_STEP_BUDGET): Verdict {
+  verdict(consistency: ConsistencyModel, budget: number = DEFAULT_STEP_BUDGET): Verdict {
     const { history, run, lab } = this
     const live = consistency === 'linearizable' ? incrementalVerdictOf(run.linearizabilityCheck, history, lab) : null
     if (live !== null) return live
@@ -254,7 +238,7 @@ export class RunView implements ConditionContext {
     run.verdicts.set(consistency, { budget, verdict })
     return verdict
   }
-  /** The value of a metric of the run, such as its median latency; null if there is nothing to measure yet. */
+  /** The value of a measure, such as the median latency; null if there is nothing to measure yet. */
   measure(selector: MeasureSelector): number | null {
     const cached = this.run.measureCache.get(selector)
     if (cached !== undefined) return cached
@@ -264,8 +248,8 @@ export class RunView implements ConditionContext {
     return value
   }
   /**
-   * How many operations match the condition, whatever its `min`. The count is not cached if the condition names a role
-   * such as `leader`, because that can pass to another node while the history stays the same.
+   * How many operations match the condition, ignoring the required number (`condition.min`). A count that depends on a
+   * role such as `leader` is not cached, because the leader can change while the history stays the same.
    */
   countOperations(condition: OperationCondition): number {
     const cached = this.run.measureCache.get(condition)

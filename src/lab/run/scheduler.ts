@@ -2,16 +2,17 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { RunPosition } from '../language/command.ts'
 import { recordEvent, recordReachedGoals } from './record-event.ts'
-import { createRequestAction } from './resolve-targets.ts'
+import { createRequestAction } from './resolve-command.ts'
 import { handleDueCommand, runCommandStep, skipWaitingCommands } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
 import { RunView } from './run-view.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
 /**
- * Breaks ties between things that are due in the same microsecond, lowest first. `request` is a workload's next
- * request, and `event` is a simulator event. A command normally goes last. It is urgent if its time has already passed,
- * or if it is scheduled after n events of this microsecond and those have happened.
+ * Breaks ties within one microsecond, lowest first: a workload's `request`, then a simulator `event`, then a `command`.
+ *
+ * An urgent command goes before them all. It is either overdue, or must not let another event pass. For example,
+ * `@500+2` is urgent once two events have happened at 500 ms, and `@when(…)` as soon as its condition holds.
  */
 const TIE_ORDER = { urgentCommand: 0, request: 1, event: 2, command: 3 } as const
 
@@ -21,8 +22,8 @@ type DueItem = { readonly us: number; readonly order: number } & (
   | { readonly type: 'event' }
 )
 
-/** When a waiting command is due: a time and, optionally, a number of events at that time. Null if not yet known. */
-const startPositionOf = (
+/** The point in the run at which a waiting command is due; null if that is not known yet. */
+const duePositionOf = (
   { world }: RunState,
   { command: { when }, isAwaitingCondition, dueUs }: WaitingCommand,
 ): RunPosition | null => {
@@ -45,7 +46,7 @@ const nextCommand = (run: RunState): DueItem | undefined => {
   const { nowUs } = run.world
   let next: DueItem | undefined
   for (const command of run.waitingCommands) {
-    const position = startPositionOf(run, command)
+    const position = duePositionOf(run, command)
     if (position === null) continue
     const us = Math.max(position.atUs, nowUs)
     if (next !== undefined && next.us <= us) continue
@@ -73,16 +74,13 @@ const nextDue = (run: RunState): DueItem | undefined => {
     : next
 }
 
-/**
- * Whether a command, a client's request or a simulator event is due at or before this time. The rest of a partly
- * executed command is always due.
- */
+/** Whether any command, request or simulator event is due by this time. A partly executed command always is. */
 export const isAnythingDue = (run: RunState, us: number): boolean =>
   run.commandSteps.length > 0 || (nextDue(run)?.us ?? Number.POSITIVE_INFINITY) <= us
 
 /**
- * The current time and, if more is due at that time, the number of its events that have happened. A replay that
- * schedules a command at this position executes it between the same two events as a command issued now.
+ * The point that the run has reached, so that a replay can execute a command between the same two events. If this
+ * microsecond still has something due, the position includes how many of its events have happened.
  */
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
@@ -90,7 +88,7 @@ export const currentRunPosition = (run: RunState): RunPosition => {
   return { atUs: nowUs, after: run.latestInstant.us === nowUs ? run.latestInstant.events : 0 }
 }
 
-/** Sends the next request of a client's workload. Returns null if the simulator refuses it. */
+/** Sends the next request of a client's workload. Returns null if it cannot be sent, as when the client is down. */
 const sendRequest = (run: RunState, index: number): TraceEvent | null => {
   const workload = run.workloadStates[index]
   if (workload === undefined) return null
@@ -109,9 +107,8 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 }
 
 /**
- * Performs the next step that is due by `limitUs`: a step of a command, a client's request or a simulator event.
- * Returns the resulting event, null if the step produced none (a command started or was skipped), or undefined if
- * nothing more is due.
+ * Does the next thing that is due by `limitUs`: part of a command, a workload's request or a simulator event. Returns
+ * the resulting event, null if there was none (a command started or was skipped), or undefined if nothing more is due.
  */
 export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | undefined => {
   const commandStep = run.commandSteps[0]

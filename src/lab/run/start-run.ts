@@ -1,4 +1,4 @@
-import { findingDetectors } from '../../check/findings/detectors.ts'
+import { allDetectors } from '../../check/findings/detectors.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { createWorld } from '../../sim/simulator.ts'
 import type { Lab } from '../definition/lab.ts'
@@ -13,7 +13,7 @@ import { startWorkloads } from './workloads.ts'
 const setUpRun = (
   lab: Lab,
   inputs: RunInputs,
-  { findings, incrementalChecks, narrating }: AnalysisOptions,
+  { findings, incrementalChecks, collectsDisplayData }: AnalysisOptions,
 ): RunSetup => {
   const settings = completeKnobSettings(lab, inputs.settings ?? {})
   const spec = buildSimSpec(lab, settings, inputs.seed ?? lab.seed)
@@ -27,10 +27,9 @@ const setUpRun = (
     untilUs: inputs.untilUs ?? null,
     servers: nodesOfKind('server'),
     clients: nodesOfKind('client'),
-    detectors:
-      findings === undefined ? findingDetectors : findingDetectors.filter(({ name }) => findings.includes(name)),
+    detectors: findings === undefined ? allDetectors : allDetectors.filter(({ name }) => findings.includes(name)),
     incrementalChecks: incrementalChecks ?? true,
-    narrating: narrating ?? false,
+    collectsDisplayData: collectsDisplayData ?? false,
   }
 }
 
@@ -56,8 +55,8 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     generatedValueCount: 0,
     views: new Map(),
     detectorStates: setup.detectors.map(detector => detector.initial),
-    canSkipEventsUntilUs: setup.detectors.map(() => 0),
-    faulty: undefined,
+    detectorWakeTimesUs: setup.detectors.map(() => 0),
+    cachedHasActiveFault: undefined,
     verdicts: new Map(),
     measureCache: new WeakMap(),
     linearizabilityCheck: setup.incrementalChecks ? INITIAL_LINEARIZABILITY_CHECK : null,

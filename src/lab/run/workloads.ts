@@ -19,19 +19,18 @@ const WORKLOAD_STREAMS = { interval: 101, kind: 102, key: 103, think: 104 } as c
 export interface WorkloadState {
   readonly workload: Workload
   readonly client: NodeId
-  /** How many requests the client has sent. */
-  readonly requests: number
+  readonly sentRequestCount: number
   /** When the next request is due; null while the client waits for a reply, or once it has finished. */
   readonly nextUs: number | null
-  /** In a closed loop, the id of the operation that the client is waiting for. */
-  readonly waitsFor: string | null
+  /** Set only in a closed loop, where a client waits for each response before its next request. */
+  readonly awaitedOperationId: string | null
 }
 
-const sample = (seed: number, stream: number, { workload, client, requests }: WorkloadState): number =>
-  sampleUniform(seed, stream, randomSubstreamOf(`${workload.name}/${client}`), requests)
+const sample = (seed: number, stream: number, { workload, client, sentRequestCount }: WorkloadState): number =>
+  sampleUniform(seed, stream, randomSubstreamOf(`${workload.name}/${client}`), sentRequestCount)
 
 const dueIfWithinLimits = (state: WorkloadState, us: number): number | null =>
-  us > state.workload.endUs || state.requests >= state.workload.count ? null : us
+  us > state.workload.endUs || state.sentRequestCount >= state.workload.count ? null : us
 
 const sampleDelayUs = (seed: number, state: WorkloadState): number => {
   const { load } = state.workload
@@ -43,7 +42,7 @@ const sampleDelayUs = (seed: number, state: WorkloadState): number => {
       sampleFromUniformMs({ exponential: { mean: meanMs } }, sample(seed, WORKLOAD_STREAMS.interval, state)),
     )
   // Evenly spaced requests start at a random point of the first interval.
-  return msToUs(state.requests === 0 ? meanMs * sample(seed, WORKLOAD_STREAMS.interval, state) : meanMs)
+  return msToUs(state.sentRequestCount === 0 ? meanMs * sample(seed, WORKLOAD_STREAMS.interval, state) : meanMs)
 }
 
 /**
@@ -59,7 +58,7 @@ export const startWorkloads = (
     workload.clients
       .filter(client => nodesInRun.includes(client))
       .map(client => {
-        const state: WorkloadState = { workload, client, requests: 0, nextUs: null, waitsFor: null }
+        const state: WorkloadState = { workload, client, sentRequestCount: 0, nextUs: null, awaitedOperationId: null }
         return { ...state, nextUs: dueIfWithinLimits(state, workload.startUs + sampleDelayUs(seed, state)) }
       }),
   )
@@ -89,16 +88,13 @@ export const nextWorkloadRequest = (
  * scheduled.
  */
 export const workloadAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
-  const next = { ...state, requests: state.requests + 1 }
+  const next = { ...state, sentRequestCount: state.sentRequestCount + 1 }
   const sentUs = state.nextUs ?? 0
-  if (state.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, waitsFor: op }
+  if (state.workload.load.type === 'closed' && op !== null) return { ...next, nextUs: null, awaitedOperationId: op }
   return { ...next, nextUs: dueIfWithinLimits(next, sentUs + Math.max(1, sampleDelayUs(seed, next))) }
 }
 
-/**
- * Updates the workloads after an event: a closed loop continues once its operation has completed or its client has
- * given up.
- */
+/** Schedules the next request of each closed-loop client whose operation this event completed or gave up on. */
 export const workloadsAfterEvent = (
   states: readonly WorkloadState[],
   event: TraceEvent,
@@ -106,10 +102,10 @@ export const workloadsAfterEvent = (
 ): readonly WorkloadState[] => {
   if (!event.effects.some(({ type }) => type === 'completed')) return states
   return states.map(state =>
-    event.effects.some(effect => effect.type === 'completed' && effect.op === state.waitsFor)
+    event.effects.some(effect => effect.type === 'completed' && effect.op === state.awaitedOperationId)
       ? {
           ...state,
-          waitsFor: null,
+          awaitedOperationId: null,
           nextUs: dueIfWithinLimits(state, event.atUs + Math.max(1, sampleDelayUs(seed, state))),
         }
       : state,

@@ -13,16 +13,16 @@ export interface Counterfactual {
    */
   readonly divergence: {
     readonly atUs: number
-    /** The index of the first differing event in the run with the command; null if that run has no events left. */
-    readonly withIndex: number | null
-    /** The same for the run without the command. */
-    readonly withoutIndex: number | null
+    /** The index of the first differing event in the original run; null if that run has no more events. */
+    readonly originalEventIndex: number | null
+    /** The index of the first differing event in the run without the command; null if that run has no more events. */
+    readonly counterfactualEventIndex: number | null
   } | null
 }
 
 /**
- * Serialises an event so that the runs with and without a command can be compared. Event indexes, including a message's
- * `sentAt`, are left out, because the command's own events shift them.
+ * Serialises an event so that the runs with and without a command can be compared. Event indexes are left out, because
+ * the command's own events shift them. That includes `sentAt`, the index of the event that sent a message.
  */
 const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   event &&
@@ -32,8 +32,8 @@ const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   )
 
 /**
- * Replays the session without `session.commands[commandIndex]`. Every random sample is computed from the seed and from
- * what it is for, rather than drawn from a shared sequence, so the two runs differ only in what the command caused.
+ * Replays the session without `session.commands[commandIndex]`. The two runs differ only in what the command caused,
+ * because each random sample is keyed by its purpose rather than drawn from a shared sequence.
  */
 export const runWithoutCommand = (session: Session, commandIndex: number): Counterfactual => {
   const { lab, seed, nowUs, commands, initialSettings: settings } = session
@@ -53,7 +53,10 @@ export const runWithoutCommand = (session: Session, commandIndex: number): Count
     const [left, right] = [traceWith[k], traceWithout[k]]
     if (comparisonKey(left) === comparisonKey(right)) continue
     const atUs = Math.min(left?.atUs ?? Number.MAX_SAFE_INTEGER, right?.atUs ?? Number.MAX_SAFE_INTEGER)
-    return { without, divergence: { atUs, withIndex: left?.index ?? null, withoutIndex: right?.index ?? null } }
+    return {
+      without,
+      divergence: { atUs, originalEventIndex: left?.index ?? null, counterfactualEventIndex: right?.index ?? null },
+    }
   }
   return { without, divergence: null }
 }

@@ -26,9 +26,9 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
 }
 
 /**
- * Whether pressing a lab key can have an effect in a run whose knob settings leave some of the lab's nodes out. It can
- * if all the nodes that one of its commands names are `present`. A group is present if any member is. A role such as
- * `leader` always is, because a node may take it later.
+ * Whether a keyboard key of the lab can have an effect when the knob settings leave some nodes out of the run. At least
+ * one of the key's commands must name only `present` nodes. A group is present if any member is. A role such as
+ * `leader` is always present, because a node may take it later.
  */
 export const isLabKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
   const isPresent = (name: string): boolean => {

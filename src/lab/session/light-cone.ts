@@ -31,16 +31,14 @@ class MissingMessageTracker {
   readonly #cutEventByLink = new Map<string, number>()
   /** For each node that is down or paused, the index of the event that stopped it. */
   readonly #stopEventByNode = new Map<NodeId, number>()
-  /**
-   * For each node, the indexes of the events in which a message to it was lost. They become causes of the node's next
-   * timeout, and are then cleared.
-   */
+  /** For each node, the indexes of the events that lost a message to it since its last timer fired. */
   readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
   /**
-   * Records an event, and returns the indexes of its possible causes among earlier losses and faults. A timeout may be
-   * due to the messages that its node missed, or to any node's crash or pause. The loss of a message is due to its
-   * sending and to the fault that stopped it.
+   * Records an event, and returns the event indexes of its possible causes among earlier losses and faults. The trace
+   * does not say what a timer was waiting for. So any timer may be due to the messages that were lost on their way to
+   * its node, or to any node that is down or paused. A loss is due to the sending, and to the fault that stopped the
+   * message.
    */
   causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
@@ -64,8 +62,8 @@ class MissingMessageTracker {
 }
 
 /**
- * The direct causes of each event, by index: the previous event of the same process and, for a delivery, the sending of
- * the message. A timeout or a message loss also has the faults that may have led to it.
+ * The direct causes of each event, by index: the previous event of the same process, the sending of a delivered
+ * message, and whatever `MissingMessageTracker` blames for a timer or a loss.
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()
@@ -100,8 +98,8 @@ const reachableFrom = (from: number, edges: ReadonlyMap<number, readonly number[
 /**
  * The causal past and future of the event whose `TraceEvent.index` is `index`, among `events`, which may be only a part
  * of the trace. It follows the happened-before relation: process order, and each send before its receipt. Lamport,
- * "Time, clocks, and the ordering of events in a distributed system", CACM 21(7), 1978. In addition, a fault precedes
- * the timers that may have fired because it kept messages away.
+ * "Time, clocks, and the ordering of events in a distributed system", CACM 21(7), 1978. In addition, a node's timer is
+ * preceded by the loss of any message to that node, and by any crash or pause that is still in effect.
  */
 export const lightCone = (events: readonly TraceEvent[], index: number): LightCone => {
   const before = predecessors(events)

@@ -9,32 +9,32 @@ export type MapSelection =
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'message'; readonly message: MessageId }
 
-/** A menu item and the command that it issues. */
-export interface CommandChoice {
+/** An item of the sandbox's menu for the selected node, link or message. */
+export interface CommandMenuItem {
   readonly label: string
   readonly command: ScheduledCommand
 }
 
-const choice = (label: string, command: Command): CommandChoice => ({
+const menuItem = (label: string, command: Command): CommandMenuItem => ({
   label,
   command: { do: command, when: { type: 'soon' } },
 })
 
-const clientChoices = (session: Session, client: NodeId): readonly CommandChoice[] => {
+const clientMenuItems = (session: Session, client: NodeId): readonly CommandMenuItem[] => {
   const keys = [...new Set([...session.lab.workloads.flatMap(load => load.keys), ...session.history.map(op => op.key)])]
   return (keys.length === 0 ? ['x'] : keys.slice(0, 3)).flatMap(key => [
-    choice(`write ${key}`, { verb: 'request', clients: [client], kind: 'write', key }),
-    choice(`read ${key}`, { verb: 'request', clients: [client], kind: 'read', key }),
+    menuItem(`write ${key}`, { verb: 'request', clients: [client], kind: 'write', key }),
+    menuItem(`read ${key}`, { verb: 'request', clients: [client], kind: 'read', key }),
   ])
 }
 
-const restartChoices = (nodes: readonly NodeId[]): readonly CommandChoice[] => [
-  choice('start it again', { verb: 'restart', nodes, disk: 'kept' }),
-  choice('start it with an empty disk', { verb: 'restart', nodes, disk: 'lost' }),
+const restartMenuItems = (nodes: readonly NodeId[]): readonly CommandMenuItem[] => [
+  menuItem('start it again', { verb: 'restart', nodes, disk: 'kept' }),
+  menuItem('start it with an empty disk', { verb: 'restart', nodes, disk: 'lost' }),
 ]
 
-/** The menu items for a node. The common faults come first, because the screen lists only nine items at a time. */
-const nodeChoices = (session: Session, node: NodeId): readonly CommandChoice[] => {
+/** The common faults come first, because the screen lists only nine items at a time. */
+const nodeMenuItems = (session: Session, node: NodeId): readonly CommandMenuItem[] => {
   const nodes = [node]
   const state = session.world.nodes[node]
   const isServer = session.servers.includes(node)
@@ -44,34 +44,34 @@ const nodeChoices = (session: Session, node: NodeId): readonly CommandChoice[] =
     probability: number,
     startLabel: string,
     stopLabel: string,
-  ): CommandChoice =>
-    choice(probability > 0 ? stopLabel : startLabel, {
+  ): CommandMenuItem =>
+    menuItem(probability > 0 ? stopLabel : startLabel, {
       verb: 'omit',
       nodes,
       direction,
       probability: probability > 0 ? 0 : 1,
     })
-  const [lie, ...otherLies] = isServer ? lieChoices(session, node) : []
+  const [lie, ...otherLies] = isServer ? lieMenuItems(session, node) : []
   return [
-    ...(isServer ? [] : clientChoices(session, node)),
-    ...(status === 'down' ? restartChoices(nodes) : []),
-    ...(status === 'paused' ? [choice('resume it', { verb: 'resume', nodes })] : []),
-    ...(status === 'down' ? [] : [choice('crash it', { verb: 'crash', nodes })]),
-    ...(status === 'up' ? [choice('freeze it for 1 s', { verb: 'pause', nodes, forMs: 1000 })] : []),
+    ...(isServer ? [] : clientMenuItems(session, node)),
+    ...(status === 'down' ? restartMenuItems(nodes) : []),
+    ...(status === 'paused' ? [menuItem('resume it', { verb: 'resume', nodes })] : []),
+    ...(status === 'down' ? [] : [menuItem('crash it', { verb: 'crash', nodes })]),
+    ...(status === 'up' ? [menuItem('freeze it for 1 s', { verb: 'pause', nodes, forMs: 1000 })] : []),
     ...(isServer && !isIsolated(session, node)
-      ? [choice('cut it off from all others', { verb: 'cut', sides: [nodes], oneWay: false })]
+      ? [menuItem('cut it off from all others', { verb: 'cut', sides: [nodes], oneWay: false })]
       : []),
     omission('send', state?.sendOmission ?? 0, 'lose what it sends', 'let it send again'),
     omission('receive', state?.receiveOmission ?? 0, 'lose what it receives', 'let it receive again'),
     (state?.slowUs ?? 0) > 0
-      ? choice('make it fast again', { verb: 'slow', nodes, costMs: 0 })
-      : choice('slow it down', { verb: 'slow', nodes, costMs: 20 }),
-    choice('set its clock 1 s ahead', { verb: 'clock', nodes, stepMs: 1000 }),
-    choice('make its clock run fast', { verb: 'clock', nodes, ratePpm: 100_000 }),
+      ? menuItem('make it fast again', { verb: 'slow', nodes, costMs: 0 })
+      : menuItem('slow it down', { verb: 'slow', nodes, costMs: 20 }),
+    menuItem('set its clock 1 s ahead', { verb: 'clock', nodes, stepMs: 1000 }),
+    menuItem('make its clock run fast', { verb: 'clock', nodes, ratePpm: 100_000 }),
     ...(lie === undefined ? [] : [lie]),
-    ...(status === 'up' ? [choice('freeze it', { verb: 'pause', nodes })] : []),
-    choice('set its clock 1 s back', { verb: 'clock', nodes, stepMs: -1000 }),
-    choice('stop its clock drifting', { verb: 'clock', nodes, ratePpm: 0 }),
+    ...(status === 'up' ? [menuItem('freeze it', { verb: 'pause', nodes })] : []),
+    menuItem('set its clock 1 s back', { verb: 'clock', nodes, stepMs: -1000 }),
+    menuItem('stop its clock drifting', { verb: 'clock', nodes, ratePpm: 0 }),
     ...otherLies,
   ]
 }
@@ -81,24 +81,24 @@ const isIsolated = (session: Session, node: NodeId): boolean =>
     other => other === node || (session.isCut(node, other) && session.isCut(other, node)),
   )
 
-const lieChoices = (session: Session, node: NodeId): readonly CommandChoice[] =>
+const lieMenuItems = (session: Session, node: NodeId): readonly CommandMenuItem[] =>
   session.world.nodes[node]?.byzantine === undefined
-    ? session.strategies.map(strategy => choice(`make it lie: ${strategy}`, { verb: 'lie', nodes: [node], strategy }))
-    : [choice('make it honest again', { verb: 'honest', nodes: [node] })]
+    ? session.strategies.map(strategy => menuItem(`make it lie: ${strategy}`, { verb: 'lie', nodes: [node], strategy }))
+    : [menuItem('make it honest again', { verb: 'honest', nodes: [node] })]
 
-const linkChoices = (session: Session, from: NodeId, to: NodeId): readonly CommandChoice[] => {
+const linkMenuItems = (session: Session, from: NodeId, to: NodeId): readonly CommandMenuItem[] => {
   const sides = [[from], [to]]
   const forward = { sides, oneWay: true }
   const [isCutForward, isCutBackward] = [session.isCut(from, to), session.isCut(to, from)]
-  const link = (label: string, set: Extract<Command, { verb: 'link' }>['set']): CommandChoice =>
-    choice(label, { verb: 'link', ...forward, set })
+  const link = (label: string, set: Extract<Command, { verb: 'link' }>['set']): CommandMenuItem =>
+    menuItem(label, { verb: 'link', ...forward, set })
   return [
-    ...(isCutForward || isCutBackward ? [choice('repair it', { verb: 'heal', sides, oneWay: false })] : []),
-    ...(isCutForward && isCutBackward ? [] : [choice('cut it both ways', { verb: 'cut', sides, oneWay: false })]),
-    ...(isCutForward ? [] : [choice(`cut it from ${from} to ${to}`, { verb: 'cut', ...forward })]),
+    ...(isCutForward || isCutBackward ? [menuItem('repair it', { verb: 'heal', sides, oneWay: false })] : []),
+    ...(isCutForward && isCutBackward ? [] : [menuItem('cut it both ways', { verb: 'cut', sides, oneWay: false })]),
+    ...(isCutForward ? [] : [menuItem(`cut it from ${from} to ${to}`, { verb: 'cut', ...forward })]),
     ...(isCutBackward
       ? []
-      : [choice(`cut it from ${to} to ${from}`, { verb: 'cut', sides: [[to], [from]], oneWay: true })]),
+      : [menuItem(`cut it from ${to} to ${from}`, { verb: 'cut', sides: [[to], [from]], oneWay: true })]),
     link('lose every third message', { loss: 0.33 }),
     link('make it slow: 200 ms', { latencyMs: 200 }),
     link('duplicate half the messages', { duplicate: 0.5 }),
@@ -107,30 +107,28 @@ const linkChoices = (session: Session, from: NodeId, to: NodeId): readonly Comma
   ]
 }
 
-const messageChoices = (session: Session, id: MessageId): readonly CommandChoice[] => {
+const messageMenuItems = (session: Session, id: MessageId): readonly CommandMenuItem[] => {
   const flight = session.messagesInFlight.find(candidate => candidate.message.id === id)
   if (flight === undefined) return []
-  const messageChoice = (label: string, action: Extract<Command, { verb: 'message' }>['do']): CommandChoice =>
-    choice(label, { verb: 'message', do: action, selector: { id } })
+  const messageItem = (label: string, action: Extract<Command, { verb: 'message' }>['do']): CommandMenuItem =>
+    menuItem(label, { verb: 'message', do: action, selector: { id } })
   return [
-    messageChoice('deliver it next', 'deliver'),
-    messageChoice('lose it', 'drop'),
-    messageChoice('send it twice', 'duplicate'),
-    ...(canGarble(session.world, id) ? [messageChoice('flip one of its bits', 'garble')] : []),
-    flight.arrivesUs === null ? messageChoice('release it', 'release') : messageChoice('hold it back', 'hold'),
+    messageItem('deliver it next', 'deliver'),
+    messageItem('lose it', 'drop'),
+    messageItem('send it twice', 'duplicate'),
+    ...(canGarble(session.world, id) ? [messageItem('flip one of its bits', 'garble')] : []),
+    flight.arrivesUs === null ? messageItem('release it', 'release') : messageItem('hold it back', 'hold'),
   ]
 }
 
-/**
- * The items of the sandbox's menu for the selected node, link or message: the commands that can be applied to it now.
- */
-export const possibleCommands = (session: Session, selection: MapSelection): readonly CommandChoice[] => {
+/** The items of the sandbox's menu: the commands that can be applied to the selected node, link or message now. */
+export const possibleCommands = (session: Session, selection: MapSelection): readonly CommandMenuItem[] => {
   switch (selection.type) {
     case 'node':
-      return nodeChoices(session, selection.node)
+      return nodeMenuItems(session, selection.node)
     case 'link':
-      return linkChoices(session, selection.from, selection.to)
+      return linkMenuItems(session, selection.from, selection.to)
     case 'message':
-      return messageChoices(session, selection.message)
+      return messageMenuItems(session, selection.message)
   }
 }

@@ -4,30 +4,26 @@ import { copyRun, type RunState } from '../run/run-state.ts'
 import { advanceRun, advanceRunClock, isAnythingDue } from '../run/scheduler.ts'
 import type { IssuedCommand } from './undo-stack.ts'
 
-/** The state of a run at one moment, and the last command that the learner had issued by then. */
+/** A run's state at one moment. `lastIssued` tells a replay which of the learner's commands are already included. */
 interface Snapshot {
   readonly run: RunState
   readonly lastIssued: IssuedCommand | null
 }
 
 /**
- * A run that can be rewound. It is itself the snapshot at the playback position, the point up to which the run has been
- * played. Immutable: `seekRecording` returns a new recording, and copies the run state once per seek rather than once
- * per event.
+ * A run that can be rewound. The inherited `run` and `lastIssued` are its state at the playback position. Immutable:
+ * `seekRecording` returns a new recording, and copies the run state once per seek rather than once per event.
  */
 export interface RunRecording extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
-  /**
-   * Snapshots taken at regular event counts, both before and after the playback position. Rewinding replays the run
-   * from one of them.
-   */
+  /** Saved states to replay from, at regular event counts both before and after the playback position. */
   readonly snapshots: readonly Snapshot[]
 }
 
 /**
- * Limits on the length of `RunRecording.events`. The maximum bounds memory use. A rewind discards the events after the
- * new position, and replays earlier ones if fewer than the minimum would remain.
+ * Limits on `RunRecording.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
+ * ensures that `Session.trace` still has a recent past to show after a rewind.
  */
 const MAX_EVENTS = 4096
 const MIN_EVENTS = 256
@@ -37,7 +33,6 @@ const DENSE_SNAPSHOT_SPACING = 64
 const DENSE_SNAPSHOT_RANGE = 1024
 const MAX_SPARSE_SNAPSHOTS = 64
 
-/** Starts a recording from the initial state of a run, before its first event. */
 export const startRunRecording = (run: RunState): RunRecording => {
   const start = { run, lastIssued: null }
   return { ...start, events: [], snapshots: [start] }
@@ -48,10 +43,7 @@ const eventCountOf = ({ run }: Snapshot): number => run.world.nextIndex
 const latest = (snapshots: readonly Snapshot[]): Snapshot =>
   snapshots.reduce((best, snapshot) => (eventCountOf(snapshot) >= eventCountOf(best) ? snapshot : best))
 
-/**
- * The number of events between snapshots outside `DENSE_SNAPSHOT_RANGE`. It grows with the run, so that the number of
- * snapshots stays bounded.
- */
+/** The number of events between snapshots far from the playback position. The spacing doubles as the run grows. */
 const sparseSnapshotSpacing = (events: number): number => {
   let distance = DENSE_SNAPSHOT_SPACING
   while (events / distance > MAX_SPARSE_SNAPSHOTS) distance *= 2
@@ -68,28 +60,27 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
 }
 
 /**
- * Whether a run with these commands passes through the snapshot. That requires the snapshot to contain all the commands
- * issued before it was taken, and no others. An undo or a new command can invalidate later snapshots.
+ * Whether a snapshot is still valid for these commands: it includes exactly those that were issued before it was taken.
+ * An undo or a new command can invalidate later snapshots.
  */
-const agreesWithCommands = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
+const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
   if (lastIssued !== null && commands[lastIssued.number - 1] !== lastIssued) return false
   const next = commands[lastIssued?.number ?? 0]
   return next === undefined || (next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs)
 }
 
 /**
- * Chooses where the replay for a seek starts: at the latest snapshot before the target that agrees with `commands`. The
- * current playback position counts as a snapshot. The recording must end up with `MIN_EVENTS` recent events, so if it
- * holds too few from before that snapshot, the replay starts earlier and regenerates them.
+ * Returns the recording moved to where a seek starts to replay: the latest valid snapshot before the target, which may
+ * be the playback position. If fewer than `MIN_EVENTS` recent events would remain, it goes further back.
  */
-const findReplayStart = (
+const moveToReplayStart = (
   recording: RunRecording,
   commands: readonly IssuedCommand[],
   isBeforeTarget: (snapshot: Snapshot) => boolean,
 ): RunRecording => {
-  const snapshots = recording.snapshots.filter(snapshot => agreesWithCommands(commands, snapshot))
-  const candidates = agreesWithCommands(commands, recording) ? [...snapshots, recording] : snapshots
-  // The first snapshot is the start of the run, so it always qualifies.
+  const snapshots = recording.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
+  const candidates = isSnapshotValid(commands, recording) ? [...snapshots, recording] : snapshots
+  // The first snapshot is the start of the run, which no target precedes.
   const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
   if (start === recording) return { ...recording, snapshots }
   const index = eventCountOf(start)
@@ -101,19 +92,18 @@ const findReplayStart = (
   return { ...latest(earlier), events: [], snapshots }
 }
 
-/**
- * Where a seek stops: at the time `us`, after `index` events in all, or when `shouldStop` returns true, whichever comes
- * first. With `us: Infinity`, it also stops when no events are left.
- */
+/** Where a seek stops: at whichever limit comes first. */
 export interface SeekTarget {
+  /** The simulated time, in microseconds. With `Infinity`, the seek stops when no events are left. */
   readonly us: number
+  /** The index of the first event not to play. */
   readonly index?: number
   shouldStop?(run: RunState): boolean
 }
 
 /**
- * Returns the recording with its playback position moved forwards or backwards to the target. `commands` are all that
- * the learner has issued and not undone. Each is added to the run at the event index where it was issued.
+ * Moves the playback position forwards or backwards to the target, by simulating from a snapshot. `commands` are all
+ * that the learner has issued and not undone. Each is added to the run at the event index where it was issued.
  */
 export const seekRecording = (
   recording: RunRecording,
@@ -123,19 +113,19 @@ export const seekRecording = (
   const us = Math.max(0, target.us)
   const isBeforeTarget = (snapshot: Snapshot): boolean =>
     snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index
-  const start = findReplayStart(recording, commands, isBeforeTarget)
+  const start = moveToReplayStart(recording, commands, isBeforeTarget)
   const events = [...start.events]
   const snapshots = [...start.snapshots]
   const untilUs = Math.min(us, start.run.setup.untilUs ?? us)
   let { lastIssued } = start
-  // During playback, most frames fall between two events. Only the time changes then, so a shallow copy is enough.
+  // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
   const onlyTimeChanges = commands[lastIssued?.number ?? 0] === undefined && !isAnythingDue(start.run, untilUs)
   const run = onlyTimeChanges ? { ...start.run, world: { ...start.run.world } } : copyRun(start.run)
   while (run.world.nextIndex < index && !shouldStop(run)) {
-    const next = commands[lastIssued?.number ?? 0]
-    if (next !== undefined && next.atIndex === run.world.nextIndex && next.atUs <= untilUs) {
-      addCommand(run, next.command)
-      lastIssued = next
+    const nextCommand = commands[lastIssued?.number ?? 0]
+    if (nextCommand !== undefined && nextCommand.atIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
+      addCommand(run, nextCommand.command)
+      lastIssued = nextCommand
     }
     const event = advanceRun(run, untilUs)
     if (event === undefined) {
@@ -145,8 +135,8 @@ export const seekRecording = (
     if (event === null) continue
     events.push(event)
     const eventCount = run.world.nextIndex
-    // Snapshots are sparse, because copying a large run takes longer than replaying its events. They are dense only
-    // just before a target `index`. A seek to a time cannot tell how many events remain.
+    // Snapshots are sparse, because copying a large run takes longer than replaying its events. They are dense just
+    // before a target `index`, to make stepping back from there cheap. Without an `index`, they are all sparse.
     const spacing =
       index - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
     if (eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount))

@@ -16,7 +16,7 @@ export class RunCodeError extends Error {
 
 /**
  * A parsed run code: the line of text with which a run is shared and reproduced (see `formatRunCode`). The names in its
- * settings and commands have not been checked against the lab; `checkRunCode` does that.
+ * settings and commands are unchecked until `checkRunCodeFitsLab` is called.
  */
 export interface RunCode {
   /** The lab's id, or the path of its file. */
@@ -26,20 +26,14 @@ export interface RunCode {
   readonly commands: readonly ScheduledCommand[]
   /** When the run ends, in microseconds; null for the lab's default. */
   readonly endUs: number | null
-  /**
-   * The simulated time that the screen showed when the code was copied, in microseconds; null if the code did not come
-   * from the screen.
-   */
+  /** The playback position when the run code was copied from the screen; null if it came from elsewhere. */
   readonly atUs: number | null
-  /** The hash of the lab when the code was created. */
+  /** The hash of the lab when the run code was created. */
   readonly hash: string
 }
 
 const FORMAT_VERSION = 1
-/**
- * The characters that need no escaping. cmd.exe does not recognise single quotes, so a code must not contain any of its
- * metacharacters (`|<>&!^`).
- */
+/** The characters that need no escaping. `|<>&!^` do, because single quotes do not protect them in cmd.exe. */
 const SAFE_CHARACTER = /^[A-Za-z0-9_.@=+,()#*/[\]-]$/
 
 const escapeByte = (byte: string): string => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`
@@ -59,8 +53,7 @@ const escapeField = (text: string): string =>
 const unescapeField = (text: string): string => decodeURIComponent(text.replaceAll('~', ' '))
 
 /**
- * A lab's id, which may be a file path, gets the prefix `?` if it needs escaping. Without that prefix, `%` and `~` in
- * the id are literal.
+ * An escaped lab id gets the prefix `?`, because older run codes hold unescaped paths, which may contain `%` or `~`.
  */
 const escapeLabId = (id: string): string => (escapeField(id) === id ? id : `?${escapeField(id)}`)
 
@@ -72,14 +65,14 @@ const unescapeLabId = (field: string): string => {
   }
 }
 
-/** A checksum of four digits in base 36. The modulus is 36 to the power of 4. */
+/** Four base-36 digits (hence the modulus 36^4) that reveal a run code that was truncated or mistyped. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
 /**
  * Formats a run as one line: `netsplit1:lab:seed:knobs:commands:end@position:hash-checksum`. `knobs` lists only the
  * settings that differ from the lab's defaults. `end` is when the run ends and `position` is how far it had been
- * played, both in ms. `hash` identifies the version of the lab. The code contains no whitespace or quotes, so it
- * survives chat apps, line wrapping and, within single quotes, sh, PowerShell and cmd.exe.
+ * played, both in ms. `hash` identifies the version of the lab, and `checksum` covers all that precedes it. The line
+ * has no whitespace, quotes or cmd.exe metacharacters, so it survives chat apps, line wrapping and shell quoting.
  */
 export const formatRunCode = (
   lab: Lab,
@@ -108,10 +101,10 @@ const DAMAGED_MESSAGE = 'this run code is damaged; copy the whole line again, fr
 const hasValidChecksum = (code: string): boolean => code.slice(-5) === `-${checksum(code.slice(0, -5))}`
 
 const splitFields = (text: string): readonly [string, string, string, string, string, string] => {
-  // A long code wraps on the screen, and copying it from there keeps the line breaks.
+  // A pasted run code may come with the quotes and punctuation around it.
   const unquoted = text.trim().replace(/^['"`\u2018\u201c]|['"`\u2019\u201d.,;]{1,2}$/g, '')
-  // Whitespace is removed only if the checksum fails with it, because older codes contain the lab's path unescaped,
-  // including spaces and colons.
+  // Copying a wrapped run code adds line breaks, so whitespace is removed, unless the checksum is already valid. Older
+  // run codes contain the lab's path unescaped, including spaces and colons.
   const code = hasValidChecksum(unquoted) ? unquoted : unquoted.replace(/\s+/g, '')
   const format = /^netsplit([0-9]+):/.exec(code)?.[1]
   if (format === undefined) throw new RunCodeError('this is not a run code; run codes begin with "netsplit1:".')
@@ -158,12 +151,12 @@ export const parseRunCode = (text: string): RunCode => {
   return { lab, seed, settings: parseSettingsField(knobs), commands: parseCommandsField(commands), endUs, atUs, hash }
 }
 
-/** The warning to show if the lab has changed since the code was created; null if it has not. */
+/** The warning to show if the lab has changed since the run code was created; otherwise null. */
 export const labChangedNotice = (code: RunCode, lab: Lab): string | null =>
   code.hash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
-/** Throws RunCodeError unless the lab knows all names in the code. */
-export const checkRunCode = (code: RunCode, lab: Lab): void => {
+/** Throws RunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
+export const checkRunCodeFitsLab = (code: RunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {
     parseScript(printScript(code.commands), lab.names)

@@ -12,17 +12,23 @@ import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import { type RunRecording, type SeekTarget, seekRecording, startRunRecording } from './recording.ts'
 import { formatRunCode } from './run-code.ts'
-import { commandsUpTo, EMPTY_UNDO_STACK, issueCommand, redoCommand, type UndoStack, undoCommand } from './undo-stack.ts'
+import {
+  commandsUpTo,
+  EMPTY_UNDO_STACK,
+  pushIssuedCommand,
+  redoCommand,
+  type UndoStack,
+  undoCommand,
+} from './undo-stack.ts'
 
 // The layers of a run, from the inside out:
 //
 // - `World` (sim/world.ts): the nodes, the messages in flight and the time.
 // - `RunState` (run/run-state.ts): a world, its commands, and everything derived from them so far. Mutable.
-// - `RunView` (run/run-view.ts): read-only access to a `RunState`.
+// - `RunView` (run/run-view.ts): read-only access to a `RunState`, valid until that state advances.
 // - `RunRecording` (session/recording.ts): a `RunState`, plus earlier snapshots to rewind to.
-// - `Session` (this file): a recording, plus the commands that the learner issued. An immutable `RunView`.
-// - `RunningLab` (tui/stage/running-lab.ts): a session on the screen, with whether it is playing, how fast, and which
-//   sentences have been seen.
+// - `Session` (this file): a recording, plus the commands that the learner issued. A `RunView` that stays valid.
+// - `RunningLab` (tui/stage/running-lab.ts): a session on the screen, with its playback state and the story so far.
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
 //
@@ -30,7 +36,7 @@ import { commandsUpTo, EMPTY_UNDO_STACK, issueCommand, redoCommand, type UndoSta
 // 2. `seekRecording` (recording.ts) copies the run, so that the old session is unchanged, and adds the command.
 // 3. `advanceRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
 // 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands.
-// 5. `resolveTargets` (run/resolve-targets.ts) determines which nodes `left` and `right` currently mean.
+// 5. `resolveCommand` (run/resolve-command.ts) determines which nodes `left` and `right` currently mean.
 // 6. `applyAction` (sim/simulator.ts) cuts the links between them, which produces an event.
 // 7. `recordEvent` (run/record-event.ts) updates the findings and goals.
 //
@@ -52,7 +58,7 @@ export class Session extends RunView {
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
   static create(lab: Lab, inputs: RunInputs = {}): Session {
-    return new Session(startRunRecording(startRun(lab, inputs, { narrating: true })), EMPTY_UNDO_STACK)
+    return new Session(startRunRecording(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
   }
 
   #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Session {
@@ -68,9 +74,7 @@ export class Session extends RunView {
     return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
-  /**
-   * The current contents of the lab's panel with this name, as data for drawing; undefined if there is no such panel.
-   */
+  /** The current content of the named panel, as data for drawing; undefined if the lab has no such panel. */
   picture(panel: string, pageContext: PanelPageContext): Picture | undefined {
     return panelSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
@@ -106,20 +110,17 @@ export class Session extends RunView {
    * Issues a command at the playback position. It is executed immediately, unless it waits for a condition or is
    * scheduled for a later time. If the session was rewound, the commands issued after this position are dropped.
    */
-  command({ do: action, when }: ScheduledCommand): Session {
+  issueCommand({ do: action, when }: ScheduledCommand): Session {
     const { nowUs, index } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#recording.lastIssued
-    const undoStack = issueCommand({ command, atUs: nowUs, atIndex: index, previous })
+    const undoStack = pushIssuedCommand({ command, atUs: nowUs, atIndex: index, previous })
     return this.#goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, undoStack)
   }
 
-  /**
-   * Presses a keyboard key that the lab defines: one that runs commands, or one that cycles through a knob's values
-   * during the run.
-   */
+  /** Presses one of the lab's keyboard keys at the playback position. A key runs commands or cycles a knob. */
   press(key: string): Session {
-    return this.command({ do: { verb: 'key', key }, when: { type: 'soon' } })
+    return this.issueCommand({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }
 
   /** Removes the last command, and replays the run to the current time without it. */
@@ -151,8 +152,8 @@ export class Session extends RunView {
   }
 
   /**
-   * All commands that have not been undone, including those after the playback position: first those that the session
-   * was created with, then those that the learner issued. The lab's own script is not included.
+   * The commands that the session was created with, then all that the learner issued and has not undone, even beyond
+   * the playback position. The commands in the lab file's `script` are not included.
    */
   get commands(): readonly ScheduledCommand[] {
     return [...this.run.setup.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
@@ -162,23 +163,22 @@ export class Session extends RunView {
    * The run code for this session, including the playback position. The run that it describes ends at the lab's end
    * time or at the playback position, whichever is later.
    */
-  code(): string {
+  runCode(): string {
     const { lab, seed, initialSettings: settings, commands, nowUs } = this
     return formatRunCode(lab, { seed, settings, commands, endUs: nowUs > lab.untilUs ? nowUs : null, atUs: nowUs })
   }
 }
 
 /**
- * Ties a command's timing to the position at which it is issued, so that a replay executes it at the same point. A
- * `when` command awaits its condition from `position` on. A command for a future time is unchanged. Every other command
- * is scheduled at `position`.
+ * Ties a command's timing to the point between two events at which it is issued, so that a replay executes it there
+ * too. A conditional command awaits its condition from that point on. A command for a future time is unchanged.
  */
-const scheduleFrom = (when: CommandTiming, position: RunPosition): CommandTiming => {
-  switch (when.type) {
+const scheduleFrom = (timing: CommandTiming, position: RunPosition): CommandTiming => {
+  switch (timing.type) {
     case 'when':
-      return { ...when, from: position }
+      return { ...timing, from: position }
     case 'at':
-      return when.atUs > position.atUs ? when : { type: 'at', ...position }
+      return timing.atUs > position.atUs ? timing : { type: 'at', ...position }
     default:
       return { type: 'at', ...position }
   }

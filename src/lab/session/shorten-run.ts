@@ -1,18 +1,18 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
-import { runToCompletion } from '../../check/sliced-work.ts'
+import { runToCompletion } from '../../check/interruptible-work.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding that is still present at the end of a run counts as having occurred. It normally has to be `final`:
- * a write that looks lost might turn up if the run went on. `unacked-but-kept` (an unacknowledged write took effect)
- * counts regardless, because its detector never marks it final during a run.
+ * Whether a finding that is present when a run ends really occurred. A finding that is not `final` may yet be
+ * withdrawn: a write that looks lost might turn up if the run went on. The exception is `unacked-but-kept` (an
+ * unacknowledged write took effect), whose detector never marks it final during a run.
  */
 export const countsAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
-/** Runs the lab, and returns whether the finding has occurred by the end of the run (see `countsAtEndOfRun`). */
+/** Runs the lab, and returns whether the finding occurs. A finding that may yet be withdrawn does not count. */
 export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
   runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(countsAtEndOfRun)
 
@@ -27,7 +27,8 @@ export function* shortenRunStepwise(
   inputs: RunInputs,
   finding: FindingName,
 ): Generator<readonly ScheduledCommand[], readonly ScheduledCommand[], void> {
-  const shows = (commands: readonly ScheduledCommand[]): boolean => showsFinding(lab, { ...inputs, commands }, finding)
+  const producesFinding = (commands: readonly ScheduledCommand[]): boolean =>
+    showsFinding(lab, { ...inputs, commands }, finding)
   let kept = inputs.commands ?? []
   for (let previousLength = -1; previousLength !== kept.length; ) {
     previousLength = kept.length
@@ -35,14 +36,14 @@ export function* shortenRunStepwise(
       // Tries the last chunk first, because later commands depend on earlier ones, as a `heal` does on a `cut`.
       for (let start = kept.length - size; start > -size; start -= size) {
         const shorter = kept.toSpliced(Math.max(0, start), size + Math.min(0, start))
-        if (shorter.length < kept.length && shows(shorter)) kept = shorter
+        if (shorter.length < kept.length && producesFinding(shorter)) kept = shorter
         yield kept
       }
     }
     for (const index of kept.keys()) {
       for (const moved of simplerTimingVariants(kept, index)) {
         yield kept
-        if (!shows(moved)) continue
+        if (!producesFinding(moved)) continue
         kept = moved
         break
       }
@@ -51,14 +52,11 @@ export function* shortenRunStepwise(
   return kept
 }
 
-/** Runs `shortenRunStepwise` to completion, and returns the commands that are needed to produce the finding. */
+/** The commands that are needed to produce the finding: `shortenRunStepwise` without the progress reports. */
 export const shortenRun = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
   runToCompletion(shortenRunStepwise(lab, inputs, finding))
 
-/**
- * The gaps to try between two commands, in order of preference: those that are easiest to follow on the screen come
- * first.
- */
+/** The gaps to try between two commands. Those that are easiest to follow on the screen come first. */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
 /**

@@ -5,7 +5,6 @@ export interface IssuedCommand {
   readonly command: ScheduledCommand
   readonly atUs: number
   readonly atIndex: number
-  /** The command below this one on the undo stack; null for the first. */
   readonly previous: IssuedCommand | null
   /** The command's position on the undo stack, counting from 1 at the bottom. */
   readonly number: number
@@ -31,8 +30,8 @@ export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand
   return commands.reverse()
 }
 
-/** Returns the undo stack with this command pushed on top of `issued.previous`. Its redo stack is empty. */
-export const issueCommand = (issued: Omit<IssuedCommand, 'number'>): UndoStack => ({
+/** Returns the undo stack with `issued` on top of the linked list `issued.previous`, and with nothing to redo. */
+export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'number'>): UndoStack => ({
   last: { ...issued, number: (issued.previous?.number ?? 0) + 1 },
   undone: [],
 })

@@ -25,7 +25,7 @@ const msOf = (bin: number): number => {
   return float[0] as number
 }
 
-/** Durations below a microsecond count as zero. */
+/** The bin of one microsecond (0.001 ms). Durations in this bin or below count as zero. */
 const FIRST_BIN = binOf(0.001)
 /** Durations above about twelve days go into the last bin. */
 const BIN_COUNT = binOf(1e9) - FIRST_BIN + 1

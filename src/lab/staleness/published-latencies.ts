@@ -12,10 +12,7 @@ const paretoWithExponentialTail = (paretoWeight: number, scale: number, shape: n
   ],
 })
 
-/**
- * The latencies of the four messages of the WARS model (write, acknowledgement, read, response), of which only the
- * write has its own distribution.
- */
+/** Latencies for the WARS model (see wars.ts) in which all messages but the write share one distribution. */
 const warsLatencies = (write: Distribution, others: Distribution): WarsLatencies => ({
   write,
   acknowledgement: others,
@@ -46,8 +43,8 @@ const PUBLISHED_LATENCIES = {
 export type PublishedLatencyName = keyof typeof PUBLISHED_LATENCIES
 
 /**
- * The model of a quorum store with `n` identical replicas, whose latencies come from Bailis et al., "Probabilistically
- * Bounded Staleness". A read waits for `r` replicas and a write for `w`.
+ * A quorum store of `n` replicas with a published set of latencies, in the WARS model (write, acknowledgement, read,
+ * response) of Bailis et al., "Probabilistically Bounded Staleness". A read waits for `r` replicas and a write for `w`.
  */
 export const warsModelOfProfile = (profile: PublishedLatencyName, n: number, r: number, w: number): WarsModel => {
   const { latencies, remoteMs } = PUBLISHED_LATENCIES[profile]

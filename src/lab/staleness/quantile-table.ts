@@ -4,10 +4,7 @@ import type { Distribution } from '../../sim/spec.ts'
 /** A `QuantileTable` divides the probabilities from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
-/**
- * A random 32-bit word stands for a probability. Its top `INTERVAL_BITS` select one of the table's intervals, and these
- * remaining bits give the offset within that interval.
- */
+/** A random 32-bit word stands for a probability: its high bits pick an interval, its low bits the offset in it. */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
@@ -17,10 +14,7 @@ const INTERVAL_WIDTH = 1 << OFFSET_BITS
  */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
-/**
- * A precomputed inverse CDF, for sampling a distribution millions of times. It is piecewise linear over equal intervals
- * of probability.
- */
+/** A piecewise linear inverse CDF, precomputed for sampling a distribution millions of times. */
 export interface QuantileTable {
   readonly distribution: Distribution
   /**
@@ -56,7 +50,7 @@ export const createQuantileTable = (distribution: Distribution): QuantileTable =
   return { distribution, startValues, deltas }
 }
 
-/** Samples the distribution with a random 32-bit word. The result is in ms and never negative. */
+/** Draws a sample of the distribution, given a random 32-bit word. The result is in ms and never negative. */
 export const sampleQuantileMs = ({ distribution, startValues, deltas }: QuantileTable, word: number): number => {
   const interval = word >>> OFFSET_BITS
   const from = startValues[interval] as number

@@ -19,9 +19,7 @@ export interface TradeoffPoint {
   readonly label: string
   /** The median latency of a write plus that of a read. */
   readonly writePlusReadMs: number
-  /**
-   * The fraction of reads that return the old value. Each read starts `lab.tradeoff.afterMs` after the write returned.
-   */
+  /** The fraction of reads that return the old value, if they start `lab.tradeoff.afterMs` after the write returns. */
   readonly staleFraction: number
 }
 
@@ -42,21 +40,30 @@ const estimateWriteThenRead = (
   reader: NodeId,
 ): Pick<TradeoffPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
-  const [write, read] = [writer, reader].map(client => nodeOf(lab.nodes.find(({ id }) => id === client)?.at))
-  if (write?.protocol.name !== quorumStore.name || read?.protocol.name !== quorumStore.name) return null
-  const config = quorumOptions.withDefaults(write.config as object)
+  const [writeCoordinator, readCoordinator] = [writer, reader].map(client =>
+    nodeOf(lab.nodes.find(({ id }) => id === client)?.at),
+  )
+  if (writeCoordinator?.protocol.name !== quorumStore.name || readCoordinator?.protocol.name !== quorumStore.name)
+    return null
+  const config = quorumOptions.withDefaults(writeCoordinator.config as object)
   // A client can override its coordinator's R or W. In a client's options, 0 means no override.
   const clientConfig = (client: NodeId) => clientOptions.withDefaults((nodeOf(client)?.config ?? {}) as object)
   const w = clientConfig(writer).w || config.w
-  const r = clientConfig(reader).r || quorumOptions.withDefaults(read.config as object).r
-  const replicas = preferenceList({ nodes: [write.id, ...write.peers].sort(), config }, key)
+  const r = clientConfig(reader).r || quorumOptions.withDefaults(readCoordinator.config as object).r
+  const replicas = preferenceList({ nodes: [writeCoordinator.id, ...writeCoordinator.peers].sort(), config }, key)
   if (Math.max(w, r) > replicas.length) return null
-  const model = warsModelOfLab(spec, replicas, { write: write.id, read: read.id }, { r, w })
+  const model = warsModelOfLab(spec, replicas, { write: writeCoordinator.id, read: readCoordinator.id }, { r, w })
   const { writeMs, readMs, freshAfterMs } = runStalenessTrials(model, SEED, 0, TRIALS_PER_READER)
   // The Monte Carlo trials cover only the round trips between the coordinators and the replicas. The latencies between
   // the clients and their coordinators are added here.
-  const [toWriter, fromWriter] = [medianMs(spec, writer, write.id), medianMs(spec, write.id, writer)]
-  const [toReader, fromReader] = [medianMs(spec, reader, read.id), medianMs(spec, read.id, reader)]
+  const [toWriter, fromWriter] = [
+    medianMs(spec, writer, writeCoordinator.id),
+    medianMs(spec, writeCoordinator.id, writer),
+  ]
+  const [toReader, fromReader] = [
+    medianMs(spec, reader, readCoordinator.id),
+    medianMs(spec, readCoordinator.id, reader),
+  ]
   return {
     writePlusReadMs:
       histogramPercentileMs(writeMs, 0.5) +
@@ -82,10 +89,7 @@ const pointsOf = (lab: Lab, tradeoff: StalenessExperiment, settings: KnobSetting
     }
   })
 
-/**
- * Caches each lab's points by the values of all knobs except the one that the chart varies. Nothing else changes the
- * points, and the chart is drawn many times a second.
- */
+/** Caches each lab's chart, which is drawn many times a second. The inner key is the settings of the other knobs. */
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
 
 /**

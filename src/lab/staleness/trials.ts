@@ -7,10 +7,7 @@ import { histogramPercentileMs, type LatencyHistogram, mergeHistograms } from '.
  */
 export const READ_DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
 
-/**
- * The combined results of a batch of Monte Carlo trials, each of one write and one read of a quorum store (see
- * wars.ts).
- */
+/** The combined results of Monte Carlo trials, each of one write and one read of a quorum store. */
 export interface StalenessTrials {
   readonly count: number
   /** For each delay in `READ_DELAYS_MS`, the number of trials in which a read after that delay saw the write. */
@@ -29,7 +26,7 @@ export const mergeStalenessTrials = (a: StalenessTrials, b: StalenessTrials): St
   writeMs: mergeHistograms(a.writeMs, b.writeMs),
 })
 
-/** The output of `netsplit sweep staleness`. Its format is stable. */
+/** The output of `netsplit sweep staleness`: t-visibility as in Bailis et al. The format is stable. */
 export interface StalenessReport {
   readonly trials: number
   /**

@@ -1,26 +1,23 @@
 /**
  * Estimates the staleness of a quorum store's reads from its message latencies alone. This is the WARS model of Bailis,
  * Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically Bounded Staleness for Practical Partial Quorums",
- * VLDB 2012, section 5.
+ * VLDB 2012, section 5. W, A, R and S are one-way latencies, whereas w and r are the quorum sizes.
  *
  * A coordinator sends a write to all N replicas. It reaches replica i after W_i, and the acknowledgement takes another
- * A_i. The write returns with the W-th acknowledgement. A read starts t later. It reaches replica i after R_i, and the
- * response takes another S_i. The read returns with the R-th response, and is fresh if the write reached one of those R
+ * A_i. The write returns with the w-th acknowledgement. A read starts t later. It reaches replica i after R_i, and the
+ * response takes another S_i. The read returns with the r-th response, and is fresh if the write reached one of those r
  * replicas before the read did: W_i <= write latency + t + R_i. The model has no other writes, no repair and no
  * failures.
  *
  * Each trial therefore yields the smallest t at which its read is fresh, so one set of trials serves every t.
  */
-import { RANDOM_STREAMS, sampleWords } from '../../sim/random.ts'
+import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
 import { createQuantileTable, type QuantileTable, sampleQuantileMs } from './quantile-table.ts'
 import { READ_DELAYS_MS, type StalenessTrials } from './trials.ts'
 
-/**
- * The distributions of the four one-way latencies between a coordinator and one replica, in ms. Their initials give the
- * WARS model its name.
- */
+/** The one-way latencies between a coordinator and a replica, in ms: Write, Acknowledgement, Read and reSponse. */
 export interface WarsLatencies {
   readonly write: Distribution
   readonly acknowledgement: Distribution
@@ -28,10 +25,7 @@ export interface WarsLatencies {
   readonly response: Distribution
 }
 
-/**
- * The parameters of a quorum store in the WARS model (write, acknowledgement, read, response) of Bailis et al.: only
- * its message latencies and quorum sizes.
- */
+/** A quorum store in the WARS model of Bailis et al., named after its Write, Ack, Read and reSponse latencies. */
 export interface WarsModel {
   /** The message latencies to and from each of the N replicas. */
   readonly replicas: readonly WarsLatencies[]
@@ -40,13 +34,13 @@ export interface WarsModel {
   /** How many acknowledgements a write waits for. */
   readonly w: number
   /**
-   * The extra one-way latency to and from remote replicas, in ms. Each request's coordinator is local to one replica,
-   * chosen at random, and all others are remote. At 0, the coordinator's location does not matter.
+   * The extra one-way latency between data centres, in ms. Each replica has its own data centre, and each coordinator
+   * is in one of them, chosen at random. At 0, locations do not matter.
    */
   readonly remoteMs: number
 }
 
-/** For each of the four messages, the table from which its latency is sampled. */
+/** The tables for sampling one replica's write, acknowledgement, read and response latencies. */
 type LatencyTables = { readonly [leg in keyof WarsLatencies]: QuantileTable }
 
 const tablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
@@ -78,11 +72,13 @@ const rankOf = (values: Float64Array, index: number): number => {
 /** Maps a random 32-bit word to a replica's index. */
 const chooseReplica = (word: number, count: number): number => Math.floor((word / 0x100000000) * count)
 
-/**
- * Runs `count` trials, starting with trial number `first`. A trial depends only on the seed and its number, so trials
- * can be run in any batches and merged.
- */
-export const runStalenessTrials = (model: WarsModel, seed: number, first: number, count: number): StalenessTrials => {
+/** Runs `count` trials. A trial depends only on the seed and its number, so batches of any size can be merged. */
+export const runStalenessTrials = (
+  model: WarsModel,
+  seed: number,
+  firstTrialNumber: number,
+  count: number,
+): StalenessTrials => {
   const { r, w, remoteMs } = model
   const n = model.replicas.length
   const tables = tablesOf(model)
@@ -91,21 +87,21 @@ export const runStalenessTrials = (model: WarsModel, seed: number, first: number
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
   const words = new Uint32Array(4)
-  // Each trial has a random substream of its own. Its id is the trial's number, split into two 32-bit words.
+  // Each trial has its own sequence of random numbers (substream), identified by the trial's number in two words.
   const substream = { hi: 0, lo: 0 }
   const writeArrivalMs = new Float64Array(n)
   const ackArrivalMs = new Float64Array(n)
   const readArrivalMs = new Float64Array(n)
   const responseArrivalMs = new Float64Array(n)
-  for (let trial = first; trial < first + count; trial++) {
+  for (let trial = firstTrialNumber; trial < firstTrialNumber + count; trial++) {
     substream.hi = Math.floor(trial / 0x100000000)
     substream.lo = trial
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (remoteMs > 0) {
-      // Chooses the replica that is local to each coordinator. Samples 0 to n - 1 of the substream give the replicas'
-      // latencies, so this takes sample n.
-      sampleWords(seed, RANDOM_STREAMS.staleness, substream, n, words)
+      // Each coordinator shares a data centre with one random replica. The trial's random samples 0 to n - 1 give the
+      // replicas' latencies, so this choice takes sample n.
+      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, words)
       replicaLocalToWriter = chooseReplica(words[0] as number, n)
       replicaLocalToReader = chooseReplica(words[1] as number, n)
     }
@@ -113,7 +109,7 @@ export const runStalenessTrials = (model: WarsModel, seed: number, first: number
       const replicaTables = tables[i] as LatencyTables
       const toWriterMs = i === replicaLocalToWriter ? 0 : remoteMs
       const toReaderMs = i === replicaLocalToReader ? 0 : remoteMs
-      sampleWords(seed, RANDOM_STREAMS.staleness, substream, i, words)
+      sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, words)
       writeArrivalMs[i] = sampleQuantileMs(replicaTables.write, words[0] as number) + toWriterMs
       ackArrivalMs[i] =
         (writeArrivalMs[i] as number) + sampleQuantileMs(replicaTables.acknowledgement, words[1] as number) + toWriterMs
@@ -123,7 +119,7 @@ export const runStalenessTrials = (model: WarsModel, seed: number, first: number
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number
-    // The shortest delay after the write returns at which the read is fresh. It is negative if any delay will do.
+    // Finds the shortest delay after the write at which the read is fresh. Below 0, even an immediate read is fresh.
     let afterMs = Number.POSITIVE_INFINITY
     for (let i = 0; i < n; i++) {
       const rank = rankOf(responseArrivalMs, i)

@@ -21,8 +21,8 @@ export const isAmongArrows = (candidate: StoryArrow, arrows: readonly StoryArrow
   arrows.some(({ message }) => message.id === candidate.message.id)
 
 /**
- * The arrows for an event: the message that it delivered, or else the first message that it sent and all others with
- * the same label.
+ * The arrows beside an event's story line: the message that the event delivered, or else the first that it sent.
+ * Messages with the same label as the first are included, so that a broadcast is drawn whole.
  */
 export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArrow[] => {
   if (cause.type === 'deliver') return [createStoryArrow(cause.message)]
@@ -30,21 +30,18 @@ export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArr
   return sent.filter(({ info }) => info.label === sent[0]?.info.label).map(message => createStoryArrow(message))
 }
 
-/** A reply that reached a server, and the reply that the server sent as a result. */
+/** A reply that a server received from a service that it called, and the reply that it then sent to its own caller. */
 export interface RelayedReply {
   readonly incoming: StoryArrow
   readonly outgoing: MessageRecord
 }
 
-/**
- * How many replies that servers passed on are remembered. The limit bounds the story's size. If more are in flight at
- * once, the story draws only the last hop of the oldest ones.
- */
+/** Bounds the story's size. Once a relayed reply is forgotten, its story line lacks the arrow for the earlier hop. */
 const MAX_RELAYED_REPLIES = 24
 
 /**
- * Appends to `relayed` the replies that this event relays: a node receives a reply, and sends one for the same
- * operation. Returns the same array if there are none.
+ * Returns `relayed` with the replies that a server passes on in this event, so that `withPreviousHops` can draw both
+ * hops later. Returns the same array if there are none.
  */
 export const trackRelayedReplies = (
   relayed: readonly RelayedReply[],
@@ -61,8 +58,8 @@ export const trackRelayedReplies = (
 }
 
 /**
- * Adds the previous hop of each reply in `arrows` that a server passed on. For the shop's reply to Alice, it prepends
- * the bank's reply to the shop.
+ * Adds the previous hop of each relayed reply to a story line's arrows. For example, if Alice calls a shop that calls a
+ * bank, the arrow from the bank to the shop goes before the arrow from the shop to Alice.
  */
 export const withPreviousHops = (
   arrows: readonly StoryArrow[],

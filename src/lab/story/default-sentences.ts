@@ -4,7 +4,7 @@ import type { Operation } from '../../kernel/operation.ts'
 /**
  * The story's sentence templates for when the lab defines none (see `formatSentence` for the syntax). An empty template
  * means that the event is not narrated. An operation uses the template for its kind (`asks write`), or else the general
- * one (`asks`). `{at}` is the server that the client asks.
+ * one (`asks`). `{at}` is a server: the one that the lab file's `at` attaches the client to.
  */
 export const DEFAULT_SENTENCES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',

@@ -91,8 +91,8 @@ export const describeCommand = (command: Command): string => {
 }
 
 /**
- * Like `describeCommand`, but describes a key press by what it does in this lab: by the key's first command or, if that
- * is a request or the key sets a knob, by its label.
+ * Like `describeCommand`, but describes a key press by the first command that the key runs. A key that starts with a
+ * client's request, or that cycles a knob, is described by its label in the lab file.
  */
 export const describeCommandInLab = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)

@@ -2,10 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageRecord, Trace, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { isBackgroundTraffic } from './background-traffic.ts'
 
-/**
- * What a protocol writes next to an event in the space-time diagram: a `name`, and a timestamp as text (`stamp`), such
- * as a vector clock. Either may be empty.
- */
+/** The text beside an event in the space-time diagram: a name, and a timestamp such as a vector clock, or ''. */
 interface EventLabel {
   readonly name: string
   readonly stamp: string
@@ -19,7 +16,7 @@ export type LaneEvent = EventLabel & { readonly node: NodeId } & (
 
 const NO_LABEL: EventLabel = { name: '', stamp: '' }
 
-const labelOf = (effect: TraceEffect): readonly EventLabel[] => {
+const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
   if (effect.type !== 'note') return []
   const { mark, stamp = '' } = Object.fromEntries(Object.entries(effect.data ?? {}))
   return typeof mark === 'string' ? [{ name: mark, stamp: String(stamp) }] : []
@@ -29,8 +26,8 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
   const all: LaneEvent[] = []
   if (cause.type === 'deliver') all.push({ ...NO_LABEL, kind: 'received', node: cause.node, message: cause.message })
   for (const effect of effects) {
-    // A message that is lost in the very event that sends it (whose index is `sentAt`) has no `sent` effect in the
-    // trace, so one is added.
+    // A message that is lost at the moment of sending has no `sent` effect, so its sending is added here. (`sentAt` is
+    // the index of the sending event.)
     if (effect.type === 'lost' && effect.message.sentAt === index)
       all.push({ ...NO_LABEL, kind: 'sent', node: effect.message.from, message: effect.message })
     if (effect.type === 'sent' || effect.type === 'lost')
@@ -42,19 +39,18 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // A protocol labels what it has just done with notes in the trace, which do not say what they refer to. So they are
-  // matched in order: the first label goes to the first receipt or send, and so on. A label that is left over becomes a
-  // local event.
+  // A protocol names an event and gives its timestamp by calling `out.note` with `{ mark, stamp }`. Such a label does
+  // not identify a message, so the labels are paired in order with the receipt and the sends of this trace event. A
+  // label that is left over becomes a local event.
   const labelled = effects
-    .flatMap(labelOf)
+    .flatMap(eventLabelsOf)
     .map((label, i): LaneEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
   return [...labelled, ...shown.slice(labelled.length)]
 }
 
 /**
- * The events of a run's space-time diagram, in order: messages sent, received or lost, changes of status such as
- * crashes, and local events that a protocol labels (`out.note` with a `mark`). Heartbeats and other background traffic
- * are left out unless `showBackgroundTraffic` is set.
+ * The events of a run's space-time diagram, which has a lane for each node. They are, in order of occurrence, the
+ * messages sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
  */
 export const laneEvents = (trace: Trace, showBackgroundTraffic = false): readonly LaneEvent[] =>
   trace.flatMap(event => laneEventsOf(event, showBackgroundTraffic))

@@ -45,10 +45,7 @@ const storyContextOf = (
     (node === null ? DEFAULT_SENTENCES[key] : spec.nodes.find(({ id }) => id === node)?.protocol.noteSentences?.[key]),
 })
 
-/**
- * Describes the new value of the knob that a command set, as in `Calls: all at once`. Undefined if the command set no
- * knob.
- */
+/** Describes the knob value that a command set, as in `Calls: all at once`. Undefined if it set no knob. */
 const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: Command): string | undefined => {
   const knob = lab.knobs.find(({ name, key }) =>
     command.verb === 'key' ? key === command.key : command.verb === 'set' && name === command.knob,
@@ -58,9 +55,9 @@ const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: 
 }
 
 /**
- * Returns the run's story with a line about a command appended. The line is the pressed lab key's `storyText`, or else
- * the knob's new value, or else a description of the command. An empty `storyText` adds no line. Nor does a client's
- * request, because `narrateEvent` reports it. `event` is the first event that the command produced, if any.
+ * Returns the run's story with a line about a command appended. A lab file can word that line with a key's `storyText`,
+ * or suppress it with an empty text. A client's request gets no line here, because `narrateEvent` reports it. `event`
+ * is the first event that the command produced, if any.
  */
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
@@ -79,8 +76,8 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
 }
 
 /**
- * Narrates a fault that strikes some time after its key was pressed, or that ends by itself, if the lab has a template
- * such as `after crash` for it.
+ * Narrates a fault or recovery that has no story line yet: a delayed command of a key press, or a pause that ends by
+ * itself. The lab file's `story` must have a template for it, under a name such as `after crash`.
  */
 const narrateDelayedFault = (
   { story, commandLog, setup: { lab } }: RunState,
@@ -95,11 +92,10 @@ const narrateDelayedFault = (
 }
 
 /**
- * Returns the run's story updated for an event. Besides its lines, that updates the other data that a `Story` holds for
- * display: the network's state over time and the counts for rate charts. `history` is the clients' operations up to and
- * including this event.
+ * Returns the run's `Story` after one more event: its lines, the network's state over time and the counts for rate
+ * charts. `history` holds the clients' operations up to and including this event.
  */
-export const narrateRun = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
+export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
   const story = recordNetworkChange(
     narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.setup, history)),
     event,
@@ -139,9 +135,9 @@ export const storyLinesOfRun = (
 const isDefined = <T>(value: T | undefined): value is T => value !== undefined
 
 /**
- * Previews a run that the learner has not seen yet, without running it: a line for each command that has a fixed time.
- * The lab's script comes first, and then `commands`. The learner sees the run only from `lab.openAtMs` on, so the
- * script's earlier commands are left out. The lines belong to no event, so their `index` is a placeholder.
+ * Previews a run without running it, with a line for each command that has a fixed time. The lines are not sorted: the
+ * lab's script comes before `commands`. The script's commands up to `lab.openAtMs` are left out, because the learner
+ * does not see that part of the run. The lines belong to no event, so their `index` is a placeholder.
  */
 export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]

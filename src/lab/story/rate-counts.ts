@@ -2,22 +2,16 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { LabChart, RateSeries } from '../definition/lab.ts'
 
-/**
- * One column of a rate chart: how often the charted event occurred at each node during one interval. `interval` counts
- * from 0 at the start of the run, in units of the chart's `intervalUs`.
- */
+/** How often an event occurred at each node in one time bucket. `interval` is the bucket's index, from 0. */
 interface IntervalCounts {
   readonly interval: number
   readonly counts: ReadonlyMap<NodeId, number>
 }
 
-/**
- * For each series of a lab's rate charts, the event counts in its latest intervals, oldest first. Intervals without
- * events are omitted.
- */
+/** The latest time buckets of each series in a lab's rate charts, oldest first. Empty buckets are omitted. */
 export type RateCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
 
-/** The maximum number of intervals that a chart can show. */
+/** A rate chart has one column per time bucket, and shows at most this many. */
 export const MAX_CHART_INTERVALS = 200
 
 const completedWith =
@@ -40,7 +34,7 @@ export const RATE_COUNTERS: { readonly [measure: string]: (event: TraceEvent) =>
   lost: ({ effects }) => effects.flatMap(effect => (effect.type === 'lost' ? effect.message.from : [])),
 }
 
-/** Counts an event in every series of the rate charts that it belongs to. Returns the same object if there is none. */
+/** Counts an event in each chart series that it matches. Returns `before` itself if no series matches. */
 export const countEventInRateCharts = (
   before: RateCounts,
   charts: readonly LabChart[],

@@ -1,15 +1,12 @@
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { lookup } from '../../kernel/lookup.ts'
 
-/**
- * The values of a template's placeholders, by name. Each is a list, because one placeholder can stand for several names
- * or values.
- */
+/** The values of a template's placeholders, by name. One placeholder can stand for a list, such as `n3 and n5`. */
 export type TemplateValues = { readonly [name: string]: readonly string[] }
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-/** Separates a sentence from its wording for a repeated event: `An order fails // {times} orders fail`. */
+/** Separates a template's two forms, for one occurrence and for several: `An order fails // {times} orders fail`. */
 const REPEATED_FORM_SEPARATOR = / \/\/ (?=.*\{#?times\})/
 
 /** Capitalises a sentence, unless it starts with a node id such as `n1`, which must match its label on the screen. */
@@ -19,9 +16,9 @@ const capitalise = (text: string): string =>
 /**
  * Fills in a sentence template and capitalises it.
  *
- * - `{node}` inserts a value, or several joined as `n3 and n5`.
+ * - `{name}` inserts the value of that name, or several joined as `n3 and n5`.
+ * - `{#name}` spells out a numeric value up to ten: 3 becomes `three`.
  * - `{agrees|agree}` chooses the singular or plural to match the preceding value.
- * - `{#missing}` spells out a number up to ten.
  * - The text after ` // ` is the wording for a repeated event. Only `formatRepeatedSentence` uses it.
  */
 export const formatSentence = (template: string, values: TemplateValues): string => {

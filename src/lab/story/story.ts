@@ -57,20 +57,14 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 }
 
 /**
- * The story of a run so far: a sentence template for each notable event, and the data for drawing arrows, the network
- * and rate charts beside the sentences. Immutable. `storyLinesWithFindings` turns it into text.
+ * The story of a run so far. Its sentences stay templates, so that a later event can be merged into one.
+ * `storyLinesWithFindings` turns them into text. Immutable.
  */
 export interface Story {
   readonly entries: readonly StoryEntry[]
-  /**
-   * The latest replies that servers passed on. When one reaches its client, the line about it gets arrows for both
-   * hops.
-   */
+  /** Replies that servers recently forwarded, kept so that the timeline can draw each hop on the way to the client. */
   readonly relayedReplies: readonly RelayedReply[]
-  /**
-   * Each change in the cut links or node statuses, oldest first, so that a timeline can show the network as it was at
-   * the time.
-   */
+  /** Each change in the cut links or node statuses, oldest first, so that the timeline can show past states. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
   /** The data for the lab's rate charts: how many events occurred in each time interval. */
   readonly rateCounts: RateCounts
@@ -82,31 +76,23 @@ export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: []
 export interface StoryContext {
   readonly history: History
   /**
-   * Looks up a sentence template, preferring the lab's own. An event without a template, or with an empty one, is not
-   * narrated.
+   * Looks up a sentence template, preferring the lab's own. An empty template means that the event is not narrated.
    *
-   * `key` is a key of `DEFAULT_SENTENCES` (such as `asks write`), the name of a finding, or the text of a note in the
-   * trace (`out.note`). `node` is the author of such a note, and otherwise null. For findings, the caller supplies the
-   * default.
+   * `templateName` is a key of `DEFAULT_SENTENCES` (`asks write`), a finding's name, or the text that a protocol logged
+   * with `out.note`. `node` is the node that logged that text, and otherwise null.
    */
-  templateFor(key: string, node: NodeId | null): string | undefined
+  templateFor(templateName: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */
   nameOf(node: NodeId): string
-  /** The server that a client is attached to. */
   serverOf(client: NodeId): NodeId | null
 }
 
 /** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
 export const MAX_STORY_ENTRIES = 600
-/**
- * How many of the latest story entries are searched to avoid reporting a lost message, or drawing an arrow, twice. A
- * heuristic: anything older may be shown again.
- */
+/** How many recent story entries are searched for duplicates of a lost message or an arrow. A heuristic. */
 const LOOKBACK_ENTRIES = 24
 
-/**
- * Formats a JSON value for a template. An array gives one string per element; null and an empty array give `nothing`.
- */
+/** Converts JSON to a placeholder's values, one per array element. Null and `[]` become the word `nothing`. */
 export const formatStoryValue = (value: Json | undefined): readonly string[] => {
   if (value === undefined) return []
   if (Array.isArray(value)) return value.length === 0 ? ['nothing'] : value.flatMap(formatStoryValue)
@@ -124,8 +110,8 @@ const valuesOf = (op: Operation, context: StoryContext): TemplateValues => ({
 })
 
 /**
- * The most specific template for a request. For the verb `asks`, it tries `alice asks read`, `alice asks`, `asks read`
- * and `asks`.
+ * The most specific sentence template for a request. With the verb `asks`, the names looked up are `alice asks read`,
+ * `alice asks`, `asks read` and `asks`.
  */
 const requestTemplate = (
   verb: string,
@@ -172,10 +158,7 @@ const completionEntries = (
   return [{ kind: 'ends', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
 }
 
-/**
- * Narrates a lost message if it belongs to a pending operation. A client's message that was dropped by a `drop` command
- * is narrated even if the operation has ended.
- */
+/** The story entry for a lost message of a pending operation, or for any client's message lost to a `drop` command. */
 const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: StoryContext): readonly NewEntry[] => {
   const { message, reason } = effect
   const op = operationOf(context, message.info.op)
@@ -183,14 +166,13 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // `isRepeatedLoss` treats two losses as the same only if all their placeholders agree. So the operation's `value` is
-  // left out unless the sentence shows it.
+  // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` recognises losses that read the same.
   const valueField = placeholdersIn(template).includes('value') ? { value: formatStoryValue(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
 }
 
-/** Narrates a note in the trace (`out.note`), if the protocol or the lab has a template for the note's text. */
+/** Narrates what a protocol logged with `out.note`, if the protocol or the lab has a template for that text. */
 const noteEntries = (
   effect: Extract<TraceEffect, { type: 'note' }>,
   event: TraceEvent,
@@ -206,8 +188,7 @@ const noteEntries = (
     ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,
   )
   const noteValues = { ...Object.fromEntries(displayValues), ...(op ? valuesOf(op, context) : {}) }
-  // In a template, `{node}` is the note's author. So a `node` in the note's data, such as a suspected peer, is passed
-  // as `{whom}`.
+  // `{node}` is the node that logged the text, so a `node` in the logged data (say, a suspected peer) is `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
   return [{ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }]
 }
@@ -236,14 +217,14 @@ const entriesOf = (event: TraceEvent, context: StoryContext): readonly NewEntry[
   }),
 ]
 
-const sameWords = (a: readonly string[] = [], b: readonly string[] = []): boolean => a.join('\n') === b.join('\n')
+const sameValues = (a: readonly string[] = [], b: readonly string[] = []): boolean => a.join('\n') === b.join('\n')
 
 /** The placeholders whose values differ between two entries with the same template. */
 const differingPlaceholders = (a: StoryEntry, b: NewEntry): readonly string[] =>
-  placeholdersIn(b.template).filter(name => !sameWords(lookup(a.values, name), lookup(b.values, name)))
+  placeholdersIn(b.template).filter(name => !sameValues(lookup(a.values, name), lookup(b.values, name)))
 
 const MAX_ARROWS_PER_LINE = 8
-/** A list in a line takes only what happens within this time of its first item. */
+/** Only events within this time of a line's first event are merged into its list (`n3, n4 and n5`). */
 const MAX_LIST_SPAN_US = 50_000
 
 /**
@@ -276,9 +257,7 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
         ),
     )
 
-/**
- * Appends a line about a command or a fault. Braces are removed from `text`, so that it is not taken for a template.
- */
+/** Appends a line about a command or a fault. Braces in `text` are removed, as they would mark placeholders. */
 export const narrateAction = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: [
@@ -287,20 +266,14 @@ export const narrateAction = (story: Story, text: string, at: Pick<StoryLine, 'a
   ],
 })
 
-/**
- * The timeline draws an entry's messages as arrows. This drops those that an earlier entry draws, so that each message
- * appears once.
- */
+/** Drops the arrows that an earlier entry already draws, so that each message appears once on the timeline. */
 const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewEntry): NewEntry => {
   const isDrawn = (candidate: StoryArrow): boolean =>
     entries.slice(-LOOKBACK_ENTRIES).some(({ arrows }) => isAmongArrows(candidate, arrows))
   return { ...entry, arrows: entry.arrows.filter(candidate => !isDrawn(candidate)) }
 }
 
-/**
- * Removes from earlier entries the arrows of messages that have now been lost. Otherwise the timeline would show those
- * messages arriving.
- */
+/** Removes from earlier entries the arrows of messages now lost, which the timeline would show arriving. */
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
   const isLost = (candidate: StoryArrow): boolean => isAmongArrows(candidate, lost)

@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import { findingDetectors } from '../../check/findings/detectors.ts'
+import { allDetectors } from '../../check/findings/detectors.ts'
 import type { Verdict } from '../../check/verdict.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../definition/lab.ts'
@@ -45,20 +45,17 @@ const mergeOccurrences = <Name extends string>(
   return sum
 }
 
-/** The combined results of runs that differ only in their seeds. */
+/** The combined results of a sweep: runs of one lab that differ only in their seeds. */
 export interface LabRunResults {
   readonly count: number
   readonly findings: Readonly<OccurrencesByName<FindingName>>
-  /** The answers of the linearizability checker; empty if the lab does not request that verdict. */
+  /** How many runs got each answer from the linearizability checker. Empty if the lab's `verdicts` omit that check. */
   readonly verdicts: Readonly<OccurrencesByName<Verdict['answer']>>
-  /**
-   * For each command that could not be carried out and was skipped, by its text: in how many runs, and the reason in
-   * one of them.
-   */
+  /** By the text of each command that could not be carried out: in how many runs, and the reason in one of them. */
   readonly skipped: { readonly [command: string]: { readonly runs: number; readonly why: string } }
   /** The latencies of successful reads. */
   readonly readMs: LatencyHistogram
-  /** The latencies of all other successful operations. */
+  /** The latencies of successful operations of every kind but `read` and `get`, so including compare-and-set. */
   readonly writeMs: LatencyHistogram
 }
 
@@ -120,16 +117,15 @@ export const mergeRunResults = (a: LabRunResults, b: LabRunResults): LabRunResul
   }
 }
 
-/**
- * How often a finding or verdict occurred in a sweep. `runs` is the number of runs with it, and `p` is their
- * proportion. `lo` and `hi` bound the 95 % confidence interval of `p`. All proportions are from 0 to 1.
- */
+/** How often an outcome (a finding or a verdict) occurred in a sweep, which runs one lab with many seeds. */
 export interface RunProportion {
+  /** The number of runs with the outcome. */
   readonly runs: number
+  /** `runs` as a fraction of all runs. `lo` and `hi` bound its 95 % confidence interval. */
   readonly p: number
   readonly lo: number
   readonly hi: number
-  /** The lowest seed with which it occurred; null if it never did. */
+  /** The lowest seed whose run had the outcome; null if no run had it. */
   readonly seed: number | null
 }
 
@@ -142,26 +138,26 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): RunP
 /** The proportion of a sweep's runs in which `finding` occurred. */
 export interface FindingProportion extends RunProportion {
   readonly finding: FindingName
-  /** Whether the finding violates strong consistency. The field's name is part of the JSON output. */
+  /** Whether a strongly consistent database promises that this finding never occurs. The name is in the JSON output. */
   readonly breaksPromise: boolean
 }
 
-/** For every kind of finding, the proportion of a sweep's runs in which it occurred, even if that is 0. */
+/** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
 export const findingProportions = ({ count, findings }: LabRunResults): readonly FindingProportion[] =>
-  findingDetectors.map(({ name }) => ({
+  allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
     breaksPromise: VIOLATES_CONSISTENCY[name],
   }))
 
-/** The proportion of a sweep's runs that are not linearizable. */
-export interface ViolationProportion extends RunProportion {
+/** The proportion of a sweep's runs (one per seed) that are not linearizable. */
+export interface NonLinearizableProportion extends RunProportion {
   /** Runs that the checker could not decide. They do not count as violations. */
   readonly undecided: number
 }
 
-/** The proportion of runs that are not linearizable; null if the lab does not request that verdict. */
-export const nonLinearizableProportion = ({ count, verdicts }: LabRunResults): ViolationProportion | null =>
+/** Null if no run was checked, as when the `verdicts` list in the lab file omits `linearizable`. */
+export const nonLinearizableProportion = ({ count, verdicts }: LabRunResults): NonLinearizableProportion | null =>
   Object.keys(verdicts).length === 0
     ? null
     : { ...proportionOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }

@@ -15,12 +15,12 @@ export type SweepTask =
   | { readonly kind: 'runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
 /**
- * Runs `count` repetitions of a task, starting with number `first`. The merged result does not depend on how the task
- * is split into batches.
+ * Runs a batch of a sweep: `count` trials or runs, from index `first`. The sweep's merged result does not depend on how
+ * it is split into batches.
  */
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | LabRunResults
 
-/** Prepares a task for running in batches, so that its lab is resolved only once. */
+/** Prepares a sweep of staleness trials or lab runs for running in batches. A lab is resolved only once. */
 export const createBatchRunner = (task: SweepTask): SweepBatchRunner => {
   if (task.kind === 'trials') return (first, count) => runStalenessTrials(task.model, task.seed, first, count)
   const lab = resolveLab(task.lab, protocolsByName)

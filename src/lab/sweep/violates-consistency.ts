@@ -1,9 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 
-/**
- * For each kind of finding, whether it violates the guarantees of a strongly consistent database. Those marked false
- * can occur even in a correct one.
- */
+/** For each kind of finding, whether it is impossible in a correct, strongly consistent (linearizable) database. */
 export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
   'new-then-old': true,
@@ -13,13 +10,11 @@ export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } =
   'split-brain': true,
   'duplicate-applied': true,
   disagreement: true,
-  // Allowed, because a write that timed out may still take effect.
+  // A write that timed out may still take effect.
   'unacked-but-kept': false,
-  // Allowed, because linearizability covers single operations. Another client may write between a read and the write
-  // based on it.
+  // Linearizability covers single operations, so another client may write between a read and the write based on it.
   'lost-update': false,
-  // A server applied a client's requests in a different order than they were invoked. That is allowed for requests that
-  // overlap.
+  // A server may reorder a client's requests if they overlap.
   'out-of-order': false,
   // Replicas may differ, and a deposed leader may not know it yet, as long as no client can tell.
   diverged: false,

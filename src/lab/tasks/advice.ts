@@ -7,30 +7,25 @@ import { whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 /** What the learner should do next to reach a goal from the current state of the run. */
 export type GoalAdvice =
-  /**
-   * Change a knob to its value in the goal's solution, by pressing `key` that many `times`. Each press selects the next
-   * value.
-   */
+  /** Press a knob's `key` repeatedly (`times` presses), to cycle the knob to its value in the goal's solution. */
   | { readonly do: 'set-knob'; readonly key: string; readonly times: number }
-  /**
-   * Press a key: `now`, once the story shows the sentence `afterLine`, or `later` if no sentence marks the right
-   * moment.
-   */
+  /** Press a key. `afterLine` is the story sentence to wait for; `later` means that no sentence marks the moment. */
   | { readonly do: 'press'; readonly key: string; readonly when: 'now' | 'later' | { readonly afterLine: string } }
   /** No key presses remain; the run only has to play on. */
   | { readonly do: 'wait' }
   /** Start the run again: the goal has become unreachable, or the solution's key presses do not reach it from here. */
   | { readonly do: 'restart' }
 
+/** One key press in a goal's solution. */
 interface SolutionPress {
   readonly key: string
-  /** The time since the solution's previous key press, in microseconds. */
+  /** The time since the previous press. */
   readonly waitUs: number
 }
 
 /**
- * The solution's key presses, in order. Null if the solution needs any other command that the session does not already
- * have.
+ * The solution's key presses, in order. Null if one has no fixed time, or if the solution also needs a command that is
+ * not a key press and that the session lacks.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
@@ -45,7 +40,9 @@ const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly 
   return presses
 }
 
-/** The learner's key presses in this run, with their times. Presses that could not be carried out are left out. */
+/**
+ * The keys that the learner pressed in this run. Skipped presses, and those that another key triggered, are omitted.
+ */
 const pressedKeys = ({ commandLog }: Session): readonly { readonly key: string; readonly atUs: number }[] =>
   commandLog.flatMap(({ command, isScheduledByKeyPress, state, atUs }) =>
     command.do.verb === 'key' && !isScheduledByKeyPress && state !== 'skipped'
@@ -68,7 +65,7 @@ const pressesBetween = ({ values }: Knob, from: string | undefined, to: string |
   return (indexOf(to) - indexOf(from) + values.length) % values.length
 }
 
-/** Whether pressing these keys reaches the goal, the first after `waitUs` and the others with the solution's delays. */
+/** Whether these presses reach the goal. They start `waitUs` from now, and keep the solution's delays between them. */
 const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPress[], waitUs: number): boolean => {
   const { lab, seed, initialSettings: settings, commandLog, nowUs } = session
   let atUs = nowUs
@@ -76,8 +73,8 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // Pressing a key after a rewind discards the commands beyond the playback position, so they are left out here too.
-  // They are the ones that are not in the command log yet.
+  // After a rewind, `session.commands` still has commands from beyond the playback position, which the command log
+  // lacks. A key press would discard those, so they are left out here.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -89,9 +86,9 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
 }
 
 /**
- * Tells the learner what to do next to reach a goal, based on the goal's solution. Knobs that differ from the solution
- * come first, if the page lets the learner change them (`offeredKeys`). A key press or a wait is advised only if
- * simulating the rest of the solution reaches the goal. Returns null if the solution gives no usable advice.
+ * Tells the learner what to do next to reach a goal, or returns null if the goal's solution gives no usable advice.
+ * `offeredKeys` are the keyboard keys that the page offers. Knobs that differ from the solution are corrected before
+ * anything else. A key press or a wait is advised only if simulating the rest of the solution reaches the goal.
  */
 export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
@@ -111,10 +108,10 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
     pressed.map(({ key }) => key),
   )
   const lastUs = pressed.at(-1)?.atUs
-  // If the learner mistimed a key, it may be enough to repeat the solution's last presses, or all of them. Labs with
-  // workloads skip this, because simulating each repetition would make the screen slow to respond.
-  const repeats = lastUs === undefined || lab.workloads.length > 0 ? [] : presses.map((_, i) => presses.slice(-1 - i))
-  for (const candidate of [remaining, ...repeats.slice(remaining.length)]) {
+  // A learner who mistimed a key may only need to redo the last few presses, so try each suffix of the solution. Labs
+  // with workloads skip this, because the extra simulations would make the screen slow to respond.
+  const suffixes = lastUs === undefined || lab.workloads.length > 0 ? [] : presses.map((_, i) => presses.slice(-1 - i))
+  for (const candidate of [remaining, ...suffixes.slice(remaining.length)]) {
     const advice = adviceForNextPress(candidate, goal, session, lastUs)
     if (advice !== null) return advice
   }
@@ -122,8 +119,8 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
 }
 
 /**
- * Says when to make the first of these key presses, or to wait if there are none. Returns null if they do not reach the
- * goal. `lastUs` is the time of the learner's latest key press.
+ * Advises when to make the first of `presses`, or just to wait if the list is empty. Returns null if simulating that
+ * advice does not reach the goal. `lastUs` is the time of the learner's latest key press.
  */
 const adviceForNextPress = (
   presses: readonly SolutionPress[],

@@ -14,7 +14,6 @@ import {
 import { replayUntilCondition } from './replay-until-condition.ts'
 import { attemptGoal, type GoalAttempt, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
-/** An attempt that a learner might make at a puzzle. */
 interface PuzzleAttempt {
   readonly settings: KnobSettings
   readonly presses: readonly KeyPress[]
@@ -46,8 +45,8 @@ const runOfAttempt = (
 })
 
 /**
- * Why this attempt fails; null if it solves the puzzle. A `hold` puzzle has no key presses, and tests the knob settings
- * in each of its scenarios.
+ * Why this attempt fails; null if it solves the puzzle. In a `hold` puzzle the learner only sets knobs, and the goal
+ * must hold in each test scenario (`day` is the lab file's word for a scenario).
  */
 const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
@@ -58,17 +57,11 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
   return result.isReached ? null : failureReason(puzzle, result)
 }
 
-/**
- * A learner cannot time key presses exactly, so a puzzle's solution must still work if the delays between its presses
- * are scaled by these factors.
- */
+/** A learner cannot time key presses exactly, so a solution must survive scaling its delays by these factors. */
 const SHORTER_DELAY_FACTOR = 0.75
 const LONGER_DELAY_FACTOR = 1.25
 
-/**
- * Four variants of an attempt with different delays between its key presses: all shorter, all longer, short-long-short,
- * and long-short-long.
- */
+/** Four retimings of an attempt's key presses: all delays shorter, all longer, and the two ways of alternating. */
 const timingVariants = (lab: Lab, { settings, presses }: PuzzleAttempt): readonly PuzzleAttempt[] =>
   [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].flatMap(odd =>
     [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].map(even => {
@@ -88,7 +81,7 @@ const distinct = (attempts: readonly PuzzleAttempt[]): readonly PuzzleAttempt[] 
   ...new Map(attempts.map(attempt => [formatAttempt(attempt), attempt])).values(),
 ]
 
-/** Why the solution fails or works only by luck; null if it is sound. */
+/** Why the solution fails, or depends on its seed or on exact timing; null if it is sound. */
 const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
   const solution = attemptOf(puzzle.solution)
   const why = whyFails(lab, puzzle, solution)
@@ -107,10 +100,7 @@ const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
     : null
 }
 
-/**
- * Checks that the puzzle's decisive moment, at which playback stops for the explanation, occurs when the solution is
- * played.
- */
+/** Checks that the solution's run meets the condition at which playback pauses to show the explanation (`why`). */
 const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): readonly LabError[] => {
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
@@ -125,11 +115,7 @@ const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): r
   ]
 }
 
-/**
- * Naive attempts that must not solve the puzzle, grouped by their description in the error message. A single key press
- * is tried at a sample of moments: at `lab.openAtMs`, a quarter and half of the way to the end, and when the solution
- * makes it.
- */
+/** Naive attempts that must not solve the puzzle, keyed by the phrase that error messages use for them. */
 const naiveAttempts = (
   lab: Lab,
   puzzle: Puzzle,
@@ -138,6 +124,7 @@ const naiveAttempts = (
 ): { readonly [name: string]: readonly PuzzleAttempt[] } => {
   const { settings, presses } = attemptOf(puzzle.solution)
   const openingUs = lab.openAtMs * 1000
+  // A single key is tried at these times, and at the times when the solution presses it.
   const moments = [0, 0.25, 0.5].map(fraction => openingUs + Math.round(fraction * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [DO_NOTHING],
@@ -154,8 +141,8 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Changing every knob once must not solve the puzzle. A puzzle without an explanation (`why`) is exempt, because
-    // its lab file may predate this check and has to remain valid.
+    // Changing every knob once must not solve the puzzle. A puzzle without an explanation (`why`) is exempt, so that
+    // older lab files, which have none, remain valid.
     const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,

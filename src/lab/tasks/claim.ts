@@ -2,69 +2,63 @@ import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { Claim, Lab, RunRecipe } from '../definition/lab.ts'
 import { countRequestOrders } from '../explore/explore.ts'
-import { searchRequestsOf, searchStartUs } from '../explore/requests.ts'
+import { requestsToInterleave, searchStartUs } from '../explore/requests.ts'
 import { printMeasureSelector } from '../language/measure-selector.ts'
-import { conditionHolds, findingNamesIn } from '../run/condition-holds.ts'
+import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { computeStatistic, measuredValues, statisticOf } from '../run/measure.ts'
 import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
 /**
- * The result of checking a claim (a lesson's statement about its lab) by simulation, for one variant: one of the
- * combinations of settings that the claim covers.
+ * The result of simulating a claim (a lesson's statement about its lab) with one combination of knob settings. Each
+ * combination that the claim covers is called a variant.
  */
 export interface ClaimVariantResult {
-  /** The settings that distinguish this variant of the claim, such as `policy=CP`; empty if it is the only one. */
+  /** The knob settings that distinguish this variant, such as `policy=CP`; empty if the claim has no other variants. */
   readonly label: string
   readonly holds: boolean
-  /** The number of runs: one per seed or, if the claim tries every order of the requests, one per order. */
+  /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */
   readonly runCount: number
-  /** The number of runs in which the claim's `expect` condition held. */
+  /** The number of runs that met the condition under `expect` in the lab file. */
   readonly matchingRunCount: number
-  /** `matchingRunCount` divided by `runCount`. */
+  /** The fraction of the runs that met the expected condition. */
   readonly proportion: number
-  /**
-   * The 95 % confidence interval of `proportion` (Wilson 1927). If every order of the requests was tried, there is no
-   * sampling error, and both ends equal `proportion`.
-   */
+  /** The 95 % Wilson (1927) interval of `proportion`. It has zero width if the check was exhaustive, not sampled. */
   readonly confidenceInterval: readonly [number, number]
   /**
-   * The metric that the claim measures, over all runs. A sum or count is averaged per run. Any other statistic, such as
-   * median latency, is taken over the samples of all runs together. Null if nothing was measured.
+   * The measured metric over this variant's runs; null if nothing was measured. A sum or count is averaged per run. Any
+   * other statistic, such as median latency, is taken over the pooled samples.
    */
   readonly value: number | null
   /** What the runs showed, in words: `it held in 19 of 20 runs, not for seed 7: …`. */
   readonly description: string
 }
 
-/**
- * The result of verifying a lesson's statement by simulation. The claim `holds` if it does in all its `variants`, the
- * combinations of settings that it covers.
- */
+/** The result of verifying a lesson's statement by simulation, with each combination of settings (`variants`). */
 export interface ClaimResult {
   readonly id: string
   readonly holds: boolean
   readonly variants: readonly ClaimVariantResult[]
-  /** One sentence: what was claimed, and what was found. */
+  /** One sentence: what the lesson claims, and what the simulation found. */
   readonly sentence: string
 }
 
-/** What running one variant of a claim with each of its seeds has shown. */
+/** A tally of the runs that test a lesson's claim with one combination of knob settings, one run per seed. */
 interface SeedResults {
-  /** The number of runs in which the claim's `expect` condition held. */
+  /** The number of runs that met the condition under `expect` in the lab file. */
   matchingRunCount: number
   firstMatchingSeed: number | null
-  /** The first run in which the claim's `expect` condition did not hold, and why. */
+  /** The first run that did not meet the expected condition, and why. */
   firstMismatch: { readonly seed: number; readonly why: string } | null
-  /** The data for the claim's metric: one total per run for a sum or count, and otherwise every sample of every run. */
+  /** The measurements: one total per run for a sum or count, and otherwise every sample of every run. */
   readonly values: number[]
 }
 
 const runSeeds = (lab: Lab, claim: Claim, run: RunRecipe): SeedResults => {
   const results: SeedResults = { matchingRunCount: 0, values: [], firstMismatch: null, firstMatchingSeed: null }
   const { expect, measure } = claim
-  const findings = expect === null ? [] : findingNamesIn(expect)
+  const findings = expect === null ? [] : findingsMentionedIn(expect)
   for (let seed = run.seed; seed < run.seed + claim.seedCount; seed++) {
     const result = runLab(lab, { ...run, seed }, { findings, incrementalChecks: false })
     if (expect !== null && conditionHolds(expect, result)) {
@@ -115,10 +109,10 @@ const describeResults = (claim: Claim, results: SeedResults, value: number | nul
 }
 
 const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: FindingName): ClaimVariantResult => {
-  const requests = searchRequestsOf(lab, run.commands)
+  const requests = requestsToInterleave(lab, run.commands)
   const orderCounts =
     requests &&
-    countRequestOrders({ lab, choice: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
+    countRequestOrders({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
   const { orders: seedCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
   const proportion = matchingRunCount / seedCount
   const holds = orderCounts !== null && hasExpectedFrequency({ ...claim, seedCount }, matchingRunCount)
@@ -166,10 +160,7 @@ const describeExpectation = ({ expect, expectedFrequency, atLeast, atMost }: Cla
   ].join(', ')
 }
 
-/**
- * Verifies a claim, a statement that a lesson makes about its lab, by simulation. The claim must hold in every variant,
- * that is, with every combination of settings that it lists.
- */
+/** Verifies by simulation a lesson's statement about its lab, with every combination of settings that it covers. */
 export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
   const variants = claim.variants.map(run => checkVariant(lab, claim, run))
   const reported = variants.find(variant => !variant.holds) ?? variants[0]
@@ -185,19 +176,18 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
 }
 
 /**
- * The statistics that a lesson's text can quote from the simulation that verified one of its claims:
+ * The numbers that a lesson's text can quote from the simulation that verified one of its statements (claims):
  *
  * - `value`: the metric that the claim measures.
- * - `seeds`: the number of runs.
+ * - `seeds`: the number of runs, normally one per seed.
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
  */
 export type ClaimStatistic = 'value' | 'hits' | 'seeds' | 'percent' | 'low' | 'high'
 
 /**
- * Reads one statistic from the result of verifying a claim, for a lesson to quote. `label`, such as `policy=CP`,
- * selects a variant of the claim (default: the first). Null if there is no such variant, or if `value` was not
- * measured.
+ * Reads one statistic from a verified claim, for a lesson to quote. `label` selects the knob settings, as in
+ * `policy=CP` (default: the first variant). Null if the label is unknown or the statistic was not measured.
  */
 export const claimStatistic = (result: ClaimResult, statistic: ClaimStatistic, label?: string): number | null => {
   const variant =

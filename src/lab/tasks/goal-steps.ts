@@ -3,22 +3,19 @@ import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts
 import { type ConditionContext, conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-/**
- * The current state of one step of a goal. `done` says whether the step holds at this moment, so it can become false
- * again.
- */
+/** The state of one of a goal's sub-conditions, which the learner sees as a checklist of steps. */
 export interface GoalStepState {
-  /** The step's text for the learner. */
   readonly description: string
+  /** Whether the sub-condition holds right now. It can become false again. */
   readonly done: boolean
-  /** How far the step has got, with measured values filled in; null if the step has no such text. */
+  /** The step's `progressTemplate`, filled in; null if there is no template, or nothing to measure yet. */
   readonly progressText: string | null
 }
 
 const formatValue = (value: number): string =>
   String(Math.abs(value) < 10 ? Number(value.toFixed(2)) : Math.round(value))
 
-/** Replaces the measures in a text with their values. Returns null while any of them has nothing to measure. */
+/** Replaces the placeholders that name metrics with their current values. Null while any metric has no value. */
 const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
   const parts = splitPlaceholders(text).map((part, index) => {
     if (index % 2 === 0) return part
@@ -28,7 +25,6 @@ const interpolateMeasures = (text: string, context: ConditionContext): string | 
   return parts.includes(null) ? null : parts.join('')
 }
 
-/** The current state of each of a goal's steps. */
 export const goalStepStates = (goal: Goal, context: ConditionContext): readonly GoalStepState[] =>
   goal.steps.map(({ description, when, progressTemplate }) => ({
     description,

@@ -14,7 +14,10 @@ export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: RunRecipe): stri
     .join('; ')
 }
 
-/** Explains which of the goal's dead ends the solution runs into before it reaches the goal; null if none. */
+/**
+ * Checks the author's solution against `goal.deadEnds`, the conditions that end an attempt as a failure. Returns a
+ * complaint if the run is declared lost before it reaches the goal, and otherwise null.
+ */
 const deadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   if (goal.deadEnds.length === 0) return null
   const { isReached, run } = attemptGoal(lab, goal, goal.solution)

@@ -1,6 +1,6 @@
 import type { Knob, KnobSettings } from '../definition/lab.ts'
 
-/** The settings with each of these knobs at its last value, which stands in for a learner who turns everything on. */
+/** Sets each knob to the last value in its list, to imitate a learner who turns everything on. */
 export const settingsAtLastValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 

@@ -1,22 +1,19 @@
 import type { Lab, Prediction } from '../definition/lab.ts'
 import { LabError } from '../definition/lab-error.ts'
-import { conditionHolds, findingNamesIn } from '../run/condition-holds.ts'
+import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runLab } from '../run/run-lab.ts'
 import type { RunView } from '../run/run-view.ts'
 
 const runOf = (lab: Lab, { run, options }: Prediction): RunView => {
-  const findings = options.flatMap(({ rightWhen }) => (rightWhen === null ? [] : findingNamesIn(rightWhen)))
+  const findings = options.flatMap(({ rightWhen }) => (rightWhen === null ? [] : findingsMentionedIn(rightWhen)))
   return runLab(lab, run, { findings, incrementalChecks: false })
 }
 
 const holdsIn = (run: RunView, { rightWhen }: Prediction['options'][number]): boolean =>
   rightWhen !== null && conditionHolds(rightWhen, run)
 
-/**
- * The index of the option that comes true in the run, or -1 if none does. The right answer is always computed, never
- * stated in the lab file.
- */
+/** The index of the option that comes true in the run, or -1. The lab file never states the right answer. */
 export const trueOptionIndex = (lab: Lab, prediction: Prediction): number => {
   const run = runOf(lab, prediction)
   return prediction.options.findIndex(option => holdsIn(run, option))

@@ -13,33 +13,24 @@ export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly Ke
     command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
   )
 
-/**
- * Converts key presses to commands as the screen would issue them. The n-th press, from 1, is moved n microseconds
- * later, so that no two coincide.
- */
+/** Converts key presses to commands. The n-th is delayed by n µs, as a learner's presses never share an instant. */
 export const commandsOfPresses = (presses: readonly KeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
 /** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
 export type PuzzleMoves = Pick<RunRecipe, 'settings' | 'commands'>
 
-/**
- * The number of moves in an attempt at a puzzle. Every command is a move, and so is every knob that is not at its
- * initial value. Letting time pass is free.
- */
+/** Counts each command and each knob that is not at its initial value as one move. Letting time pass is free. */
 export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleMoves): number =>
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit for a puzzle in which the learner presses keys to make the system fail. Only a lab with workloads
- * (clients that keep making requests) has one. Any other run comes to rest by itself.
+ * The time limit for a puzzle in which the learner presses keys to make the system fail; null for no limit. Only a lab
+ * with workloads (clients that keep making requests) has one.
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
-/**
- * The run that tests the learner's knob settings in one of a puzzle's scenarios. The scenario's own settings override
- * the learner's.
- */
+/** The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings win. */
 export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
   ...run,
   settings: { ...settings, ...run.settings },
@@ -58,17 +49,13 @@ export const firstFailingScenario = (
   return null
 }
 
-/**
- * Key presses at most this far apart count as made without waiting: presses in a paused run are only microseconds
- * apart.
- */
+/** Key presses at most this far apart count as simultaneous: presses in a paused run are microseconds apart. */
 const SIMULTANEOUS_US = 100
 
 /**
- * Looks up the learner's moves among the wrong attempts that the puzzle's author listed, and returns the author's
- * explanation. Moves match if they have the same knob settings and the same keys in the same order. If several attempts
- * match, counting the solution, they must also agree on whether time passed before each key press. Returns null unless
- * exactly one matches and it has an explanation.
+ * The author's explanation of the learner's mistake, if `moves` match exactly one of the puzzle's listed wrong
+ * attempts; otherwise null. Moves match on the knob settings and the sequence of keys. If that matches several attempts
+ * (or the solution too), the tie is broken by which key presses followed a pause.
  */
 export const explainKnownMistake = (
   lab: Lab,

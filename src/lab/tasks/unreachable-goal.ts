@@ -3,7 +3,7 @@ import type { Goal, Lab } from '../definition/lab.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { isFixedNodeSet } from '../language/node-set.ts'
-import { type ConditionContext, conditionHolds, findingNamesIn } from '../run/condition-holds.ts'
+import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { statisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
@@ -13,7 +13,7 @@ import { goalStepStates } from './goal-steps.ts'
 
 /** Findings about the fate of a write, which later events can overturn. */
 const PROVISIONAL_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
-/** Measures that count occurrences. The `sum` statistic of each can only grow during a run. */
+/** Metrics that count events, so their total (`sum`) can only grow during a run. */
 const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
   'ok',
@@ -27,19 +27,16 @@ const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Measures that only ever gain samples during a run, so the `max` statistic of each can only grow. */
-const SAMPLE_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
+/** Metrics that collect one sample after another, so their `max` can only grow during a run. */
+const DISTRIBUTION_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
 const isMonotonic = (selector: MeasureSelector): boolean =>
   statisticOf(selector) === 'sum'
     ? COUNT_MEASURES.includes(selector.name)
-    : statisticOf(selector) === 'max' && SAMPLE_MEASURES.includes(selector.name)
+    : statisticOf(selector) === 'max' && DISTRIBUTION_MEASURES.includes(selector.name)
 
-/**
- * Whether the condition has the value `truth` now and will keep it whatever happens. Conservative: returns false when
- * unsure.
- */
+/** Whether the condition is certain to keep the value `truth` from now on. Conservative: false when unsure. */
 const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {
   switch (c.type) {
     case 'not':
@@ -60,8 +57,8 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
         conditionHolds(c, context)
       )
     case 'operation': {
-      // A later event can change an `open` or `unknown` result. A condition with `after` can become false again too: it
-      // counts only operations since the latest such command, which the learner may repeat.
+      // An operation that is pending (`open`) or of unknown outcome may yet change status. `c.after` names a command,
+      // and only operations since its last use count, so repeating that command resets the count.
       const isFinal = c.is !== 'open' && c.is !== 'unknown' && c.after === undefined
       return (
         truth &&
@@ -82,19 +79,19 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
   }
 }
 
-/** Whether the condition can never hold again in this run. Conservative: false when unsure. */
-export const isOutOfReach = (condition: Condition, context: ConditionContext): boolean =>
+/** Conservative: false when unsure. */
+export const canNeverHoldAgain = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 
 /**
- * Explains to the learner why this run can no longer reach the goal: it is in one of the goal's dead ends, or the
- * goal's condition can never hold again. Null unless that is certain.
+ * Explains to the learner why this run can no longer reach the goal; null unless that is certain. Either a failure
+ * condition that the author listed (`deadEnds`) holds, or the goal's own condition can never hold again.
  */
 export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
   if (deadEnd !== undefined) return deadEnd.because
-  if (!isOutOfReach(goal.when, context)) return null
-  const step = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => isOutOfReach(when, context))]
+  if (!canNeverHoldAgain(goal.when, context)) return null
+  const step = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => canNeverHoldAgain(when, context))]
   return `This run can no longer meet "${(step ?? goal).description}"${step?.progressText ? ` (${step.progressText})` : ''}.`
 }
 
@@ -107,7 +104,7 @@ export interface GoalAttempt {
 /** Runs a lab until the goal is reached or becomes unreachable, or the run ends. */
 export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttempt => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingNamesIn(when))
+  const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
   for (;;) {
     if (advanceRun(run, untilUs) === undefined) advanceRunClock(run, untilUs)

@@ -2,18 +2,16 @@
  * A client of an API (`api.ts`) that loads web pages, each made of many data items. It fetches the items in a loop, and
  * each technique that makes a loop of remote calls bearable is an option:
  *
- * - `itemsPerCall`: several items in one call (batching; Fowler, "Patterns of Enterprise Application Architecture",
- *   2002: Remote Facade).
- * - `callsInFlight`: calls that do not wait for one another (pipelining).
- * - `coarse`: a single call, for which the server collects all the items. Only this helps if each item names the next
- *   (`chained`), because every call then needs the previous reply.
- * - `cacheMs`: a page may be reused for this long without a request (RFC 9111's freshness lifetime), so later writes
- *   are not seen. `conditional` requests a cached page only if it has changed (RFC 9110, section 13.1.2), and `delta`
- *   accepts just the difference (RFC 3229).
+ * - `itemsPerCall`: batching (Fowler, "Patterns of Enterprise Application Architecture", 2002: Remote Facade).
+ * - `callsInFlight`: pipelining.
+ * - `coarse`: one coarse-grained call, for which the server collects all the items. Nothing else helps if the items
+ *   form a linked list (`chained`), because every call then needs the previous reply.
+ * - `cacheMs`: reusing a web page without a request (RFC 9111's freshness lifetime), so later writes are not seen.
+ * - `conditional`: fetching a cached web page again only if it has changed (RFC 9110, section 13.1.2).
+ * - `delta`: fetching only the changes (RFC 3229).
  *
- * Parsing a reply takes time on the client's single CPU (`ApiReply.readNs`), and the client requests the next items
- * meanwhile. A page is done when its last reply has been parsed. The client has no timeout of its own; only the lab's
- * deadline ends the wait.
+ * Parsing a reply takes time on the client's single CPU, and the client requests the next items meanwhile. A read is
+ * done when its last reply has been parsed. The client has no timeout; only the lab's deadline ends the wait.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -86,8 +84,7 @@ type PendingOperation = {
   readonly key: string
   readonly input: Json
   /**
-   * How many data items to request from the server; 0 if the client already has them. A write counts as 1, so that it
-   * makes exactly one call.
+   * How many of the web page's data items to request: 0 if they are in memory, and 1 for a write, which is one call.
    */
   readonly itemsToFetch: number
   // 'connecting' to the server, 'fetching' items, or 'processing' them on the CPU once all replies are in.
@@ -98,7 +95,7 @@ type PendingOperation = {
   inFlight: number
   value: Json
   version: number
-  /** The version made by this client's latest write during the fetch, or 0. An older page must not be cached. */
+  /** The resource's version after this client's latest write during the fetch, or 0. Nothing older is cached. */
   minVersion: number
   servedBy: NodeId | null
 }
@@ -115,30 +112,27 @@ type ApiClientMemory = {
   /** In nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** Fires when the CPU has finished with the operation whose id follows the colon. Writes use the `read:` prefix too. */
+/** Fires when the client's CPU has read (parsed) the last reply of the operation whose id follows the colon. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
 /**
- * Keeps the CPU busy for `ns` nanoseconds after its current work; `now` is in microseconds. With the option `many`,
- * this node stands for many clients with a CPU each, so the work starts at once.
+ * Queues `ns` nanoseconds of work on the CPU; `now` is in microseconds. With the option `many`, this node stands for
+ * many clients with a CPU each, so the work does not wait for earlier work.
  */
 const spendCpu = (memory: ApiClientMemory, ns: number, now: number): void => {
   memory.cpuNs += ns
   memory.cpuBusyUntilNs = (memory.config.many ? now * 1000 : Math.max(memory.cpuBusyUntilNs, now * 1000)) + ns
 }
 
-/**
- * Gives the CPU the last `ns` nanoseconds of work on an operation, and sets a timer to complete the operation when that
- * work is done.
- */
+/** Queues an operation's final `ns` nanoseconds of CPU work, and sets the timer that then completes the operation. */
 const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
   spendCpu(memory, ns, now)
   out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
 }
 
-/** After its own write, the client must not reuse an older version of the page (RFC 9111, section 4.4). */
+/** After its own write, the client must not reuse an older version of the resource (RFC 9111, section 4.4). */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
   delete cache[key]
   for (const pending of Object.values(open))
@@ -152,8 +146,7 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   const { kind, key, value, version, servedBy } = pending
   const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
   if (kind === 'write') invalidate(memory, key, version)
-  // Only a result that came from the server is stored. A cache hit makes no calls, and must not renew the entry's
-  // freshness.
+  // A cache hit, which makes no calls, must not renew the entry. Nor is a version older than our own write stored.
   else if (usesCache && pending.calls > 0 && version >= pending.minVersion)
     memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
@@ -163,8 +156,8 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 /**
  * Starts the CPU work that remains once all replies are in: parsing the last reply, which takes `parseNs`.
  *
- * Normally that is all. But the options may have changed during the fetch, so that there are more `items` than were
- * requested, or all data is now in memory (`atHand`). Those items are charged as in-memory items.
+ * A knob may have changed the options in mid-fetch, raising `items` or putting all data in local memory (`atHand`).
+ * Each data item that then counts as local adds `IN_MEMORY_ITEM_NS`.
  */
 const startFinalProcessing = (
   memory: ApiClientMemory,
@@ -205,7 +198,7 @@ const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOper
   }
 }
 
-/** Requests the operation's next items from the server, in as many calls as may be in flight at once. */
+/** Requests the next data items of a web page in batches, in as many calls as may be in flight at once. */
 const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {
   const { chained, coarse, itemsPerCall, callsInFlight, servers } = memory.config
   const to = servers[0]

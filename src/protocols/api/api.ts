@@ -30,8 +30,7 @@ import { contentKinds, type EncodedPayload, encodePayload, type PayloadPart } fr
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
 
 /**
- * The options of `apiServer`. A read returns a list of data items, and `fields` describes one item. The content kind
- * `sealed` means encrypted.
+ * The options of `apiServer`. In `fields`, the content `sealed` stands for incompressible bytes, such as ciphertext.
  */
 export const apiOptions = defineOptions({
   fields: {
@@ -58,8 +57,8 @@ type ApiConfig = ConfigOf<typeof apiOptions>
 /** What the server stores under a key. `version` counts the writes, and `op` is the id of the latest write. */
 type Resource = { value: Json; version: number; op: RequestId | null }
 /**
- * A request that is queued or being processed. `reply` is null until work on a read starts, and always for a write.
- * `bufferBytes` is the memory that the reply takes.
+ * A request that is queued or being processed. A read's `reply` is built when work starts, and takes `bufferBytes` of
+ * memory until it is sent. A write's is built only when work ends, so `reply` stays null.
  */
 type Job = {
   readonly from: NodeId
@@ -67,10 +66,7 @@ type Job = {
   readonly reply: ApiReply | null
   readonly bufferBytes: number
 }
-/**
- * A reply being sent on a new connection. `left` is its unsent bytes, and `window` the bytes that may be sent without
- * an acknowledgement.
- */
+/** A reply being sent with TCP slow start. `left` is its unsent bytes, and `window` the congestion window in bytes. */
 type OutgoingReply = { readonly to: NodeId; readonly reply: ApiReply; left: number; window: number }
 
 type ApiDisk = { resources: { [key: string]: Resource } }
@@ -195,7 +191,7 @@ const sendReply = (memory: ApiMemory, { from, request }: Job, reply: ApiReply, o
   sendWindow(memory, request.id, out)
 }
 
-/** Sends as much of a reply as the window allows. Only the last chunk carries the reply's content. */
+/** Sends one congestion window of a reply. Chunks only model size; the last message carries the whole content. */
 const sendWindow = (memory: ApiMemory, id: string, out: Out): void => {
   const outgoing = memory.sending[id]
   if (outgoing === undefined) return
@@ -312,7 +308,7 @@ const view = ({ disk, memory }: ApiState): NodeView => {
   }
 }
 
-/** The API server, which serves pages of items to `apiClient` and `edgeCache`. */
+/** The API server, which serves the data items of web pages to `apiClient` and `edgeCache`. */
 export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, Partial<ApiConfig>> = {
   name: 'api',
   revision: 2,

@@ -4,8 +4,8 @@
  * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
  *
  * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
- * singleflight). A write that passes through and succeeds invalidates the resource in this edge (RFC 9111, section
- * 4.4). The edge does not hear of writes that take another way to the API.
+ * singleflight). With `invalidate`, a successful write via this edge makes it revalidate that resource on the next read
+ * (RFC 9111, section 4.4). The edge does not hear of writes that take another way to the API.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -28,10 +28,13 @@ export const edgeOptions = defineOptions({
 
 type EdgeConfig = ConfigOf<typeof edgeOptions>
 
-/** An invalid entry must be revalidated whatever its age. It is kept because the origin may still reply 304. */
+/** `isInvalid` is set by a write, and forces revalidation. The entry is kept because the origin may still reply 304. */
 type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
 type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
-/** A request to the origin. Once a write has overtaken it, its reply may be old, so it is not shared or cached. */
+/**
+ * A request to the origin. `isOvertaken` means that a write to the resource completed while it was in flight. The reply
+ * may then be stale, so it is not cached, and no more clients join `waiting`.
+ */
 type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; isOvertaken: boolean }
 
 type EdgeMemory = {
@@ -40,7 +43,6 @@ type EdgeMemory = {
   cache: { [cacheKey: string]: CacheEntry }
   /** For each request to the origin, the clients that wait for its reply. */
   fetching: { [id: string]: Fetch }
-  // How many requests have been sent to the origin.
   originRequests: number
   hits: number
   misses: number
@@ -51,7 +53,7 @@ type Out = Outbox<ApiMessage, never>
 const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiRequest): string =>
   JSON.stringify([key, from, count, fields, format, gzip])
 
-/** Sends a reply to a waiting client, or a 304 if the client already has that version. */
+/** Sends a reply to a waiting client, or an empty 304 if the client's cached version (`have`) is the same. */
 const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeMemory, out: Out): void => {
   const addressed: ApiReply = { ...reply, id: request.id, op: request.op }
   const isUnchanged = request.have !== null && request.have === reply.version && reply.status === 200
@@ -76,8 +78,8 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   const id = `edge/${memory.originRequests}`
   fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
   const old = cacheKey === '' ? undefined : cache[cacheKey]
-  // The edge's connection to the origin counts as already open. The edge caches only complete replies, so it does not
-  // ask for delta encoding.
+  // No slow start (`cold`), because the connection to the origin stays open, and no delta, because the edge caches only
+  // complete replies. `have` makes the request conditional on the cached version.
   const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
   out.send(
     config.origin,

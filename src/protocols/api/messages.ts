@@ -7,10 +7,7 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
-/**
- * One round trip in opening a connection. `n` is 1 for the TCP handshake (RFC 9293), and 2 for that of TLS 1.3 (RFC
- * 8446).
- */
+/** The client's half of handshake round trip `n`: 1 for TCP (RFC 9293), then 2 for TLS 1.3 (RFC 8446). */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
@@ -23,10 +20,7 @@ export interface HandshakeWelcome {
   readonly n: number
 }
 
-/**
- * An HTTP request to read or write the resource `key`. A resource is a list of items, and a read asks for a range of
- * them.
- */
+/** An HTTP request to read a range of the data items that make up the resource `key`, or to write the resource. */
 export interface ApiRequest {
   readonly t: 'ask'
   /** The id of the call, which the reply repeats. */
@@ -35,24 +29,23 @@ export interface ApiRequest {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /** The index of the first item to read. */
+  /** The index of the first data item to read. */
   readonly from: number
-  /** How many items to read. */
+  /** How many of the resource's data items to read. */
   readonly count: number
   /** The fields wanted from each item; empty for all. */
   readonly fields: readonly string[]
   readonly format: PayloadFormat
   readonly gzip: boolean
   /**
-   * The version that the client already has in its cache, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2).
-   * Null for an unconditional request.
+   * The client's cached version, like the ETag in `If-None-Match` (RFC 9110, section 13.1.2); null if unconditional.
    */
   readonly have: number | null
   /** Whether the client accepts a delta: only what has changed since its cached version (RFC 3229). */
   readonly delta: boolean
   /** Whether the connection is new, so that the server must send its reply with slow start. */
   readonly cold: boolean
-  /** The size of the message, which is that of its headers. */
+  /** The size of the message. Only its headers are counted, even for a write. */
   readonly bytes: number
 }
 
@@ -73,20 +66,20 @@ export interface ApiReply {
   readonly version: number
   /** How many of the resource's items the reply covers; 0 for a write. */
   readonly count: number
-  /** Size of the whole message. */
+  /** The size on the wire: the headers plus the body, after any compression. */
   readonly bytes: number
-  /** The CPU time that the client needs to read (decompress and parse) the body, in nanoseconds. */
+  /** The client's CPU time to decompress and parse the body, in nanoseconds. */
   readonly readNs: number
 }
 
-/** One window of a long reply on a new connection. The server waits for a `ReplyChunkAck` before it sends the next. */
+/** One congestion window of a reply during TCP slow start, which is modelled only on new connections. */
 export interface ReplyChunk {
   readonly t: 'chunk'
   readonly id: string
   readonly op: RequestId
   readonly bytes: number
 }
-/** The acknowledgement of a `ReplyChunk`. */
+/** Acknowledges a `ReplyChunk`, which lets the server send more of the reply. */
 export interface ReplyChunkAck {
   readonly t: 'more'
   readonly id: string

@@ -14,11 +14,8 @@
  */
 
 /**
- * The kinds of content in a payload, which differ in how well they compress:
- * - `json`: JSON records.
- * - `text`: prose.
- * - `base64`: an image encoded as text.
- * - `sealed`: incompressible bytes, such as an encrypted message or a compressed image.
+ * The kinds of content in a payload, which differ in how well they compress: JSON records, prose (`text`), an image
+ * encoded as `base64`, and ciphertext (`sealed`), which also stands for any other incompressible bytes.
  */
 export const contentKinds = ['json', 'text', 'base64', 'sealed'] as const
 type ContentKind = (typeof contentKinds)[number]
@@ -96,11 +93,12 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 }
 
 /**
- * The gzipped size of some content that takes `formattedBytes` in the chosen format (JSON or binary) and `jsonBytes` as
- * JSON. Both formats compress to the same size, which is never more than that of incompressible (`sealed`) bytes.
+ * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON. The binary
+ * format is assumed to save only repetition that gzip removes anyway, so the JSON size decides. The result never
+ * exceeds that for `formattedBytes` of incompressible data (the content kind `sealed`, as in encrypted).
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
-  // A binary format stores an image as raw bytes instead of base64 text, which leaves gzip nothing to remove.
+  // In the binary format an image is raw bytes instead of base64 text, and so as incompressible as ciphertext.
   content === 'base64' && formattedBytes < jsonBytes
     ? interpolateGzipSize('sealed', formattedBytes)
     : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
@@ -109,9 +107,9 @@ const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: nu
 export interface EncodedPayload {
   readonly wireBytes: number
   readonly uncompressedBytes: number
-  /** The server's CPU time, in nanoseconds. */
+  /** The server's CPU time to serialise and compress the body. */
   readonly encodeNs: number
-  /** The client's CPU time, in nanoseconds. */
+  /** The client's CPU time to decompress and parse it. */
   readonly decodeNs: number
 }
 
@@ -140,8 +138,7 @@ export const encodePayload = (
   const encodeNs = sumBy(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
   const decodeNs = sumBy(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
   if (!gzip || uncompressedBytes === 0) return { wireBytes: uncompressedBytes, uncompressedBytes, encodeNs, decodeNs }
-  // A gzip stream is framed only once, but each part's size includes the framing: about 20 bytes, the size of an empty
-  // input in `GZIP_SIZES`.
+  // Each `gzippedSize` includes about 20 bytes of gzip framing, which the body as a whole needs only once.
   const extraFramingBytes = 20 * (parts.length - 1)
   const wireBytes = sumBy(parts, part => gzippedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
   return {

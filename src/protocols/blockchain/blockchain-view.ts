@@ -58,6 +58,6 @@ export const blockchainDetails = ({
     confirmationsByPayment: Object.fromEntries(
       Object.values(chain.spent).map(({ payment }) => [payment.op, confirmationsOf(chain, payment.key)]),
     ),
-    delivered: [...delivered],
+    fulfilledPayments: [...delivered],
   },
 })

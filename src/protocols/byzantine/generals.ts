@@ -61,22 +61,16 @@ type Order = Config['order']
  */
 type OralReport = { readonly path: readonly NodeId[]; readonly order: Order }
 /**
- * What a general signs. The commander signs its order, and a lieutenant countersigns the signed order that it received.
- * Lamport et al. write the results as v:0 and v:0:j1:...:jk.
+ * What a general signs. The commander signs its order, and a lieutenant countersigns the signed order that it received
+ * (v:0 and v:0:j1:...:jk in Lamport et al.). `battle` numbers the instance of the algorithm.
  */
 type OrderToSign = { readonly battle: number; readonly order: Order } | { readonly of: Signed<OrderToSign> }
-/**
- * `said` holds all that the sender reports to this receiver in one round. In both kinds of message, `battle` is the
- * number of the instance of the algorithm.
- */
+/** A message of OM(m) in the instance numbered `battle`. `said` has the sender's reports for one round. */
 type OralMessage = { readonly t: 'oral'; readonly battle: number; readonly said: readonly OralReport[] }
 type SignedMessage = { readonly t: 'written'; readonly battle: number; readonly letter: Signed<OrderToSign> }
 type GeneralsMessage = OralMessage | SignedMessage
 
-/**
- * A general's state in one instance of the algorithm. Each instance agrees on one order, and the screen calls it a
- * battle.
- */
+/** A general's state in one instance of the algorithm (a battle, on screen), which decides to attack or retreat. */
 type InstanceState = {
   /** Instances are numbered from 1. This is 0 before the first. */
   readonly number: number
@@ -97,7 +91,7 @@ type Memory = {
   /** Messages for the next instance of the algorithm, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** `dawn` starts the next instance of the algorithm, and `round` ends the current round. */
+/** The `dawn` of a battle starts the next instance of the algorithm, and `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
@@ -112,7 +106,7 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
 
 /**
- * Sets the timer for the next instance of the algorithm, if there is one. Instances whose start has passed are skipped.
+ * Sets `dawn`, the timer that starts the next instance of the algorithm. Instances whose start has passed are skipped.
  */
 const scheduleNextInstance = ({ config, instance }: Memory, now: number, out: Out): void => {
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
@@ -228,15 +222,15 @@ const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: O
   for (const { path, order } of said) {
     if (!isValidPath(memory, path) || path.at(-1) !== from || path.length > config.m + 1 || !isOrder(order)) continue
     const key = path.join(' ')
-    // An order that has passed through k generals must arrive by the end of round k - 1.
+    // The commander's own order (a path of 1) is due by the end of round 0, and each relay adds a round.
     if (path.length <= instance.round) out.note('too late', { path: key })
     else if (!Object.hasOwn(instance.received, key)) instance.received[key] = order
   }
 }
 
 /**
- * Checks every signature on an order. Returns the order, the number of its instance (`battle`) and its signers
- * (`path`), starting with the commander. Returns undefined if a signature is forged or what was signed is not an order.
+ * Checks every signature on an order. Returns the order, the instance of the algorithm that it is for (`battle`) and
+ * its signers (`path`), commander first. Returns undefined if a signature is forged or the content is not an order.
  */
 const verifySignedOrder = (
   signedOrder: Signed<OrderToSign>,
@@ -318,8 +312,8 @@ const on = (
 }
 
 /**
- * A lieutenant's evidence for its decision, for display on its card: which signed orders it holds, or who reported
- * which order. With more than one round of relaying, oral reports are only counted.
+ * The labelled values on a lieutenant's card that show which signed orders it holds, or who reported which order. With
+ * more than one round of relaying, the card shows just the number of oral reports.
  */
 const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
   if (config.algorithm === 'signed')
@@ -332,10 +326,10 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * The order that each other general has reported, for display on the lieutenant's card: `report 1` is `n1 attack`, for
- * example. Only for oral messages with m = 1, where each general reports just one order.
+ * One labelled value for each other general, with the order that it reported: for the first, the label is `report 1`
+ * and the value might be `n1 attack`. Only for OM(1), in which each general reports just one order.
  */
-const reportFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
+const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(
     Object.entries(instance.received).map(([path, order]) => [path.split(' ').at(-1), order]),
   )
@@ -357,7 +351,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
     ...evidenceFacts(memory),
     ...(signedOrders.length > 1 ? [{ label: 'proof', value: `${commander} signed two orders` }] : []),
     ...(decision === null ? [] : [textFact('decides', decision)]),
-    ...(config.algorithm === 'oral' && config.m === 1 ? reportFacts(memory) : []),
+    ...(config.algorithm === 'oral' && config.m === 1 ? reportedOrderFacts(memory) : []),
   ]
   return { role: 'lieutenant', values, facts }
 }
@@ -380,8 +374,8 @@ const describe = (m: GeneralsMessage): MessageInfo => {
   return messageInfo(`${path.at(-2)} said ${order}`, 'replicate', bytes, null, order)
 }
 
-/** A general in the Byzantine generals problem: the commander if it is the first by name, otherwise a lieutenant. */
-export const generals: Protocol<null, Memory, GeneralsMessage, Timer, Partial<Config>> = {
+/** The protocol that each general runs: as the commander if it is the first by name, otherwise as a lieutenant. */
+export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, Partial<Config>> = {
   name: 'generals',
   revision: 2,
   boot: (self, peers, _disk, config) => ({

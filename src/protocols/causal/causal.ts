@@ -4,14 +4,13 @@
  * section 3. The delivery rule is from Birman, Schiper and Stephenson, "Lightweight Causal and Atomic Group Multicast",
  * ACM TOCS 9(3), 1991, section 5.
  *
- * A node serves reads and writes from its own replica at once, so a partition never blocks anybody. It then sends each
- * write to all other nodes with a vector clock: how many writes of each node it had applied. A receiver holds the write
- * back until it has applied all of those itself. With `waitForCauses` off it applies writes as they arrive, so a reply
- * can be read before the post that it replies to.
+ * A node serves reads and writes from its own replica at once, so a partition never blocks anybody. It sends each write
+ * to all other nodes with its causal dependencies, as a vector clock. A receiver applies the write only after all of
+ * those. With `waitForCauses` off it applies writes as they arrive, so a reply can be read before the original post.
  *
  * In the paper, replicas may differ for ever after concurrent writes to one key. To make them converge, this store
  * keeps the write with the larger Lamport timestamp, and breaks ties by the writer's id. A write has a larger timestamp
- * than all of its causes. Lloyd, Freedman, Kaminsky and Andersen call this causal+ consistency ("Don't Settle for
+ * than its dependencies. Lloyd, Freedman, Kaminsky and Andersen call this causal+ consistency ("Don't Settle for
  * Eventual", SOSP 2011, section 3).
  *
  * The paper assumes a reliable network. Here a node resends its own writes until they are acknowledged; it does not
@@ -28,7 +27,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
@@ -47,16 +46,15 @@ export const causalOptions = defineOptions({
 
 type CausalConfig = ConfigOf<typeof causalOptions>
 
-/** For each incarnation of a node, how many of its writes are known, counting up to the first gap. */
+/** For each writer (a node between two restarts), the largest n such that its writes 1 to n have all been applied. */
 type VectorClock = { readonly [writer: string]: number }
 
-/** A write, as it is replicated to the other nodes. */
 type Write = {
   /** The writer's incarnation id: its node's name, with a new suffix after each restart. */
   readonly by: string
-  /** The write's sequence number within that incarnation, from 1. */
+  /** The write's sequence number among those with the same `by`, from 1. */
   readonly n: number
-  /** The write's causal dependencies: the writer's vector clock just before the write. */
+  /** The causal dependencies that the write must be applied after: the writer's vector clock just before it. */
   readonly after: VectorClock
   /** Lamport timestamp. */
   readonly time: number
@@ -65,45 +63,46 @@ type Write = {
   readonly op: RequestId
 }
 
+/** A client's call or its reply, a replicated write or its acknowledgement, or a resync after a restart. */
 export type CausalMessage =
   | Call
   | CallReply
   | { readonly t: 'write'; readonly write: Write }
   /**
-   * Acknowledges that the first `n` writes of the incarnation `by` have arrived, though some may still be waiting for
-   * their causes. `op` is the operation whose write has just arrived.
+   * Acknowledges the write `op`: the sender has received, though perhaps not applied, writes 1 to `n` of writer `by`.
    */
   | { readonly t: 'have'; readonly by: string; readonly n: number; readonly op: RequestId }
-  /** A node that has restarted asks to be sent all writes anew. */
+  /** A resync request: a node that has restarted, and may have lost writes, asks a peer to send them all anew. */
   | { readonly t: 'anew' }
-  /** The reply to `anew`: every write that the sender has applied. */
+  /** The reply to a restarted node's resync request: all the writes that the sender has applied. */
   | { readonly t: 'all'; readonly writes: readonly Write[] }
 
 export type CausalDisk = {
-  /**
-   * This node's incarnation ids, oldest first. It takes a new id at each restart, so that no sequence number is reused.
-   */
+  /** This node's incarnation ids, oldest first. Each restart adds one, so that no sequence number is reused. */
   incarnationIds: string[]
   /** All applied writes, in the order in which they were applied. */
   applied: Write[]
-  /** Writes that have arrived but are waiting for their causes to be applied. */
+  /** Writes that have arrived but are waiting for their causal dependencies. */
   heldBack: Write[]
-  /** How many of this node's own writes each peer has acknowledged, keyed by `<peer> <this node's incarnation id>`. */
+  /**
+   * How many of this node's writes each peer has acknowledged. Sequence numbers restart with each incarnation, so the
+   * key is `${peer} ${incarnationId}`.
+   */
   acknowledged: { [peerAndIncarnation: string]: number }
   /** The peers that have not yet sent their writes since the last restart. */
   recoveringFrom: NodeId[]
 }
-export type CausalMemory = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
+export type CausalVolatileState = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
 export type CausalTimer = 'resend'
-type CausalState = ProtocolState<CausalDisk, CausalMemory>
+type CausalState = ProtocolState<CausalDisk, CausalVolatileState>
 type Out = Outbox<CausalMessage, CausalTimer>
 
 const isKnown = ({ applied, heldBack }: CausalDisk, { by, n }: Write): boolean =>
   [...applied, ...heldBack].some(known => known.by === by && known.n === n)
 
-/** The largest n for which `writes` contains all of the writes 1 to n of the incarnation `by`. */
-const prefixLength = (writes: readonly Write[], by: string): number => {
-  const numbers = new Set(writes.filter(write => write.by === by).map(write => write.n))
+/** The largest n such that `writes` includes the writer's writes 1 to n. `writer` is an incarnation id. */
+const prefixLength = (writes: readonly Write[], writer: string): number => {
+  const numbers = new Set(writes.filter(write => write.by === writer).map(write => write.n))
   let n = 0
   while (numbers.has(n + 1)) n += 1
   return n
@@ -112,10 +111,7 @@ const prefixLength = (writes: readonly Write[], by: string): number => {
 const vectorClockOf = (writes: readonly Write[]): VectorClock =>
   Object.fromEntries([...new Set(writes.map(({ by }) => by))].sort().map(by => [by, prefixLength(writes, by)]))
 
-/**
- * The write that determines a key's value: the one with the largest Lamport timestamp, with ties broken by incarnation
- * id.
- */
+/** The write that determines a key's value: the largest Lamport timestamp wins, then the largest incarnation id. */
 const winningWrite = (writes: readonly Write[], key: string): Write | undefined =>
   writes
     .filter(write => write.key === key)
@@ -125,10 +121,7 @@ const winningWrite = (writes: readonly Write[], key: string): Write | undefined 
       undefined,
     )
 
-/**
- * Applies a write to this replica. The trace gets a note only if the write now determines its key's value, and not if
- * it loses to a write with a later timestamp.
- */
+/** Applies a write to this replica. The trace records it as applied only if it becomes its key's winning write. */
 const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const { key, op } = write
   const before = winningWrite(disk.applied, key)
@@ -138,8 +131,8 @@ const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
 }
 
 /**
- * Birman et al., section 5.1: a write is deliverable if it is the next one from its writer and all its causes have been
- * applied. With `waitForCauses` off, every write is.
+ * Whether a write may be applied (Birman et al., section 5.1): it is the next in sequence (`n`) from its writer (`by`),
+ * and all its causal dependencies (`after`) have been applied. Always true with `waitForCauses` off.
  */
 const isDeliverable = ({ disk, memory }: CausalState, { by, n, after }: Write): boolean =>
   !memory.config.waitForCauses ||
@@ -267,7 +260,7 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'request':
-      receiveCall(state, state.memory.self, callOf(event.request), out)
+      receiveCall(state, state.memory.self, callForLocalRequest(event.request), out)
       break
     case 'timer':
       resend(state, out)
@@ -302,7 +295,7 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Lets the node's card show `held: 5` for a key that has no value yet, while a write of 5 is waiting for its causes.
+  // Lets the node's card show `held: 5` for a key without a value, while a write of 5 waits for its dependencies.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',
@@ -320,7 +313,7 @@ const describe = (m: CausalMessage): MessageInfo => {
       const { value, after, op } = m.write
       const causes = formatClock(after)
       const label = `${formatWrite(m.write)}${causes === '' ? '' : ` after ${causes}`}`
-      // A nominal size: the value, and 8 bytes for each entry of the vector clock.
+      // A nominal size: the value, and 8 bytes for each entry of the vector clock `after`.
       return messageInfo(label, 'replicate', jsonBytes(value) + 8 * Object.keys(after).length, op)
     }
     case 'have':
@@ -328,7 +321,7 @@ const describe = (m: CausalMessage): MessageInfo => {
     case 'anew':
       return messageInfo('anew', 'repair')
     case 'all':
-      // A nominal 40 bytes for each write.
+      // A nominal 40 bytes for each write in the reply to a resync request.
       return messageInfo(`all ${m.writes.length}`, 'repair', 40 * m.writes.length)
     default:
       return assertNever(m)
@@ -336,7 +329,7 @@ const describe = (m: CausalMessage): MessageInfo => {
 }
 
 /** A replica of a causally consistent store. */
-export const causal: Protocol<CausalDisk, CausalMemory, CausalMessage, CausalTimer, Partial<CausalConfig>> = {
+export const causal: Protocol<CausalDisk, CausalVolatileState, CausalMessage, CausalTimer, Partial<CausalConfig>> = {
   name: 'causal',
   revision: 1,
   boot: (self, peers, disk, config) => ({

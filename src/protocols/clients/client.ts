@@ -73,21 +73,18 @@ type ClientConfig = ConfigOf<typeof clientOptions>
 /** An operation that has not completed yet. */
 type OpenOperation = {
   readonly request: ClientRequest
-  /**
-   * The operation's sequence number at this client, which is the same in all its attempts; null without
-   * `idempotencyKeys`.
-   */
+  /** The operation's sequence number, the same in all its attempts; null if the `idempotencyKeys` option is off. */
   readonly seq: number | null
   // How many calls have been sent, including those after a redirect. This is also the number of the latest attempt.
   attempts: number
-  /** The attempt in flight; null while the client pauses before the next one. */
+  /** The attempt in flight; null during the backoff before a retry. */
   currentAttempt: InFlightAttempt | null
   /** Attempts made after a failure; redirects do not count. */
   retries: number
-  /** Redirects followed since the last failure. */
+  /** Redirects followed since the last failed attempt. */
   redirects: number
-  /** The numbers of the attempts that may still take effect: those that were sent and not rejected. */
-  pending: number[]
+  /** The numbers of the attempts that were sent and not rejected, and so may still take effect. */
+  unresolvedAttempts: number[]
 }
 
 /** `seq` is the last sequence number given to an operation. */
@@ -112,7 +109,7 @@ type Out = Outbox<ClientWireMessage, RetryTimer>
 /** After this many redirects in a row, the client stops following them and counts the attempt as failed. */
 const MAX_REDIRECTS = 5
 
-/** The servers that the client tries, in order. */
+/** The servers to try, in order: first the one next to the client (`at`), then the others unless `stick` is set. */
 const serversOf = ({ servers, at, stick }: ClientConfig): readonly NodeId[] => {
   if (at === '') return servers
   return stick ? [at] : [at, ...servers.filter(server => server !== at)]
@@ -130,7 +127,7 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
   const { id: op, kind, key, input } = operation.request
   if (operation.retries > 0 && operation.redirects === 0) out.note('asks again', { op })
   operation.attempts += 1
-  operation.pending = [...operation.pending, operation.attempts]
+  operation.unresolvedAttempts = [...operation.unresolvedAttempts, operation.attempts]
   const context = Object.hasOwn(memory.contexts, key) ? memory.contexts[key] : undefined
   // 0 leaves the quorum size to the store.
   const quorumSize = isRead(operation.request) ? memory.config.r : memory.config.w
@@ -174,30 +171,27 @@ const startOperation = ({ disk, memory }: ClientState, request: ClientRequest, n
     currentAttempt: null,
     retries: 0,
     redirects: 0,
-    pending: [],
+    unresolvedAttempts: [],
   }
   memory.open[id] = operation
   refillRetryBudget(memory)
   startAttempt(memory, operation, now, out)
 }
 
-/**
- * Handles a failed attempt at the server `failed`: retries at the next server, at once or after a pause, or gives up
- * with the outcome `unknown` and `failure` as the reason.
- */
+/** Retries a failed attempt at the next server, at once or after a backoff, or gives up with the outcome `unknown`. */
 const retryOrGiveUp = (
   memory: ClientMemory,
   operation: OpenOperation,
-  failed: NodeId,
-  failure: string,
+  failedServer: NodeId,
+  failureReason: string,
   now: number,
   out: Out,
 ): void => {
-  memory.server = serverAfterTimeout(failed, memory.server, serversOf(memory.config))
+  memory.server = serverAfterTimeout(failedServer, memory.server, serversOf(memory.config))
   operation.currentAttempt = null
   const next = scheduleRetry(memory, operation.request.id, operation.retries, out)
   if (next === 'none' || next === 'budget spent') {
-    const reason = next === 'none' ? failure : `${failure}, retry budget spent`
+    const reason = next === 'none' ? failureReason : `${failureReason}, retry budget spent`
     completeOperation(memory, operation, { outcome: 'unknown', reason }, out)
     return
   }
@@ -221,8 +215,8 @@ const receiveRedirect = (
     return
   }
   out.cancelTimer(`timeout:${operation.request.id}`)
-  // The client cannot follow the redirect. The operation has not definitely failed, though: a network duplicate of the
-  // call may still be accepted by a node that has since become the leader.
+  // A redirect that is not followed counts as a failed attempt, not as a definite failure of the operation. If the
+  // network duplicated the call, the server may yet become leader and accept the copy.
   retryOrGiveUp(memory, operation, from, 'no server would take it', now, out)
 }
 
@@ -245,11 +239,11 @@ const receiveReply = (
     completeOperation(memory, operation, { outcome: 'ok', output: result.output, servedBy: from }, out)
     return
   }
-  operation.pending = operation.pending.filter(pendingAttempt => pendingAttempt !== attempt)
+  operation.unresolvedAttempts = operation.unresolvedAttempts.filter(pendingAttempt => pendingAttempt !== attempt)
   if (currentAttempt?.number !== attempt) return
   const { outcome } = result
   if (outcome === 'redirect') receiveRedirect(memory, operation, currentAttempt.to, result.to, now, out)
-  else if (operation.pending.length === 0)
+  else if (operation.unresolvedAttempts.length === 0)
     completeOperation(memory, operation, { outcome, reason: result.reason, servedBy: from }, out)
   else {
     const reason = `${result.reason}, after an attempt without an answer`

@@ -19,21 +19,15 @@ import { messageInfo } from '../shared/call-message.ts'
  * omit the repeated requests and their replies as background traffic.
  */
 type TimeRequest = { readonly askedUs: number; readonly again: boolean }
-/** Echoes the request, and adds what the server's clock read when it arrived. */
+/** Echoes the request, and adds the server's clock reading at the request's arrival. */
 export type TimeReply = TimeRequest & { readonly t: 'time'; readonly serverUs: number }
 /** A request for the time (`time?`) or its reply. */
 export type TimeMessage = (TimeRequest & { readonly t: 'time?' }) | TimeReply
 
-/**
- * What a machine learns from one reply of the time server. Add `correctionUs` to the local clock to estimate the
- * server's time.
- */
+/** The result of one query to the time server. The local clock plus `correctionUs` estimates the server's time. */
 export type ClockSample = { readonly askedUs: number; readonly roundTripUs: number; readonly correctionUs: number }
 
-/**
- * The sample from a reply that arrives at local time `now`, assuming that the server read its clock halfway through the
- * round trip.
- */
+/** Evaluates a reply that arrives at local time `now`. Assumes that both directions took equally long. */
 export const clockSampleOf = ({ askedUs, serverUs }: TimeReply, now: number): ClockSample => ({
   askedUs,
   roundTripUs: now - askedUs,
@@ -51,10 +45,10 @@ export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: n
   Math.ceil(roundTripUs / 2 + (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)) + ROUNDING_ERROR_US
 
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
-  const word = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
+  const label = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
   const purpose = message.t === 'time?' ? 'request' : 'reply'
-  // 48 bytes is the size of an NTP packet.
-  return messageInfo(word, message.again ? 'heartbeat' : purpose, 48, null, word)
+  // Periodic queries (`again`) count as heartbeats, which diagrams can hide. An NTP packet has 48 bytes.
+  return messageInfo(label, message.again ? 'heartbeat' : purpose, 48, null, label)
 }
 
 export const timeServerOptions = defineOptions({})

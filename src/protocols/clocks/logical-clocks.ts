@@ -10,9 +10,9 @@
  * - A hybrid logical clock is the highest wall time that the node has seen, plus a counter for events at that time.
  *   Kulkarni et al., "Logical physical clocks", OPODIS 2014, figure 5.
  *
- * `write(alice dinner pizza)` changes the value at Alice only. A write to the special key `to` is a send: `write(alice
- * to bob)` sends her versions to Bob. A node drops a version when it has a later one, according to the clock that the
- * `clock` option selects. The clocks are kept in memory, so their guarantees end when a node restarts.
+ * A write creates a new version of the value at one node, and its key is ignored. The exception is the key `to`, with
+ * which a lab scripts a send: `write(alice to bob)` sends Bob the versions that Alice holds. The `clock` option selects
+ * the clock that decides which version is later. The clocks are in memory, so a restart ends their guarantees.
  */
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
@@ -45,20 +45,16 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  // The kind of clock that decides which versions are kept. The other kinds keep running too.
+  // The clock that decides which versions are kept. All four are updated, whichever is selected.
   clock: ClockKind
   stamps: Stamps
-  // The versions that no other supersedes. Only vector clocks leave more than one.
+  // The latest version. With vector clocks there may be several concurrent ones (siblings).
   versions: readonly Version[]
-  /** The timestamps of this node's latest write. */
-  lastWrite: Stamps | null
+  lastWriteStamps: Stamps | null
 }
 
-/**
- * The timestamps of the next event. For a receive event, `received` holds the message's timestamps. For other events it
- * defaults to the node's own, so there is nothing to catch up with.
- */
-const tick = ({ self, nodes, stamps: current }: Memory, nowUs: number, received = current): Stamps => {
+/** The timestamps of the node's next event. Pass the message's timestamps as `received` if the event is a receive. */
+const nextStamps = ({ self, nodes, stamps: current }: Memory, nowUs: number, received = current): Stamps => {
   const wall = Math.floor(nowUs / 1e6)
   const time = Math.max(wall, current.hybrid.time, received.hybrid.time)
   const counts = [current.hybrid, received.hybrid].filter(hybrid => hybrid.time === time).map(({ count }) => count + 1)
@@ -82,11 +78,8 @@ const formatKeptVersions = ({ clock, versions }: Memory): readonly string[] =>
     ? versions.map(version => version.value + formatStamp(clock, version.stamps)).sort()
     : valuesOf(versions)
 
-/**
- * Whether `rival` supersedes `version` or is the same write. Only vector clocks leave concurrent versions unordered.
- * The other clocks break ties by node name, and within one node by Lamport timestamp.
- */
-const isSupersededBy = (clock: ClockKind, version: Version, rival: Version): boolean => {
+/** Vector clocks leave concurrent versions unordered. The others break ties by node name, then by Lamport time. */
+const isSameOrOlder = (clock: ClockKind, version: Version, rival: Version): boolean => {
   const [a, b] = [version.stamps, rival.stamps]
   if (clock === 'vector') return a.vector.every((count, index) => count <= (b.vector[index] ?? 0))
   const difference =
@@ -97,15 +90,17 @@ const isSupersededBy = (clock: ClockKind, version: Version, rival: Version): boo
 
 const mergeVersion = (memory: Memory, version: Version): void => {
   const { clock, versions } = memory
-  if (versions.some(known => isSupersededBy(clock, version, known))) return
-  memory.versions = [...versions.filter(known => !isSupersededBy(clock, known, version)), version]
+  if (versions.some(known => isSameOrOlder(clock, version, known))) return
+  memory.versions = [...versions.filter(known => !isSameOrOlder(clock, known, version)), version]
 }
 
 const valuesOf = (versions: readonly Version[]): string[] => [...new Set(versions.map(({ value }) => value))].sort()
 
 /** The wall, Lamport, vector and hybrid timestamps of the node's latest write, for display on its card. */
-const lastWriteFacts = ({ lastWrite }: Memory): readonly Fact[] =>
-  lastWrite === null ? [] : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWrite)))
+const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
+  lastWriteStamps === null
+    ? []
+    : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWriteStamps)))
 
 /** A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. */
 export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
@@ -115,14 +110,14 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
     const nodes = [self, ...peers].sort()
     const stamps = { wall: 0, lamport: 0, vector: nodes.map(() => 0), hybrid: { time: 0, count: 0 } }
     const { clock } = logicalClocksOptions.withDefaults(config)
-    return { disk: null, memory: { self, nodes, clock, stamps, versions: [], lastWrite: null } }
+    return { disk: null, memory: { self, nodes, clock, stamps, versions: [], lastWriteStamps: null } }
   },
   on({ memory }, event, out) {
     if (event.type === 'configured') memory.clock = logicalClocksOptions.withDefaults(event.config).clock
     if (event.type !== 'message' && event.type !== 'request') return
     if (event.type === 'request' && event.request.kind !== 'write')
       return out.complete(event.request.id, { outcome: 'fail', reason: 'it only takes writes' })
-    const stamps = tick(memory, event.now, event.type === 'message' ? event.message.stamps : undefined)
+    const stamps = nextStamps(memory, event.now, event.type === 'message' ? event.message.stamps : undefined)
     const stamp = formatStamp(memory.clock, stamps)
     memory.stamps = stamps
     if (event.type === 'message') {
@@ -136,7 +131,7 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
       out.note('sends', { mark: '', stamp, to: value })
     } else {
       mergeVersion(memory, { value, by: memory.self, stamps })
-      memory.lastWrite = stamps
+      memory.lastWriteStamps = stamps
       out.note('writes', { mark: value, stamp })
     }
     out.complete(id, { outcome: 'ok', output: null })
@@ -151,9 +146,8 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
         value: formatStamp(memory.clock, memory.stamps),
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
-      // The latest write's vector clock, entry by entry: `knew-bob` is how many of Bob's events this node knew of when
-      // it wrote.
-      ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWrite?.vector[index] ?? 0)),
+      // The vector timestamp of this node's latest write, one entry per node: `knew-bob` is Bob's entry.
+      ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWriteStamps?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]
         : []),

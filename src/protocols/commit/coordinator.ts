@@ -20,10 +20,10 @@ import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
-import { type Call, callOf } from '../shared/call.ts'
+import { type Call, callForLocalRequest } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
-import { type CommitMessage, describeCommitMessage } from './messages.ts'
+import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
 
 export const commitCoordinatorOptions = defineOptions({
   participants: nodeListOption({ doc: 'The machines that all have to commit.' }),
@@ -55,7 +55,7 @@ export type CoordinatorMemory = {
 /** `votes:<op>` aborts a transaction whose votes are overdue, and `repeat:<op>` resends its decision. */
 type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
 type CoordinatorState = ProtocolState<CoordinatorDisk, CoordinatorMemory>
-type Out = Outbox<CommitMessage, CoordinatorTimer>
+type Out = Outbox<TwoPhaseCommitMessage, CoordinatorTimer>
 
 /** Phase one: asks every participant to prepare. */
 const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out: Out): void => {
@@ -126,8 +126,8 @@ const receiveAck = ({ disk }: CoordinatorState, from: NodeId, op: RequestId, out
 }
 
 /**
- * Presumed abort: a transaction that is neither being voted on nor recorded as decided has aborted. The abort is
- * recorded, because a retry of the client's call has the same id and must not commit while this reply is in flight.
+ * Tells a participant the decision, once there is one. An unknown transaction is presumed to have aborted. Unlike in
+ * the paper, that abort is recorded: otherwise the client's retry, which has the same id, could commit it after all.
  */
 const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
   if (memory.undecided[op] !== undefined) return
@@ -138,7 +138,7 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
   out.send(from, { t: 'outcome', op, commits: disk.decisions[op].commits })
 }
 
-const receive = (state: CoordinatorState, from: NodeId, m: CommitMessage, out: Out): void => {
+const receive = (state: CoordinatorState, from: NodeId, m: TwoPhaseCommitMessage, out: Out): void => {
   if (m.t === 'call') startTransaction(state, from, m, out)
   else if (m.t === 'vote') receiveVote(state, from, m.op, m.yes, out)
   else if (m.t === 'done') receiveAck(state, from, m.op, out)
@@ -147,7 +147,7 @@ const receive = (state: CoordinatorState, from: NodeId, m: CommitMessage, out: O
 
 const on = (
   state: CoordinatorState,
-  event: NodeEvent<CommitMessage, CoordinatorTimer, Partial<CoordinatorConfig>>,
+  event: NodeEvent<TwoPhaseCommitMessage, CoordinatorTimer, Partial<CoordinatorConfig>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -158,7 +158,7 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'request':
-      startTransaction(state, state.memory.self, callOf(event.request), out)
+      startTransaction(state, state.memory.self, callForLocalRequest(event.request), out)
       break
     case 'timer': {
       const op = timerSuffix(event.timer) as RequestId
@@ -191,7 +191,7 @@ const view = ({ disk, memory }: CoordinatorState): NodeView => {
 export const commitCoordinator: Protocol<
   CoordinatorDisk,
   CoordinatorMemory,
-  CommitMessage,
+  TwoPhaseCommitMessage,
   CoordinatorTimer,
   Partial<CoordinatorConfig>
 > = {
@@ -203,7 +203,7 @@ export const commitCoordinator: Protocol<
   }),
   on,
   view,
-  describe: describeCommitMessage,
+  describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
   noteSentences: { decided: '{node} {decides|decide}: {value}' },
 }

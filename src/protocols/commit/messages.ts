@@ -3,15 +3,14 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatCall, jsonBytes, messageInfo } from '../shared/call-message.ts'
 
-/** The operation that a participant executes if the transaction commits. */
-export type TransactionWork = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
+/** The single operation of a transaction, which every participant executes if the transaction commits. */
+export type TransactionOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
 
-/** The messages of two-phase commit, and the clients' calls and their replies. */
-export type CommitMessage =
+export type TwoPhaseCommitMessage =
   | Call
   | CallReply
   /** Phase one: asks the participant whether it can commit. */
-  | { readonly t: 'prepare'; readonly work: TransactionWork }
+  | { readonly t: 'prepare'; readonly work: TransactionOperation }
   | { readonly t: 'vote'; readonly op: RequestId; readonly yes: boolean }
   /** Phase two: the decision to commit or abort. */
   | { readonly t: 'outcome'; readonly op: RequestId; readonly commits: boolean }
@@ -21,9 +20,9 @@ export type CommitMessage =
   | { readonly t: 'ask'; readonly op: RequestId }
 
 /** A transaction on which a participant has voted yes, and the coordinator that decides it. */
-export type PreparedTransaction = { readonly work: TransactionWork; readonly coordinator: NodeId }
+export type PreparedTransaction = { readonly work: TransactionOperation; readonly coordinator: NodeId }
 
-export const describeCommitMessage = (m: CommitMessage): MessageInfo => {
+export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): MessageInfo => {
   switch (m.t) {
     case 'prepare':
       return messageInfo(`prepare ${formatCall(m.work)}`, 'replicate', jsonBytes(m.work.input), m.work.op, 'ready?')

@@ -11,16 +11,16 @@ import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { type Call, callOf } from '../shared/call.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
+import { type Call, callForLocalRequest } from '../shared/call.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
-  type CommitMessage,
-  describeCommitMessage,
+  describeTwoPhaseCommitMessage,
   type PreparedTransaction,
-  type TransactionWork,
+  type TransactionOperation,
+  type TwoPhaseCommitMessage,
 } from './messages.ts'
 
 export const commitParticipantOptions = defineOptions({
@@ -48,12 +48,12 @@ export type ParticipantMemory = { readonly self: NodeId; config: ParticipantConf
 /** `ask:<op>` asks the coordinator for the decision on a prepared transaction. */
 type ParticipantTimer = `ask:${string}`
 type ParticipantState = ProtocolState<ParticipantDisk, ParticipantMemory>
-type Out = Outbox<CommitMessage, ParticipantTimer>
+type Out = Outbox<TwoPhaseCommitMessage, ParticipantTimer>
 
 const isLocked = ({ disk }: ParticipantState, key: string): boolean =>
   Object.values(disk.prepared).some(({ work }) => work.key === key)
 
-const prepare = (state: ParticipantState, coordinator: NodeId, work: TransactionWork, out: Out): void => {
+const prepare = (state: ParticipantState, coordinator: NodeId, work: TransactionOperation, out: Out): void => {
   const { disk, memory } = state
   const { op, key } = work
   const hasPromised = disk.prepared[op] !== undefined || disk.committed[op] !== undefined
@@ -104,7 +104,7 @@ const requestDecision = ({ disk, memory }: ParticipantState, op: RequestId, out:
 
 const on = (
   state: ParticipantState,
-  event: NodeEvent<CommitMessage, ParticipantTimer, Partial<ParticipantConfig>>,
+  event: NodeEvent<TwoPhaseCommitMessage, ParticipantTimer, Partial<ParticipantConfig>>,
   out: Out,
 ): void => {
   const { disk, memory } = state
@@ -120,7 +120,7 @@ const on = (
       break
     }
     case 'request':
-      serveRead(state, { from: memory.self, call: callOf(event.request) }, out)
+      serveRead(state, { from: memory.self, call: callForLocalRequest(event.request) }, out)
       break
     case 'timer':
       requestDecision(state, timerSuffix(event.timer) as RequestId, out)
@@ -137,7 +137,7 @@ const on = (
 
 const view = ({ disk }: ParticipantState): NodeView => ({
   role: 'storage',
-  values: keyCopiesOf(disk.values, ({ index }) => `v${index}`),
+  values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
   facts: [
     { label: 'promised', value: Object.keys(disk.prepared).join(' ') || '-' },
     { label: 'lock', value: Object.keys(disk.prepared).length > 0 ? 'locked' : 'unlocked' },
@@ -148,7 +148,7 @@ const view = ({ disk }: ParticipantState): NodeView => ({
 export const commitParticipant: Protocol<
   ParticipantDisk,
   ParticipantMemory,
-  CommitMessage,
+  TwoPhaseCommitMessage,
   ParticipantTimer,
   Partial<ParticipantConfig>
 > = {
@@ -160,7 +160,7 @@ export const commitParticipant: Protocol<
   }),
   on,
   view,
-  describe: describeCommitMessage,
+  describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
   noteSentences: {
     promises: '{node} {votes|vote} yes',

@@ -4,20 +4,20 @@
  * compensations in reverse order, Cj ... C1 (Hector Garcia-Molina and Kenneth Salem, "Sagas", SIGMOD 1987, section 1).
  * No locks are held between steps, so others can see a half-finished saga, and are not notified when it is compensated.
  *
- * This is the coordinator. Each write by a client starts a saga that makes a reservation at one server after another,
- * like booking a flight and then a hotel. A step reserves the write's key with a compare-and-set, which fails if the
- * key is taken. Its compensation frees the key again. The servers are ordinary ones (`services/server.ts`, with
- * `deduplicate`) that know nothing about sagas.
+ * This is the coordinator. Each write by a client starts a saga that books the write's key at one server after another,
+ * like a flight and then a hotel. To book a key is to compare-and-set it from null to the written value, and the
+ * compensation sets it back. The servers (`services/server.ts`) know nothing about sagas.
  *
  * The coordinator records each saga's progress on disk and resumes from there after a crash (the paper's forward
  * recovery). A server that does not reply may still have executed its step, so the coordinator retries with the same
- * idempotency key until it gets a reply. Like the servers, it assumes that the disk is instantaneous and never lost.
+ * idempotency key until it gets a reply. The lab must therefore turn on each server's `deduplicate` option. Like the
+ * servers, the coordinator assumes that the disk is instantaneous and never lost.
  */
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -42,15 +42,11 @@ type Saga = {
   /** The index of the step being executed or compensated. The saga is over when this runs off either end of `steps`. */
   stepIndex: number
   isCompensating: boolean
-  /**
-   * The sequence number of the current step or compensation. With the coordinator's name, it forms the idempotency key.
-   */
+  /** Numbers the current step or compensation. With the coordinator's name, it forms the idempotency key. */
   seq: number
 }
-/**
- * `sagas` includes finished ones, so that a repeated call gets the same reply. `lastSeq` is the last `seq` given out.
- */
-type Disk = { sagas: Saga[]; lastSeq: number }
+/** `sagas` includes finished ones, so that a repeated call gets the same reply. */
+type Disk = { sagas: Saga[]; lastStepSeq: number }
 type Memory = { readonly self: NodeId; config: Config }
 type Timer = `repeat:${string}`
 type Node = ProtocolState<Disk, Memory>
@@ -58,7 +54,7 @@ type Out = Outbox<Call | CallReply, Timer>
 
 const CANCEL_SUFFIX = '/cancel'
 
-/** The op id of the current step. A compensation is a separate transaction, so it gets its own id. */
+/** The operation id to send: the client's own for every forward step, and a separate one for compensations. */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId
 
@@ -86,8 +82,8 @@ const proceed = ({ memory }: Node, saga: Saga, out: Out): void => {
 }
 
 const nextStep = (state: Node, saga: Saga, out: Out): void => {
-  state.disk.lastSeq += 1
-  saga.seq = state.disk.lastSeq
+  state.disk.lastStepSeq += 1
+  saga.seq = state.disk.lastStepSeq
   saga.stepIndex += saga.isCompensating ? -1 : 1
   out.sync()
   proceed(state, saga, out)
@@ -111,7 +107,7 @@ const receiveReply = (state: Node, server: NodeId, { op, result }: CallReply, ou
     candidate => currentOp(candidate) === op && candidate.steps[candidate.stepIndex] === server,
   )
   if (saga === undefined || result.outcome !== 'ok') return
-  // A compare-and-set returns false if the key does not hold the expected value: for a step, if it is taken.
+  // The compare-and-set returns false if somebody else has already booked the key.
   const isRefused = result.output === false
   out.note(saga.isCompensating ? 'compensated' : isRefused ? 'step refused' : 'step done', { op: saga.call.op, server })
   if (isRefused) saga.isCompensating = true
@@ -129,7 +125,7 @@ const on = (state: Node, event: NodeEvent<Call | CallReply, Timer, Partial<Confi
       else receiveReply(state, event.from, event.message, out)
       break
     case 'request':
-      startSaga(state, memory.self, callOf(event.request), out)
+      startSaga(state, memory.self, callForLocalRequest(event.request), out)
       break
     case 'timer':
       for (const saga of disk.sagas) if (saga.call.op === timerSuffix(event.timer)) proceed(state, saga, out)
@@ -150,14 +146,12 @@ const describeProgress = (saga: Saga | undefined): string => {
   return saga.isCompensating ? 'cancelled' : 'done'
 }
 
-/**
- * The coordinator of a saga: it books a key at one server after another, and cancels the bookings if a server refuses.
- */
+/** The coordinator of a saga, which makes a reservation at one server after another and undoes them if one fails. */
 export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Partial<Config>> = {
   name: 'saga',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { sagas: [], lastSeq: 0 },
+    disk: disk ?? { sagas: [], lastStepSeq: 0 },
     memory: { self, config: sagaOptions.withDefaults(config) },
   }),
   on,

@@ -35,16 +35,16 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
+  type AntiEntropyExchange,
   armAntiEntropyTimer,
   createExchange,
   type DigestsMessage,
-  describeAntiEntropy,
+  describeAntiEntropyMessage,
   digestsOf,
-  type ExchangeMessage,
   itemBytes,
-  selectItems,
+  versionsOfKeys,
 } from '../shared/anti-entropy.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import {
   type CausalContext,
@@ -56,7 +56,7 @@ import {
   withDot,
 } from '../shared/causal-context.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { itemDigest, mergeItems, type VersionedItem } from '../shared/versioned-item.ts'
+import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
 import { type CrdtChange, crdtChangesOf, crdtDataTypes, isWholeValueWrite } from './data-types.ts'
 
 export const crdtOptions = defineOptions({
@@ -83,19 +83,14 @@ type CrdtConfig = ConfigOf<typeof crdtOptions>
 
 /** The sender's state of a key, including the change that a client has just made. */
 type MergeMessage = { readonly t: 'merge'; readonly key: string; readonly item: VersionedItem; readonly op: RequestId }
-export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | ExchangeMessage
+export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | AntiEntropyExchange
 
 export type CrdtDisk = {
-  /** The name under which this replica numbers its changes. It changes at each restart, so that no number is reused. */
-  actor: string
-  /**
-   * Each key's log of changes. A `VersionedItem` serves as the log: every `CrdtChange` is stored as a version of its
-   * own, which is never overwritten.
-   */
+  /** The id of this replica's incarnation, under which it numbers its changes. A restart picks a new id. */
+  incarnationId: string
+  /** Each key's changes (update operations). They are stored as siblings, so that none overwrites another. */
   items: { [key: string]: VersionedItem }
-  /**
-   * For each key, the operation that this replica applied last. The trace names it as the predecessor of the next one.
-   */
+  /** The operation applied last to each key. The trace links it to the next, so that checkers can see their order. */
   lastAppliedOps: { [key: string]: RequestId }
 }
 export type CrdtMemory = {
@@ -105,8 +100,8 @@ export type CrdtMemory = {
   /** Round-robin counter that selects the peer for the next anti-entropy round. */
   gossipRound: number
   /**
-   * For each peer, when anti-entropy last showed that this replica had all of that peer's changes, by the local clock.
-   * After a restart it is empty, so with `boundMs` reads fail until the replica has caught up with every peer.
+   * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. A
+   * restart clears these times, so with a staleness bound (`boundMs`) reads fail until the replica has caught up.
    */
   caughtUpUs: { [peer: string]: number }
 }
@@ -116,19 +111,18 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
-/** Merges two states of a key by taking the union of their changes. Commutative, associative and idempotent. */
+/** Merges two states of a key. A state is a set of updates, stored as siblings, and the result is their union. */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
-  mergeItems('siblings', a, b)
+  mergeVersionedItems('siblings', a, b)
 
 /**
- * Merges `incoming` into this replica's state of `key`, and reports each new change as applied in the trace. For a
- * register only the latest change is reported, because it hides all others.
+ * Merges `incoming` into this replica's state of `key`, and emits an `applied` trace note for each update that was new
+ * to the replica. A register reports only its latest update, which hides all others.
  */
 const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: VersionedItem, out: Out): void => {
   const before = itemOf(disk, key)
   const after = mergeCrdtItems(before, incoming)
   if (after === null || itemDigest(after) === itemDigest(before)) return
-  // Tells the checkers that a change adds to the old value instead of overwriting it.
   const keepsOldValue = memory.config.type !== 'register'
   const known = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
   disk.items[key] = freezeJson(after)
@@ -155,7 +149,7 @@ const containsAllSeen = (item: VersionedItem | null, seen: CausalContext): boole
   return formatCausalContext(mergeContexts(local, seen)) === formatCausalContext(local)
 }
 
-/** Whether more than `boundMs` has passed since this replica was last known to be up to date with some peer. */
+/** Whether there is any peer with which this replica has not caught up within the staleness bound, `boundMs`. */
 const isTooStale = ({ config, peers, caughtUpUs }: CrdtMemory, now: number): boolean =>
   config.boundMs > 0 && peers.some(peer => now - (caughtUpUs[peer] ?? -Infinity) > config.boundMs * 1000)
 
@@ -177,8 +171,8 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const duplicate = name === null ? undefined : local?.versions.find(({ value }) => (value as CrdtChange).name === name)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
   // A write of a whole counter, set or text is stored as its difference from what the client has read, so this replica
-  // needs every change that the client has seen. If it lacks some, the client must retry. `fail` would promise that the
-  // write never takes effect, but a network duplicate of the call could still succeed once the replica has caught up.
+  // needs every change that the client has seen. If it lacks some, a redirect with no target makes the client retry.
+  // The outcome must not be `fail`, because a network duplicate of the call could still succeed later.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
     return { outcome: 'redirect', to: null }
   const effect = crdtDataTypes[type].effectOf(
@@ -187,7 +181,7 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
     crdtChangesOf(local, type),
   )
   if (effect === undefined) return { outcome: 'fail', reason: `a ${type} knows no ${kind} of ${JSON.stringify(input)}` }
-  const dot = { node: disk.actor, n: 1 + (local?.context.vector[disk.actor] ?? 0) }
+  const dot = { node: disk.incarnationId, n: 1 + (local?.context.vector[disk.incarnationId] ?? 0) }
   const value: CrdtChange = { name: name ?? formatDot(dot), type, does: copyJson(effect) }
   const atUs = Math.max(now, 1 + (local?.versions.at(-1)?.atUs ?? 0))
   mergeIntoReplica(state, key, { versions: [{ value, op, dot, atUs }], context: withDot(emptyCausalContext, dot) }, out)
@@ -225,7 +219,7 @@ const receive = (state: CrdtState, from: NodeId, m: CrdtMessage, now: number, ou
     case 'exchange':
       for (const { key, item } of m.items) mergeIntoReplica(state, key, item, out)
       caughtUpUs[from] = now
-      if (m.want.length > 0) out.send(from, { t: 'exchange', items: selectItems(items, m.want), want: [] })
+      if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(items, m.want), want: [] })
       break
     case 'answer':
       break
@@ -246,7 +240,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
   const { disk, memory } = state
   switch (event.type) {
     case 'started':
-      if (event.restarted) disk.actor = `${memory.self}~${event.now}`
+      if (event.restarted) disk.incarnationId = `${memory.self}~${event.now}`
       else for (const peer of memory.peers) memory.caughtUpUs[peer] = event.now
       out.sync()
       armAntiEntropyTimer(memory.config, out)
@@ -255,7 +249,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receiveCall(state, memory.self, callOf(event.request), event.now, out)
+      receiveCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
       break
     case 'timer':
       gossip(state, out)
@@ -302,7 +296,7 @@ const describe = (m: CrdtMessage): MessageInfo => {
       )
     case 'digests':
     case 'exchange':
-      return describeAntiEntropy(m)
+      return describeAntiEntropyMessage(m)
     default:
       return assertNever(m)
   }
@@ -313,12 +307,12 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', Partial
   name: 'crdt',
   revision: 1,
   boot: (self, peers, disk, config) => ({
-    disk: disk ?? { actor: self, items: {}, lastAppliedOps: {} },
+    disk: disk ?? { incarnationId: self, items: {}, lastAppliedOps: {} },
     memory: {
       self,
       peers: [...peers],
       config: crdtOptions.withDefaults(config),
-      // Each replica starts with its successor by name, so that they do not all contact the same peer.
+      // The counter indexes `peers`. Start at this node's successor, so that replicas do not all contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {},
     },

@@ -19,8 +19,8 @@ export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 export type CrdtChange = { readonly name: string; readonly type: CrdtTypeName; readonly does: Json }
 
 /**
- * The changes in a key's state, in timestamp order. A retried request that two replicas accepted is included only once.
- * Changes of other types are left out: they exist only if the store's `type` option has changed.
+ * The changes of CRDT type `type` that `item` holds, in timestamp order, with a retried request included only once. An
+ * item holds changes of another type only if the store's `type` option was switched during the run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
   const byName = new Map<string, CrdtChange>()
@@ -54,18 +54,13 @@ interface DataType {
 /** Whether the request gives the full new value, unlike `add` and `append`. */
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
-/**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). Changes are sorted by timestamp, so the last one wins.
- */
+/** A last-writer-wins register (Shapiro et al., section 3.2.1). `crdtChangesOf` gives changes in timestamp order. */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
   effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
 }
 
-/**
- * A sum of increments and decrements, like the PN-counter (Shapiro et al., section 3.1.3), except that the PN-counter
- * stores only two sums for each replica.
- */
+/** Like the PN-counter (Shapiro et al., section 3.1.3), but stores every increment instead of two sums per replica. */
 const counter: DataType = {
   valueOf: changes => changes.reduce((sum, { does }) => sum + (does as number), 0),
   describe: changes => changes.map(({ does }) => `${(does as number) < 0 ? '' : '+'}${does}`),
@@ -77,9 +72,7 @@ const counter: DataType = {
   },
 }
 
-/**
- * The unique tag of a set element or a character: the name of the change that added it, and its index in that change.
- */
+/** Identifies a set element or a character: the id of the change that added it, and its position in that change. */
 const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`
 
 /** `add` holds values, and `remove` the unique tags of the elements to remove. */
@@ -93,9 +86,7 @@ interface Element {
 const elementsAddedBy = (change: CrdtChange): readonly Element[] =>
   (change.does as SetChange).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
 
-/**
- * The elements that have been added and not removed. A value that was added twice appears twice, with different tags.
- */
+/** The elements that have been added and not removed. A value added twice appears twice, with different tags. */
 const elementsOf = (changes: readonly CrdtChange[]): readonly Element[] => {
   const removed = new Set(changes.flatMap(({ does }) => (does as SetChange).remove))
   return changes.flatMap(elementsAddedBy).filter(({ tag }) => !removed.has(tag))
@@ -144,8 +135,8 @@ interface Character {
 }
 
 /**
- * All characters in document order, including tombstones. As in a replicated growable array (RGA), each character is a
- * child of the one after which it was typed. Document order walks that tree depth first, newest child first.
+ * All characters in document order, including tombstones. As in RGA, each character is a child of the one after which
+ * it was typed. Document order walks that tree depth first, taking the child with the latest timestamp first.
  */
 const charactersOf = (changes: readonly CrdtChange[]): readonly Character[] => {
   const removed = new Set(changes.flatMap(({ does }) => (does as TextChange).remove))
@@ -176,9 +167,9 @@ const commonPrefixLength = (a: readonly string[], b: readonly string[]): number 
 }
 
 /**
- * Collaborative text: a replicated growable array (section 3.5.1; Roh, Jeon, Kim and Lee, "Replicated Abstract Data
- * Types: Building Blocks for Collaborative Applications", JPDC 71(3), 2011). Each character is anchored to the one
- * after which it was typed. Removed characters stay as tombstones, because others may be anchored to them.
+ * Collaborative text: a replicated growable array, or RGA (Shapiro et al., section 3.5.1; Roh, Jeon, Kim and Lee,
+ * "Replicated Abstract Data Types: Building Blocks for Collaborative Applications", JPDC 71(3), 2011). Each character
+ * is anchored to the one after which it was typed. Removed characters stay as tombstones, to serve as anchors.
  */
 const text: DataType = {
   valueOf: changes =>
@@ -207,8 +198,5 @@ const text: DataType = {
   },
 }
 
-/**
- * The implementation of each type of CRDT: how to turn a request into an update, and how to compute the value from all
- * updates.
- */
+/** For each type of CRDT, how to turn a request into an update, and how to compute the value from all updates. */
 export const crdtDataTypes: { readonly [type in CrdtTypeName]: DataType } = { register, counter, set, text }

@@ -55,8 +55,7 @@ type Step =
 type OpenTransaction = {
   readonly request: ClientRequest
   readonly steps: readonly Step[]
-  /** The database that runs the transaction. */
-  readonly to: NodeId
+  readonly server: NodeId
   readonly locks: boolean
   attempt: number
   // The number of the commit whose snapshot this attempt reads; null before its first read.
@@ -73,10 +72,7 @@ type Memory = {
   open: { [op: string]: OpenTransaction }
   /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
-  /**
-   * Whether the database has undone one of this client's committed transactions to correct an overdraft. The client's
-   * card then says so instead of listing the withdrawals, until the next withdrawal succeeds.
-   */
+  /** Whether a committed withdrawal was reverted to correct an overdraft, and none has succeeded since. For display. */
   wasReverted: boolean
 }
 type Timer = `timeout:${string}` | `work:${string}`
@@ -111,8 +107,8 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // A withdrawal may overdraw its account by up to the total of the balances in the transaction's read steps. For
-  // example, savings of 100 cover an overdraft of 100 on a current account.
+  // The invariant is on the combined balance, which is what write skew can break: the account withdrawn from, plus
+  // those in the `r` steps, must not go negative. So savings of 100 cover an overdraft of 100 on a current account.
   const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step
@@ -131,17 +127,17 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
 }
 
 const sendRequest = (transaction: OpenTransaction, config: Config, message: DatabaseMessage, out: Out): void => {
-  out.send(transaction.to, message)
+  out.send(transaction.server, message)
   out.setTimer(`timeout:${transaction.request.id}`, afterMs(config.timeoutMs))
 }
 
 const completeTransaction = (
   memory: Memory,
-  { request, locks, to }: OpenTransaction,
+  { request, locks, server }: OpenTransaction,
   result: Completion,
   out: Out,
 ): void => {
-  if (locks) out.send(to, { t: 'unlock', op: request.id })
+  if (locks) out.send(server, { t: 'unlock', op: request.id })
   delete memory.open[request.id]
   out.cancelTimer(`timeout:${request.id}`)
   out.cancelTimer(`work:${request.id}`)
@@ -158,7 +154,7 @@ const completeWithResult = (memory: Memory, transaction: OpenTransaction, out: O
   }
   const first = output[0] as { readonly value: number } | undefined
   const result = kind === 'txn' ? output : isRead(transaction.request) ? (first?.value ?? null) : null
-  completeTransaction(memory, transaction, { outcome: 'ok', output: result, servedBy: transaction.to }, out)
+  completeTransaction(memory, transaction, { outcome: 'ok', output: result, servedBy: transaction.server }, out)
 }
 
 const sendCommit = (
@@ -219,8 +215,8 @@ const startTransaction = (memory: Memory, { id, kind, key, input }: ClientReques
   const steps = stepsOf({ id, kind, key, input })
   const onlyReads = steps?.every(({ f }) => f === 'r') ?? true
   const usesNearbyDatabase = at !== '' && (beside === 'everything' || (beside === 'reads' && onlyReads))
-  const to = usesNearbyDatabase ? at : servers[0]
-  if (steps === null || to === undefined) {
+  const server = usesNearbyDatabase ? at : servers[0]
+  if (steps === null || server === undefined) {
     const reason =
       steps === null ? 'the database keeps numbers to read, write and add to' : 'the client knows no server'
     out.complete(id, { outcome: 'fail', reason, servedBy: memory.self })
@@ -229,7 +225,7 @@ const startTransaction = (memory: Memory, { id, kind, key, input }: ClientReques
   const transaction: OpenTransaction = {
     request: { id, kind, key, input },
     steps,
-    to,
+    server,
     locks,
     attempt: 0,
     snapshotCommit: null,
@@ -308,9 +304,7 @@ const view = ({ memory }: Node): NodeView => ({
   ],
 })
 
-/**
- * A client that runs transactions on a `database`: it reads, computes and commits, and starts again after a conflict.
- */
+/** A client that runs transactions on a `database`: it reads, computes and commits, and retries after a conflict. */
 export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Partial<Config>> = {
   name: 'database-client',
   revision: 2,

@@ -16,11 +16,9 @@
  *   for Concurrency Control", TODS 1981). Nobody waits for a lock, so there are no deadlocks, but a transaction may
  *   have to retry.
  *
- * These guarantees hold for a single server. A commit means that this server has the change on its disk. It replicates
- * to the other databases asynchronously, so they are lagging read replicas.
- *
- * Transactions that commit at different databases are not isolated from each other. The databases exchange deltas and
- * add them up, so two withdrawals both count and may together make a balance negative. With `apologise`, the latest
+ * These guarantees hold only within one replica. A commit is durable at that replica and reaches the others
+ * asynchronously, so their reads may be stale. Any replica accepts commits. The replicas exchange deltas and add them
+ * up, so withdrawals at two replicas both count and may together make a balance negative. With `apologise`, the latest
  * withdrawal is then reverted and its client notified: Helland and Campbell, "Building on Quicksand", CIDR 2009.
  */
 
@@ -33,12 +31,12 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import {
-  type DiskQueue,
-  emptyDiskQueue,
+  createDiskSyncState,
+  type DiskSyncState,
   releaseSyncedMessages,
   sendWhenDurable,
   syncIfDirty,
-} from '../shared/disk-queue.ts'
+} from '../shared/disk-sync.ts'
 import { parseNameValuePairs } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import { type LockRequest, newLockHolders } from './locks.ts'
@@ -71,10 +69,9 @@ type Disk = {
    * because transaction numbers must not be reused.
    */
   originId: string
-  // Set when the node starts. If it is still false after a restart, the node has lost its disk.
+  // False on a blank disk. A node that restarts and finds it false knows that it has lost its disk.
   isInitialised: boolean
-  // Counts this server's own and replicated transactions. After a disk loss it jumps ahead, so that no number is
-  // reused.
+  // A local counter of the transactions applied here, own or replicated. After a disk loss it restarts from the clock.
   lastCommitNumber: number
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
@@ -90,29 +87,24 @@ type Memory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: Config
-  /** The transactions that each peer is known to have. */
-  known: { [peer: string]: VersionVector }
-  // Whether the `ship` timer is set, which sends the other databases the transactions that they lack.
-  shipping: boolean
+  peerVersionVectors: { [peer: string]: VersionVector }
+  isReplicationScheduled: boolean
   /** The requests that hold a lock or are waiting for one, in order of arrival. */
   locks: readonly LockRequest[]
   /** Messages that are waiting for the disk to sync. */
-  readonly queue: DiskQueue<DatabaseMessage, null>
+  readonly diskSync: DiskSyncState<DatabaseMessage, null>
 }
 type Node = ProtocolState<Disk, Memory>
 type Out = Outbox<DatabaseMessage, 'ship'>
 type MessageOf<T extends DatabaseMessage['t']> = Extract<DatabaseMessage, { t: T }>
 
-/**
- * Adapts the node's state to the argument that `sendWhenDurable` and its relatives take. `awaitSync` is always on, so
- * that nobody hears of a change that a crash could still undo.
- */
-const diskQueueContextOf = ({ memory }: Node) => ({ config: { awaitSync: true }, queue: memory.queue })
+/** This node as `disk-sync.ts` sees it. With `awaitSync`, nobody hears of a change that a crash can undo. */
+const syncingNodeOf = ({ memory }: Node) => ({ config: { awaitSync: true }, diskSync: memory.diskSync })
 
 const sendDurably = (state: Node, to: NodeId, message: DatabaseMessage, out: Out): void =>
-  sendWhenDurable(diskQueueContextOf(state), out, to, message)
+  sendWhenDurable(syncingNodeOf(state), out, to, message)
 
-/** Older versions are discarded, and a transaction that needs one has to retry. */
+/** A transaction whose snapshot needs a version older than this many has to retry. */
 const MAX_VERSIONS_PER_KEY = 32
 /** A duplicate commit message is recognised only if the original is among this many latest commits. */
 const DEDUP_WINDOW_COMMITS = 64
@@ -128,9 +120,8 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
 /**
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
- * The trace tells the checkers what became of the old values. A local commit overwrites them with values that its
- * client computed. A replicated transaction only adds to them (`keeps`). A transaction that reverts another
- * (`takesBack`) is reported as a rollback.
+ * A local transaction's delta yields exactly the value that its client wrote, so the trace reports an overwrite. A
+ * replicated delta is added to whatever is here, so its trace note says that the old value survives (`keeps: true`).
  */
 const applyTransaction = (
   state: Node,
@@ -163,9 +154,9 @@ const appendEntry = (state: Node, entry: TransactionEntry, out: Out): void => {
   const { disk, memory } = state
   disk.transactionsByOrigin[entry.database] = [...(disk.transactionsByOrigin[entry.database] ?? []), freezeJson(entry)]
   applyTransaction(state, entry, entry.database === disk.originId, out)
-  memory.queue.dirty = true
-  if (!memory.shipping && memory.peers.length > 0) {
-    memory.shipping = true
+  memory.diskSync.dirty = true
+  if (!memory.isReplicationScheduled && memory.peers.length > 0) {
+    memory.isReplicationScheduled = true
     out.setTimer('ship', afterMs(memory.config.shipMs))
   }
 }
@@ -198,9 +189,8 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 }
 
 /**
- * Whether a key has changed since the transaction's snapshot: a key that it writes under snapshot isolation, or one
- * that it read under serializable. A transaction that has read nothing has no snapshot (`at` is null), and never
- * conflicts.
+ * Whether a key has changed since the transaction's snapshot, which is commit number `at` (null if nothing was read).
+ * Snapshot isolation checks the keys that were written, and serializable those that were read.
  */
 const hasConflict = (state: Node, { at, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
@@ -247,30 +237,28 @@ const unlock = (state: Node, op: RequestId, out: Out): void => {
   changeLocks(state, remaining, out)
 }
 
-/**
- * Sends each peer the transactions that it is not known to have, and sets the timer to repeat this if there were any.
- */
+/** Sends each peer the transactions that it is not known to have. If there were any, schedules a repeat. */
 const replicateToPeers = (state: Node, out: Out): void => {
   const { disk, memory } = state
-  memory.shipping = false
+  memory.isReplicationScheduled = false
   for (const peer of memory.peers) {
-    const known = memory.known[peer] ?? {}
+    const known = memory.peerVersionVectors[peer] ?? {}
     const entries = Object.entries(disk.transactionsByOrigin).flatMap(([database, list]) =>
       list.slice(known[database] ?? 0),
     )
     if (entries.length === 0) continue
     sendDurably(state, peer, { t: 'entries', entries }, out)
-    memory.shipping = true
+    memory.isReplicationScheduled = true
   }
-  if (memory.shipping) out.setTimer('ship', afterMs(memory.config.shipMs))
+  if (memory.isReplicationScheduled) out.setTimer('ship', afterMs(memory.config.shipMs))
 }
 
 const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}`
 
 /**
  * Compensates for an overdraft of `key`: reverts the transaction with the latest withdrawal, notifies its client, and
- * repeats while the value is negative. A withdrawal that was committed at another database is left for that database to
- * revert. All databases that know the same transactions agree on which withdrawal is the latest.
+ * repeats while the value is negative. Stops at a withdrawal that another replica committed, which that replica must
+ * revert. Replicas that know the same transactions agree on which withdrawal is the latest.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
   const entries = Object.values(state.disk.transactionsByOrigin).flat()
@@ -294,7 +282,10 @@ const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entri
   const { disk, memory } = state
   const newEntries = entries.filter(entry => {
     const { database: origin, n } = entry
-    memory.known[from] = { ...memory.known[from], [origin]: Math.max(n, memory.known[from]?.[origin] ?? 0) }
+    memory.peerVersionVectors[from] = {
+      ...memory.peerVersionVectors[from],
+      [origin]: Math.max(n, memory.peerVersionVectors[from]?.[origin] ?? 0),
+    }
     const isNext = n === (disk.transactionsByOrigin[origin]?.length ?? 0) + 1
     if (isNext) {
       out.note('merges', { op: entry.op, change: Object.values(entry.changes) })
@@ -310,24 +301,23 @@ const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entri
 
 const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, out: Out): void => {
   const { disk, memory } = state
-  memory.known[from] = known
+  memory.peerVersionVectors[from] = known
   const isPeerBehind = Object.entries(disk.transactionsByOrigin).some(
     ([database, list]) => list.length > (known[database] ?? 0),
   )
-  if (isPeerBehind && !memory.shipping) replicateToPeers(state, out)
+  if (isPeerBehind && !memory.isReplicationScheduled) replicateToPeers(state, out)
 }
 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // The disk was lost. Commit numbers continue from the time in microseconds, which exceeds every earlier number as
-    // long as there is less than one commit per microsecond. So an older transaction cannot mistake the new state for
-    // its snapshot.
+    // The disk was lost. A running transaction names its snapshot by a commit number, so no number may be reused. The
+    // time in microseconds exceeds all earlier numbers, given fewer than one commit per microsecond.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }
   disk.isInitialised = true
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   if (restarted)
     for (const peer of memory.peers) sendDurably(state, peer, { t: 'known', known: versionVectorOf(disk) }, out)
   if (restarted && memory.peers.length > 0) out.setTimer('ship', afterMs(memory.config.shipMs))
@@ -360,12 +350,12 @@ const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Confi
       out.complete(event.request.id, { outcome: 'fail', reason: 'the database is asked by its clients' })
       break
     case 'synced':
-      releaseSyncedMessages(diskQueueContextOf(state), out)
+      releaseSyncedMessages(syncingNodeOf(state), out)
       break
     default:
       assertNever(event)
   }
-  syncIfDirty(diskQueueContextOf(state), out, null)
+  syncIfDirty(syncingNodeOf(state), out, null)
 }
 
 const view = (state: Node): NodeView => {
@@ -384,9 +374,7 @@ const view = (state: Node): NodeView => {
   return { role: 'server', values: Object.fromEntries(values), facts }
 }
 
-/**
- * A transactional database of numbers with a choice of isolation levels, which replicates asynchronously to its peers.
- */
+/** A transactional database of numbers, with a choice of isolation levels and asynchronous replication. */
 export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<Config>> = {
   name: 'database',
   revision: 3,
@@ -404,10 +392,10 @@ export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Partial<C
       self,
       peers,
       config: databaseOptions.withDefaults(config),
-      known: {},
-      shipping: false,
+      peerVersionVectors: {},
+      isReplicationScheduled: false,
       locks: [],
-      queue: emptyDiskQueue(null),
+      diskSync: createDiskSyncState(null),
     },
   }),
   on,

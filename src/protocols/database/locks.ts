@@ -1,10 +1,9 @@
 /**
- * A client's request for locks on `keys`. The locks are exclusive, and clients acquire and release them, like
- * PostgreSQL's advisory locks (manual, section 13.3.5): they only exclude clients that also ask for them. A client
- * requests all its keys at once, and requests are served in order of arrival, so there are no deadlocks.
+ * The database's lock queue. Locks are exclusive and advisory, as in PostgreSQL (manual, section 13.3.5): a client that
+ * does not ask for a lock can still read and write the key. A client requests all its keys at once, and requests are
+ * served in order of arrival, so there are no deadlocks.
  *
- * These are not leases. If an unlock message is lost, the other clients wait until the database restarts and forgets
- * all locks.
+ * These are not leases. If an unlock message is lost, the other clients wait until the database restarts.
  */
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 

@@ -3,27 +3,22 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import { messageInfo } from '../shared/call-message.ts'
 
-/** How many transactions a database has from each originating database. */
+/** How many transactions a replica of the database has from each originating replica. */
 export type VersionVector = { readonly [database: string]: number }
 
-/**
- * A committed transaction as it is replicated between databases. It carries deltas instead of new values, so that
- * transactions can be applied in any order.
- */
+/** A committed transaction as sent between replicas. It carries deltas, which can be applied in any order. */
 export type TransactionEntry = {
-  /** The database that committed it: its node's name, with a suffix once that node has lost its disk. */
+  /** The replica that committed the transaction: its node's name, plus an incarnation suffix after a disk loss. */
   readonly database: string
-  /** The transaction's number at `database`, from 1. */
+  /** The transaction's sequence number at the replica that committed it, from 1. */
   readonly n: number
   readonly op: RequestId
   readonly client: NodeId
-  /** The commit time, by the clock of `database`. */
+  /** The commit time, by the committing replica's clock. */
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /**
-   * Set on a compensating transaction: the id of the transaction that it reverts, as `<database>/<n>`, such as `n1/3`.
-   */
+  /** Set only on a compensating transaction: the id (`<database>/<n>`) of the transaction that it reverts. */
   readonly takesBack?: string
 }
 
@@ -48,17 +43,11 @@ export type DatabaseMessage =
   | (TransactionRef & { readonly t: 'conflict' })
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }
-  /**
-   * An apology to a client: its committed transaction has been reverted, because together with withdrawals at other
-   * databases it made a value negative.
-   */
+  /** Tells a client that its commit was reverted: with other replicas' withdrawals, it made a value negative. */
   | { readonly t: 'sorry'; readonly op: RequestId }
-  /** Replicates the transactions that the receiving database is not known to have. */
+  /** The transactions that the receiver lacks, according to the sender's copy of the receiver's version vector. */
   | { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
-  /**
-   * Tells a peer which transactions the sender has. It is the reply to an `entries` message, and is also sent after a
-   * restart.
-   */
+  /** Announces the sender's version vector, in reply to `entries` and after a restart. */
   | { readonly t: 'known'; readonly known: VersionVector }
 
 export const formatKeyValuePairs = (values: { readonly [key: string]: number }): readonly string[] =>

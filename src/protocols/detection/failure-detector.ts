@@ -45,10 +45,7 @@ export const failureDetectorOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof failureDetectorOptions>
-/**
- * `starts` is the sender's incarnation number: how often it has started. `number` counts the heartbeats of that
- * incarnation, from 1.
- */
+/** `starts` is the sender's incarnation number, and `number` counts that incarnation's heartbeats. Both start at 1. */
 type Heartbeat = { readonly starts: number; readonly number: number }
 type Disk = { starts: number }
 type Memory = {
@@ -67,12 +64,12 @@ type Memory = {
   // How many suspicions proved false, because the node was heard again without having restarted.
   mistakes: number
 }
-/** `beat` sends the next heartbeat, and `look` makes a monitor check whether a heartbeat is overdue. */
+/** `beat` sends the next heartbeat, and `look` checks whether the watched node's heartbeat is overdue. */
 type Timer = 'beat' | 'look'
 type Out = Outbox<Heartbeat, Timer>
 
 const HEARTBEAT_INTERVAL_MS = 1000
-/** How often a monitor checks the time since the last heartbeat, which also refreshes the numbers on its card. */
+/** How often a monitor checks the time since the last heartbeat, which also keeps that time current on the screen. */
 const CHECK_INTERVAL_US = 200_000
 /**
  * How many heartbeat inter-arrival times a monitor keeps. Hayashibara et al. keep 1,000 for the phi detector. This
@@ -82,10 +79,7 @@ const INTER_ARRIVAL_WINDOW_SIZE = 10
 /** The minimum that an adaptive timeout adds to the smoothed time between heartbeats, like G in RFC 6298. */
 const MIN_MARGIN_US = 100_000
 
-/**
- * Whether the adaptive and phi detectors may use their estimates instead of `timeoutMs`. Three samples is a heuristic
- * minimum.
- */
+/** Whether the adaptive and phi detectors may use their estimates instead of `timeoutMs`. Three is a heuristic. */
 const hasEnoughSamples = ({ interArrivalTimesUs }: Memory): boolean => interArrivalTimesUs.length >= 3
 
 const timeoutUs = (memory: Memory): number => {
@@ -109,8 +103,7 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Ignore duplicate and reordered heartbeats from the same incarnation (`starts`), unless the sender is suspected:
-  // then any heartbeat ends the suspicion.
+  // Ignore an incarnation's duplicate and reordered heartbeats, except that any heartbeat ends a suspicion.
   if (latest?.starts === beat.starts && beat.number <= latest.number && !memory.suspects) return
   if (latest?.starts === beat.starts) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
@@ -118,8 +111,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
-    // The suspicion was false if the sender has not restarted. A sender never heard before is expected to be on its
-    // first start.
+    // The suspicion was false if the incarnation number (`starts`) is unchanged. Before any heartbeat, assume 1.
     if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
     out.note('trust', { node: memory.config.watches })
   }

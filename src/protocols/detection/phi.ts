@@ -6,10 +6,7 @@ import { mean } from '../../kernel/sum.ts'
  */
 export type InterArrivalDistribution = { readonly meanUs: number; readonly deviationUs: number }
 
-/**
- * Without a minimum, perfectly regular heartbeats would make the smallest delay look impossible. The value is Akka's
- * default.
- */
+/** A floor on the standard deviation (Akka's default), or phi would soar at any delay after regular heartbeats. */
 const MIN_DEVIATION_US = 100_000
 
 /** Fits a normal distribution to the times between heartbeats. The deviation is at least `MIN_DEVIATION_US`. */
@@ -23,7 +20,7 @@ export const fitInterArrivalDistribution = (samplesUs: readonly number[]): Inter
  * The natural logarithm of the probability that a standard normal variable exceeds z >= 0. The approximation of that
  * probability is accurate to 0.3 %: Börjesson and Sundberg, IEEE Trans. Communications, 1979.
  */
-const logTail = (z: number): number =>
+const lnTailProbability = (z: number): number =>
   (-z * z) / 2 - Math.log(Math.sqrt(2 * Math.PI) * (0.661 * z + 0.339 * Math.sqrt(z * z + 5.51)))
 
 /**
@@ -32,7 +29,7 @@ const logTail = (z: number): number =>
  */
 export const phi = ({ meanUs, deviationUs }: InterArrivalDistribution, silenceUs: number): number => {
   const z = (silenceUs - meanUs) / deviationUs
-  return -(z >= 0 ? logTail(z) : Math.log(1 - Math.exp(logTail(-z)))) / Math.LN10
+  return -(z >= 0 ? lnTailProbability(z) : Math.log(1 - Math.exp(lnTailProbability(-z)))) / Math.LN10
 }
 
 /**

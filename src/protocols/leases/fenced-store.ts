@@ -33,12 +33,11 @@ type StoredValue = { readonly value: Json; readonly op: RequestId; readonly vers
 
 export type FencedStoreDisk = {
   values: { [key: string]: StoredValue }
-  /** The highest token seen, by key. */
-  fences: { [key: string]: number }
+  /** The highest fencing token seen, by key. */
+  highestTokens: { [key: string]: number }
   /** The operation ids of the most recently executed writes, for deduplication. */
   recentWrites: RequestId[]
-  // How many requests have been rejected for an old token.
-  refused: number
+  refusedCount: number
 }
 export type FencedStoreMemory = { readonly self: NodeId; config: FencedStoreConfig }
 type FencedStoreState = ProtocolState<FencedStoreDisk, FencedStoreMemory>
@@ -46,27 +45,27 @@ type Out = Outbox<LeaseMessage, never>
 type Get = Extract<LeaseMessage, { t: 'get' }>
 type Put = Extract<LeaseMessage, { t: 'put' }>
 
-/** A duplicate write is recognised only if the original is among this many latest writes. */
+/** How many of its latest writes, across all keys, the store remembers in order to recognise duplicates. */
 const DEDUP_WINDOW_WRITES = 64
 
 /** Accepts a token and raises the fence to it. Returns false if the store has already seen a higher token. */
 const admitToken = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: number, out: Out): boolean => {
-  const fence = lookup(disk.fences, key) ?? 0
+  const fence = lookup(disk.highestTokens, key) ?? 0
   if (token < fence) {
-    disk.refused += 1
+    disk.refusedCount += 1
     out.sync()
     out.note('fenced off', { op, token, fence })
     return false
   }
   if (token > fence) {
-    disk.fences[key] = token
+    disk.highestTokens[key] = token
     out.sync()
   }
   return true
 }
 
 const refuse = ({ disk }: FencedStoreState, from: NodeId, { key, op, n }: Get | Put, out: Out): void =>
-  out.send(from, { t: 'refused', op, n, fence: lookup(disk.fences, key) ?? 0 })
+  out.send(from, { t: 'refused', op, n, fence: lookup(disk.highestTokens, key) ?? 0 })
 
 const get = (state: FencedStoreState, from: NodeId, m: Get, out: Out): void => {
   const { key, op, n, token } = m
@@ -91,8 +90,8 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // A read-modify-write is reported as following the write that it read, even if it replaces a later one. That lets
-    // the checkers detect the lost update. A blind write follows the write that it replaces.
+    // The trace names each write's predecessor. For a read-modify-write, name the write that it read and not the one
+    // that it replaces, so that the checkers can detect a lost update.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note('applied', { key, op, over: predecessor, index: version, by: from })
   }
@@ -129,8 +128,8 @@ const view = ({ disk, memory }: FencedStoreState): NodeView => {
   for (const [key, { value, op, version }] of Object.entries(disk.values))
     values[key] = { value, op, version: `v${version}` }
   const { fence } = memory.config
-  const highest = Object.values(disk.fences).reduce((max, token) => Math.max(max, token), 0)
-  const facts = fence === 'off' ? [] : [numberFact('fence', highest), numberFact('refused', disk.refused)]
+  const highest = Object.values(disk.highestTokens).reduce((max, token) => Math.max(max, token), 0)
+  const facts = fence === 'off' ? [] : [numberFact('fence', highest), numberFact('refused', disk.refusedCount)]
   return { role: 'storage', values, facts }
 }
 
@@ -145,7 +144,7 @@ export const fencedStore: Protocol<
   name: 'fenced-store',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { values: {}, fences: {}, recentWrites: [], refused: 0 },
+    disk: disk ?? { values: {}, highestTokens: {}, recentWrites: [], refusedCount: 0 },
     memory: { self, config: fencedStoreOptions.withDefaults(config) },
   }),
   on,

@@ -22,8 +22,13 @@ import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
-import { type AttemptHistory, emptyAttemptHistory, wasAccepted, withAccepted } from '../shared/attempt-history.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+import {
+  type AdmissionRecord,
+  emptyAdmissionRecord,
+  wasAttemptAccepted,
+  withAcceptedAttempt,
+} from '../shared/admission-record.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
@@ -56,13 +61,13 @@ export const leaseHolderOptions = defineOptions({
 
 type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
-/** A client's call, and the node to reply to. */
-type Job = { readonly from: NodeId; readonly call: Call }
-/** The one job that the holder is performing under a lock, and how far it has got. */
+/** A client's call that the holder has to perform, and the node to reply to. */
+type ClientJob = { readonly from: NodeId; readonly call: Call }
+/** The client's `add` or write that the holder is performing under the lock, and how far it has got. */
 type ActiveJob = {
-  readonly job: Job
+  readonly job: ClientJob
   phase: 'acquiring' | 'reading' | 'working' | 'writing'
-  /** The sequence number of the request whose reply the holder is waiting for. */
+  /** The number of the request, to the lock service or the store, whose reply the holder is waiting for. */
   requestNumber: number
   leaseRequestedUs: number
   // The lease's fencing token; null until the lease is granted.
@@ -77,26 +82,21 @@ type ActiveJob = {
   renewal: { readonly n: number; readonly requestedUs: number } | null
 }
 
-/**
- * `lastRequestNumber` counts the requests to the lock service and the store. `attempts` records the clients' calls that
- * were accepted, so that network duplicates are ignored.
- */
-export type LeaseHolderDisk = { lastRequestNumber: number; attempts: AttemptHistory }
+/** `attempts` records which attempts of the clients' calls were accepted, so that network duplicates are ignored. */
+export type LeaseHolderDisk = { lastRequestNumber: number; attempts: AdmissionRecord }
 export type LeaseHolderMemory = {
   readonly self: NodeId
   config: LeaseHolderConfig
-  queuedJobs: Job[]
+  queuedJobs: ClientJob[]
   activeJob: ActiveJob | null
-  /** Clients' reads that are waiting for the store's reply, by request number. */
-  readsWithoutLease: { [requestNumber: string]: Job }
-  /**
-   * The releases that the lock service has not acknowledged yet: maps a lease's fencing token to the name of its lock.
-   */
+  /** Clients' plain reads, which need no lease, by the number of the request that forwarded each to the store. */
+  readsWithoutLease: { [requestNumber: string]: ClientJob }
+  /** The releases that the lock service has not acknowledged: maps a lease's fencing token to its lock's name. */
   pendingReleases: { [token: string]: string }
 }
 /**
- * `again` resends an unanswered request, `work` ends the work between read and write, `renew` renews the lease, and
- * `release:<token>` resends a release.
+ * `again` resends an unanswered request, `work` ends the simulated computation (`workMs`) before the write to the
+ * store, `renew` renews the lease, and `release:<token>` resends a release.
  */
 export type LeaseHolderTimer = 'again' | 'work' | 'renew' | `release:${string}`
 type LeaseHolderState = ProtocolState<LeaseHolderDisk, LeaseHolderMemory>
@@ -109,17 +109,17 @@ const nextRequestNumber = ({ disk }: LeaseHolderState, out: Out): number => {
   return disk.lastRequestNumber
 }
 
-const reply = ({ memory }: LeaseHolderState, { from, call }: Job, result: CallReply['result'], out: Out): void =>
+const reply = ({ memory }: LeaseHolderState, { from, call }: ClientJob, result: CallReply['result'], out: Out): void =>
   replyToCall(memory.self, out, from, call, result)
 
-const receiveCall = (state: LeaseHolderState, job: Job, now: number, out: Out): void => {
+const receiveCall = (state: LeaseHolderState, job: ClientJob, now: number, out: Out): void => {
   const { disk, memory } = state
   const { call } = job
-  if (wasAccepted(disk.attempts, call)) {
+  if (wasAttemptAccepted(disk.attempts, call)) {
     out.note('copy ignored', { op: call.op })
     return
   }
-  disk.attempts = withAccepted(disk.attempts, call)
+  disk.attempts = withAcceptedAttempt(disk.attempts, call)
   out.sync()
   if (isRead(call)) {
     const n = nextRequestNumber(state, out)
@@ -137,8 +137,8 @@ const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
   if (job !== undefined) acquire(state, job, now, out)
 }
 
-/** Requests the lock, and starts the job from the beginning. */
-const acquire = (state: LeaseHolderState, job: Job, now: number, out: Out): void => {
+/** Requests the lock for a client's call. On a retry, this discards any earlier progress on that call. */
+const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out): void => {
   const { memory } = state
   const { key } = job.call
   const requestNumber = nextRequestNumber(state, out)
@@ -200,7 +200,7 @@ const startWork = ({ memory }: LeaseHolderState, activeJob: ActiveJob, out: Out)
   out.setTimer('work', afterMs(memory.config.workMs))
 }
 
-/** Moves the job on to reading or writing, and sends that request to the store under a new request number. */
+/** Sends the store the read or the write of the current operation, under a new request number. */
 const startStoreRequest = (
   state: LeaseHolderState,
   activeJob: ActiveJob,
@@ -326,8 +326,7 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveStoreReply(state, m, now, out)
       break
     default:
-      // `held` means that another node has the lock, so this node waits for `free`. The remaining messages are meant
-      // for the lock service, the store or a client.
+      // A `held` message (another node has the lock) needs no action, because a `free` message will follow.
       break
   }
 }
@@ -360,7 +359,7 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'request':
-      receiveCall(state, { from: state.memory.self, call: callOf(event.request) }, event.now, out)
+      receiveCall(state, { from: state.memory.self, call: callForLocalRequest(event.request) }, event.now, out)
       break
     case 'message':
       receive(state, event.from, event.message, event.now, out)
@@ -386,8 +385,8 @@ const view = ({ memory }: LeaseHolderState): NodeView => {
     ...(activeJob?.token == null ? [] : [numberFact('token', activeJob.token)]),
     ...(queuedJobs.length === 0 ? [] : [numberFact('waiting', queuedJobs.length)]),
   ]
-  // Lets the checkers see that this node believes it owns the lock, which it does from the grant until the job ends,
-  // even if the lease has expired. The fencing token orders a lock's owners as Raft's `term` orders leaders.
+  // Tells the checkers that this node believes it owns the lock on the key. The belief lasts from the grant until the
+  // job ends, even past the lease's expiry. The fencing token orders owners as Raft's `term` orders leaders.
   const authority =
     activeJob?.token == null ? {} : { authority: { over: activeJob.job.call.key, term: activeJob.token } }
   return { role: 'holder', values: {}, facts, ...authority }
@@ -404,7 +403,7 @@ export const leaseHolder: Protocol<
   name: 'lease-holder',
   revision: 2,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { lastRequestNumber: 0, attempts: emptyAttemptHistory },
+    disk: disk ?? { lastRequestNumber: 0, attempts: emptyAdmissionRecord },
     memory: {
       self,
       config: leaseHolderOptions.withDefaults(config),

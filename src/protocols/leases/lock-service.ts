@@ -51,7 +51,7 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/** `term:<key>` fires when the lease on that key expires. A lease's term is its duration, unlike an election term. */
+/** `term:<key>` fires when the lease on that key expires. "Term" is Gray and Cheriton's word for its duration. */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>

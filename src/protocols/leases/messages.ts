@@ -5,17 +5,13 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 
-/**
- * Messages between a holder and the lock service. `n` numbers a holder's requests, so that a reply can be matched to
- * its request.
- */
+/** Messages between a holder and the lock service. `n` is the holder's request number, which the reply echoes. */
 export type LockMessage =
-  /** Requests the lock or, with the token of a current lease, a renewal of that lease. */
+  /** Requests the lock or, with the `token` of a current lease, a renewal. `n` is the holder's request number. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: number; readonly token: number | null }
   /**
-   * Grants a lease with the fencing token `token`. Its end is given in two ways, for the holder to choose from:
-   * `termUs` is its duration, and `untilUs` its deadline on the lock service's clock. Both are null if it lasts until
-   * it is released.
+   * Grants a lease with a fencing token. `termUs` is its duration and `untilUs` its deadline on the lock service's
+   * clock; the holder's `expiry` option selects which it uses. Both are null if the lease lasts until it is released.
    */
   | {
       readonly t: 'grant'
@@ -27,7 +23,7 @@ export type LockMessage =
     }
   /** Refuses the request, because the node `by` holds the lock. */
   | { readonly t: 'held'; readonly key: string; readonly n: number; readonly by: NodeId }
-  /** The lease that the holder tried to renew has already ended. */
+  /** Refuses a renewal, because the lease has already ended. */
   | { readonly t: 'lost'; readonly key: string; readonly n: number; readonly token: number }
   /** Tells a waiter that the lock is free again. */
   | { readonly t: 'free'; readonly key: string }
@@ -52,10 +48,7 @@ export type FencedStoreMessage =
       readonly n: number
       readonly token: number
       readonly value: Json
-      /**
-       * The write whose value the holder read to compute this one (null for the initial value). Omitted for a blind
-       * write.
-       */
+      /** For a read-modify-write, the id of the write that was read (null if none). Omitted for a blind write. */
       readonly base?: RequestId | null
     }
   | {
@@ -63,11 +56,11 @@ export type FencedStoreMessage =
       readonly op: RequestId
       readonly n: number
       readonly value: Json
-      /** The write that produced the value; null if the key has never been written. */
+      /** The id of the write that produced `value` (not the sender); null if the key has never been written. */
       readonly from: RequestId | null
     }
   | { readonly t: 'stored'; readonly op: RequestId; readonly n: number }
-  /** The store has already seen a higher token, `fence`. */
+  /** Rejects request number `n`, because the store has already seen the higher fencing token `fence`. */
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: number; readonly fence: number }
 
 export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage

@@ -1,4 +1,4 @@
-/** The archive of `log-shipping.ts`: it stores records, and detects those that are damaged, missing or duplicated. */
+/** The archive, the receiving node in log shipping, stores records and detects damaged, lost and duplicate ones. */
 
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -13,7 +13,6 @@ import {
   roleOf,
 } from './log-shipping-state.ts'
 import {
-  applyAndDetectGap,
   checksumOfRecord,
   formatSeqs,
   hasReceived,
@@ -22,6 +21,7 @@ import {
   markReceived,
   missingSeqs,
   type ReceivedSeqs,
+  updateAndDetectNewGap,
 } from './records.ts'
 
 /** How long the archive waits before it requests a missing record. */
@@ -33,29 +33,30 @@ const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeq
   return senders[sender]
 }
 
-/**
- * With `sequence: ask`, schedules a request for the sender's missing records, or cancels it if none is missing any
- * more.
- */
-export const watchGaps = ({ disk, memory }: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
+/** With the option `sequence: ask`, schedules a request to resend missing records, or cancels it if there are none. */
+export const updateResendRequestTimer = (
+  { disk, memory }: LogShippingState,
+  sender: NodeId,
+  out: LogShippingOutbox,
+): void => {
   if (memory.config.sequence !== 'ask') return
   if (missingSeqs(receivedFrom(disk, sender)).length === 0) {
-    delete memory.resendScheduled[sender]
+    delete memory.resendRequestScheduled[sender]
     out.cancelTimer(`ask:${sender}`)
-  } else if (memory.resendScheduled[sender] === undefined) {
-    memory.resendScheduled[sender] = true
+  } else if (memory.resendRequestScheduled[sender] === undefined) {
+    memory.resendRequestScheduled[sender] = true
     out.setTimer(`ask:${sender}`, afterMs(RESEND_REQUEST_DELAY_MS))
   }
 }
 
 const MAX_SEQS_PER_RESEND_REQUEST = 8
 
-export const requestMissing = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
+export const requestMissingRecords = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
   const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_SEQS_PER_RESEND_REQUEST)
-  delete state.memory.resendScheduled[sender]
+  delete state.memory.resendRequestScheduled[sender]
   if (seqs.length === 0 || state.memory.config.sequence !== 'ask') return
   out.send(sender, { t: 'resend', seqs })
-  watchGaps(state, sender, out)
+  updateResendRequestTimer(state, sender, out)
 }
 
 export const receiveRecord = (
@@ -69,7 +70,7 @@ export const receiveRecord = (
   const { seq, op, key, body } = record
   if (checksums && checksumOfRecord(record) !== record.sum) {
     // The record is corrupt, and the damage may be in its sequence number, so that number is not marked as received.
-    disk.damaged += 1
+    disk.badChecksumCount += 1
     out.sync()
     out.note('checksum does not fit', { op })
     return
@@ -77,34 +78,36 @@ export const receiveRecord = (
   const received = receivedFrom(disk, from)
   const log = Object.hasOwn(disk.logs, key) ? (disk.logs[key] ?? []) : []
   if (deduplicate && hasReceived(received, seq)) {
-    disk.duplicates += 1
+    disk.duplicateCount += 1
     out.note('duplicate recognised', { op })
   } else {
     disk.logs[key] = [...log, { op, body }]
     out.note('applied', { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
-  const isGap = applyAndDetectGap(received, () => markReceived(received, seq))
+  const isGap = updateAndDetectNewGap(received, () => markReceived(received, seq))
   if (isGap && memory.config.sequence !== 'ignore') out.note('misses')
   out.sync()
   if (acknowledge) out.send(from, { t: 'ack', seq, op })
-  watchGaps(state, from, out)
+  updateResendRequestTimer(state, from, out)
 }
 
-/**
- * Handles the sender's report of how many records it has sent. An archive learns from it of records missing at the very
- * end.
- */
-export const receiveCount = (state: LogShippingState, from: NodeId, count: number, out: LogShippingOutbox): void => {
+/** Handles a sender's report of how many records it has sent, which reveals any that are missing at the very end. */
+export const receiveSentCount = (
+  state: LogShippingState,
+  from: NodeId,
+  count: number,
+  out: LogShippingOutbox,
+): void => {
   const { disk, memory } = state
   memory.reportedCounts.sent = Math.max(memory.reportedCounts.sent, count)
   if (roleOf(memory.config) !== 'archive') return
   const received = receivedFrom(disk, from)
-  const isGap = applyAndDetectGap(received, () => {
+  const isGap = updateAndDetectNewGap(received, () => {
     received.highestKnown = Math.max(received.highestKnown, count)
   })
   if (isGap && memory.config.sequence !== 'ignore') out.note('misses')
   out.sync()
-  watchGaps(state, from, out)
+  updateResendRequestTimer(state, from, out)
 }
 
 /** Replies to a query with the number of records in the log `key`. */
@@ -128,7 +131,7 @@ export const sendHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippi
   out.setTimer('heartbeat', afterMs(HEARTBEAT_INTERVAL_MS))
 }
 
-/** The facts about the missing, damaged and duplicate records that the archive has detected. */
+/** The counts of missing, damaged and duplicate records, as labelled values for the archive's card. */
 const anomalyFacts = (
   disk: LogShippingDisk,
   { sequence, checksums, deduplicate }: LogShippingConfig,
@@ -137,16 +140,13 @@ const anomalyFacts = (
   return [
     ...(sequence === 'ignore' ? [] : [numberFact('missing', missing.length)]),
     ...(sequence === 'ignore' || missing.length === 0 ? [] : [textFact('gap', formatSeqs(missing))]),
-    ...(checksums ? [numberFact('damaged', disk.damaged)] : []),
-    ...(deduplicate ? [numberFact('repeated', disk.duplicates)] : []),
+    ...(checksums ? [numberFact('damaged', disk.badChecksumCount)] : []),
+    ...(deduplicate ? [numberFact('repeated', disk.duplicateCount)] : []),
   ]
 }
 
-/**
- * Shows which of the first sender's records 1 to `MAX_LISTED_SEQS` have arrived or are missing, up to the highest
- * number that the archive has heard of. There are no such facts if it ignores sequence numbers.
- */
-const firstRecordFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
+/** Labelled values for the archive's card that say which of the first sender's first few records have arrived. */
+const recordArrivalFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
   const [received] = Object.values(senders)
   if (received === undefined || sequence === 'ignore') return []
   return Array.from({ length: Math.min(MAX_LISTED_SEQS, received.highestKnown) }, (_, index) => ({
@@ -155,9 +155,10 @@ const firstRecordFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippin
   }))
 }
 
-export const viewArchive = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
+/** What the screen shows of an archive, the node that receives and stores the log records. */
+export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
-  // A log has no version, so its `version` text summarises the anomalies instead, such as `missing 2  gap 5 7`.
+  // The screen has a text for each value's version. A log has none, so show its anomalies there: `missing 2  gap 5 7`.
   const version = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, log] of Object.entries(disk.logs))
@@ -168,7 +169,7 @@ export const viewArchive = (disk: LogShippingDisk, config: LogShippingConfig): N
     numberFact('kept', countRecords(disk)),
     ...anomalies,
     textFact('ends', tail),
-    ...firstRecordFacts(disk, config),
+    ...recordArrivalFacts(disk, config),
   ]
   return { role: 'archive', values, facts }
 }

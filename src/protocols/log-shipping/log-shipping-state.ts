@@ -27,40 +27,40 @@ export const logShippingOptions = defineOptions({
 
 export type LogShippingConfig = ConfigOf<typeof logShippingOptions>
 /**
- * The disk of a sender, an archive or a monitor. The three roles share one protocol, and each uses only its own fields.
+ * The disk of a node in any role: a sender ships log records to an archive, which stores them, and a monitor watches
+ * both. Each role uses only its own fields.
  */
 export type LogShippingDisk = {
   /** For a sender: how many records it has sent, not counting retransmissions. */
   sentCount: number
-  // For a sender: the records that the archive has not acknowledged.
+  // For a sender: the records that the receiver has not acknowledged.
   unacknowledged: { [seq: string]: LogRecord }
-  // For a sender: its latest records, in case the archive asks for them again.
+  // For a sender: its latest records, in case the receiver asks for them again.
   recentRecords: LogRecord[]
-  /** For an archive: the records that it has stored, by the name of their log. */
+  /** For an archive (the receiver): the stored records, by the name of their log. */
   logs: { [key: string]: Pick<LogRecord, 'op' | 'body'>[] }
-  // For an archive: how many records it has dropped because of a wrong checksum.
-  damaged: number
-  // For an archive: how many records it has dropped as duplicates.
-  duplicates: number
+  badChecksumCount: number
+  duplicateCount: number
   // For an archive: the sequence numbers that it has received from each sender.
   senders: { [sender: string]: ReceivedSeqs }
 }
 export type LogShippingMemory = {
   config: LogShippingConfig
-  /** Used only by an archive: the senders that it is about to ask for missing records. */
-  resendScheduled: { [sender: string]: true }
-  /** Used only by the monitor: whether each archive has sent a heartbeat recently. */
+  /** For an archive (the receiver): the senders that it is about to ask for missing records. */
+  resendRequestScheduled: { [sender: string]: true }
+  /** For the monitoring node: whether each archive has sent a heartbeat recently. */
   liveness: { [node: string]: 'up' | 'silent' }
-  // Used only by the monitor: how many records the sender has sent and the archive has stored, as each last reported.
+  // For the monitoring node: the latest reported counts of records sent by the sender and kept by the archive.
   reportedCounts: { sent: number; kept: number }
 }
 /**
- * `again:<seq>` retransmits a record, `ask:<sender>` requests missing records, `silent:<archive>` makes the monitor
- * suspect an archive, and `count` reports how many records have been sent.
+ * `again:<seq>` retransmits a record, and `ask:<sender>` requests missing ones. `silent:<archive>` is the monitoring
+ * node's heartbeat timeout. `count` makes a sender tell the archive and the monitor how many records it has sent.
  */
 export type LogShippingTimer = `again:${string}` | `ask:${string}` | `silent:${string}` | 'heartbeat' | 'count'
 export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
+/** A sender ships records `to` an archive, which stores them and sends heartbeats to the monitor (`reportTo`). */
 export const roleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
   to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'

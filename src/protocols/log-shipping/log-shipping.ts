@@ -26,14 +26,14 @@ import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
+  archiveNodeView,
   HEARTBEAT_INTERVAL_MS,
-  receiveCount,
   receiveRecord,
+  receiveSentCount,
   replyToQuery,
-  requestMissing,
+  requestMissingRecords,
   sendHeartbeat,
-  viewArchive,
-  watchGaps,
+  updateResendRequestTimer,
 } from './archive.ts'
 import {
   type LogShippingConfig,
@@ -46,9 +46,16 @@ import {
   roleOf,
 } from './log-shipping-state.ts'
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
-import { COUNT_REPORT_INTERVAL_MS, receiveAck, reportCount, resendRecords, shipRecord, writeRecord } from './sender.ts'
+import {
+  broadcastSentCount,
+  receiveAck,
+  resendRecords,
+  SENT_COUNT_REPORT_INTERVAL_MS,
+  shipRecord,
+  writeRecord,
+} from './sender.ts'
 
-/** The monitor suspects an archive (the node that receives and stores the logs) after this long without a heartbeat. */
+/** The monitoring node suspects an archive (a node that stores the logs) after this long without a heartbeat. */
 const HEARTBEAT_TIMEOUT_MS = 500
 
 const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: number, out: LogShippingOutbox): void => {
@@ -70,7 +77,7 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
       resendRecords(state, m.seqs, out)
       break
     case 'sent':
-      receiveCount(state, from, m.count, out)
+      receiveSentCount(state, from, m.count, out)
       break
     case 'alive':
       receiveHeartbeat(state, from, m.kept, out)
@@ -89,8 +96,8 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
   const { disk, memory } = state
   const subject = timerSuffix(timer)
   if (timer === 'heartbeat') sendHeartbeat(state, out)
-  else if (timer === 'count') reportCount(state, out)
-  else if (timer.startsWith('ask:')) requestMissing(state, subject as NodeId, out)
+  else if (timer === 'count') broadcastSentCount(state, out)
+  else if (timer.startsWith('ask:')) requestMissingRecords(state, subject as NodeId, out)
   else if (timer.startsWith('silent:')) {
     memory.liveness[subject] = 'silent'
     out.note('suspect', { node: subject })
@@ -108,10 +115,10 @@ const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
   const { reportTo, retransmitMs } = memory.config
   const role = roleOf(memory.config)
   if (role === 'archive') out.setTimer('heartbeat', afterMs(HEARTBEAT_INTERVAL_MS))
-  if (role === 'sender' && reportTo !== '') out.setTimer('count', afterMs(COUNT_REPORT_INTERVAL_MS))
+  if (role === 'sender' && reportTo !== '') out.setTimer('count', afterMs(SENT_COUNT_REPORT_INTERVAL_MS))
   if (retransmitMs > 0)
     for (const { seq } of Object.values(disk.unacknowledged)) out.setTimer(`again:${seq}`, afterMs(retransmitMs))
-  for (const sender of Object.keys(disk.senders)) watchGaps(state, sender as NodeId, out)
+  for (const sender of Object.keys(disk.senders)) updateResendRequestTimer(state, sender as NodeId, out)
 }
 
 const on = (
@@ -145,7 +152,7 @@ const on = (
 
 const view = ({ disk, memory }: LogShippingState): NodeView => {
   const role = roleOf(memory.config)
-  if (role === 'archive') return viewArchive(disk, memory.config)
+  if (role === 'archive') return archiveNodeView(disk, memory.config)
   const { sent, kept } = memory.reportedCounts
   const countFacts = (counts: { readonly [label: string]: number }): readonly Fact[] =>
     Object.entries(counts).map(([label, count]) => numberFact(label, count))
@@ -180,13 +187,13 @@ export const logShipping: Protocol<
       unacknowledged: {},
       recentRecords: [],
       logs: {},
-      damaged: 0,
-      duplicates: 0,
+      badChecksumCount: 0,
+      duplicateCount: 0,
       senders: {},
     },
     memory: {
       config: logShippingOptions.withDefaults(config),
-      resendScheduled: {},
+      resendRequestScheduled: {},
       liveness: {},
       reportedCounts: { sent: 0, kept: 0 },
     },

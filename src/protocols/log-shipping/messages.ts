@@ -10,10 +10,11 @@ export type LogShippingMessage =
   /** `again` marks a retransmission. */
   | { readonly t: 'record'; readonly record: LogRecord; readonly again: boolean }
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
-  /** The archive requests the records that are missing. */
+  /** The receiver asks the sender for the records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
+  /** How many records the sender has sent in all. */
   | { readonly t: 'sent'; readonly count: number }
-  /** A heartbeat to the monitor from the node that stores the logs. `kept` is how many records that node has stored. */
+  /** The archive's heartbeat to the monitor. `kept` is how many log records the archive has stored. */
   | { readonly t: 'alive'; readonly kept: number }
 
 export const describeLogShippingMessage = (m: LogShippingMessage): MessageInfo => {

@@ -34,9 +34,7 @@ export const crc32 = (text: string): number => {
   return (crc ^ 0xffffffff) >>> 0
 }
 
-/**
- * The CRC-32 of a record's body and sequence number. The number is included so that one record cannot pass for another.
- */
+/** The CRC-32 of a record's body and sequence number. With the number, one record cannot pass for another. */
 export const checksumOfRecord = ({ seq, body }: Pick<LogRecord, 'seq' | 'body'>): number => crc32(`${seq} ${body}`)
 
 /**
@@ -57,8 +55,8 @@ export const missingSeqs = (received: ReceivedSeqs): readonly number[] => {
   )
 }
 
-/** Runs `change`, which mutates `received`, and returns whether more records are known to be missing afterwards. */
-export const applyAndDetectGap = (received: ReceivedSeqs, change: () => void): boolean => {
+/** Runs `change`, which mutates `received`, and returns whether the number of missing records has grown. */
+export const updateAndDetectNewGap = (received: ReceivedSeqs, change: () => void): boolean => {
   const before = missingSeqs(received).length
   change()
   return missingSeqs(received).length > before

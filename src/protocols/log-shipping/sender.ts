@@ -6,18 +6,18 @@ import { afterMs } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
 import { checksumOfRecord, type LogRecord } from './records.ts'
 
-/** How many recent records a sender keeps so that it can resend them on request, even without acknowledgements. */
+/** How many recent records a sender keeps for resend requests, in addition to any that await an acknowledgement. */
 const MAX_RECENT_RECORDS = 64
-export const COUNT_REPORT_INTERVAL_MS = 250
+export const SENT_COUNT_REPORT_INTERVAL_MS = 250
 
 export const shipRecord = (
   { config }: LogShippingMemory,
   record: LogRecord,
-  again: boolean,
+  isRetransmission: boolean,
   out: LogShippingOutbox,
 ): void => {
   if (config.to === '') return
-  out.send(config.to, { t: 'record', record, again })
+  out.send(config.to, { t: 'record', record, again: isRetransmission })
   if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, afterMs(config.retransmitMs))
 }
 
@@ -62,9 +62,10 @@ export const resendRecords = (
   }
 }
 
-export const reportCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
+/** Periodically tells the archive and the monitor how many records were sent, so that they can notice lost ones. */
+export const broadcastSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to, reportTo } = memory.config
   if (to === '' || reportTo === '') return
   for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sentCount })
-  out.setTimer('count', afterMs(COUNT_REPORT_INTERVAL_MS))
+  out.setTimer('count', afterMs(SENT_COUNT_REPORT_INTERVAL_MS))
 }

@@ -1,23 +1,26 @@
-/** How a client (`locator.ts`) learns a service's addresses: from its config, by lookup or by subscription. */
+/** How `discovery-client.ts` learns a service's addresses: from its config, by lookup or by subscription. */
 
 import { msToUs } from '../../kernel/time.ts'
 import { afterMs } from '../shared/timer.ts'
-import type { LocatorMemory, LocatorOutbox } from './locator-state.ts'
+import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
 import type { Address, NamingMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
 
 /** The addresses that are valid now; undefined if they have to be fetched from the registry first. */
-export const currentAddresses = ({ config, cache }: LocatorMemory, now: number): readonly Address[] | undefined => {
+export const currentAddresses = (
+  { config, cache }: DiscoveryClientMemory,
+  now: number,
+): readonly Address[] | undefined => {
   if (config.discovery === 'fixed') return config.addresses
   return cache === null || (cache.untilUs !== null && cache.untilUs <= now) ? undefined : cache.addresses
 }
 
 /**
- * Queries the registry, unless a query is outstanding. A query is given up after half an attempt's timeout, so that the
- * next attempt can send another.
+ * Asks the name registry (the `directory` option) for the service's addresses, unless a query is outstanding. A query
+ * is given up after half of a call's timeout, so that the call's retry can send another.
  */
-export const lookUp = (memory: LocatorMemory, out: LocatorOutbox): void => {
+export const lookUp = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory, name, timeoutMs } = memory.config
   if (memory.isQueryPending || discovery !== 'lookup') return
   memory.isQueryPending = true
@@ -26,29 +29,29 @@ export const lookUp = (memory: LocatorMemory, out: LocatorOutbox): void => {
   out.setTimer('lookup', afterMs(timeoutMs / 2))
 }
 
-export const subscribe = ({ config }: LocatorMemory, out: LocatorOutbox): void => {
+export const subscribe = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory, name } = config
   if (discovery !== 'subscription' || directory === '') return
   out.send(directory, { t: 'watch', name })
   out.setTimer('renew', afterMs(SUBSCRIPTION_RENEWAL_MS))
 }
 
-/** Emits a note if the new list lacks an address that was cached. */
+/** Emits a trace note if the new list lacks an address that was cached. */
 const noteRemovedAddress = (
-  { config, cache }: LocatorMemory,
+  { config, cache }: DiscoveryClientMemory,
   addresses: readonly Address[],
-  out: LocatorOutbox,
+  out: DiscoveryClientOutbox,
 ): void => {
   if (cache?.addresses.some(address => !addresses.includes(address)))
     out.note('hears', { name: config.name, addresses: [...addresses] })
 }
 
-/** Caches the reply to the pending query. Returns false for any other reply. */
+/** Caches the addresses in the registry's reply. Returns false, and ignores the reply, if no query awaits it. */
 export const receiveRecords = (
-  memory: LocatorMemory,
+  memory: DiscoveryClientMemory,
   records: NamingMessageOf<'records'>,
   now: number,
-  out: LocatorOutbox,
+  out: DiscoveryClientOutbox,
 ): boolean => {
   const { id, addresses, ttlMs } = records
   if (!memory.isQueryPending || id !== memory.lastQueryId) return false
@@ -60,11 +63,11 @@ export const receiveRecords = (
   return true
 }
 
-/** Caches a subscribed list. Returns false if it is out of date, or if there is no subscription. */
+/** Caches the addresses that the registry has pushed. Returns false if they are outdated or were not subscribed to. */
 export const receiveUpdate = (
-  memory: LocatorMemory,
+  memory: DiscoveryClientMemory,
   update: NamingMessageOf<'update'>,
-  out: LocatorOutbox,
+  out: DiscoveryClientOutbox,
 ): boolean => {
   const { addresses, version } = update
   if (memory.config.discovery !== 'subscription' || version < (memory.cache?.version ?? 0)) return false

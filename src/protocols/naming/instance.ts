@@ -1,14 +1,14 @@
 /**
- * The options of one instance of a service that clients find by name, such as a pod or a virtual machine. Its address
- * belonged to something else before, and will be reused again.
+ * One instance of a service that clients find by name, such as a pod or a virtual machine. Addresses get reused, so a
+ * client with a stale address may reach an instance of another service.
  *
  * When a client opens a connection, the instance presents a signed proof of which service it is, and the client may or
  * may not verify it. The instance executes every call that arrives over a known connection, because it cannot tell that
  * the caller wanted a different service. It resets unknown connections, such as those from before it started (RFC 9293,
  * section 3.5.2).
  *
- * If `registers` names a registry, the instance reports its name and address there every few seconds. When the instance
- * crashes, nobody tells the registry.
+ * If the `registers` option names a registry, the instance reports its name and address there every few seconds. When
+ * the instance crashes, nobody tells the registry.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -17,7 +17,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, textOption } from '../options.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { afterMs } from '../shared/timer.ts'
 import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
@@ -32,10 +32,7 @@ export const namedServiceInstanceOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof namedServiceInstanceOptions>
-/**
- * `connections` holds the ids of the accepted connections, and `opened` counts the requests to open one since the node
- * started.
- */
+/** `connections` holds the ids of accepted connections. `opened` counts the requests to open one since the start. */
 type Memory = { readonly self: NodeId; config: Config; connections: string[]; opened: number }
 type Instance = ProtocolState<UnreplicatedStore, Memory>
 type Out = Outbox<NamingMessage, 'beat'>
@@ -60,9 +57,7 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/**
- * Returns whether a call arrived over one of the `accepted` connections. If not, sends a connection reset to `from`.
- */
+/** Returns whether a call (a `use` message) came over an `accepted` connection. If not, resets the connection. */
 export const admitCallOrSendReset = (
   accepted: readonly string[],
   from: NodeId,
@@ -132,7 +127,7 @@ const on = (state: Instance, event: NodeEvent<NamingMessage, 'beat', Partial<Con
 
 const view = ({ disk, memory }: Instance): NodeView => ({
   role: 'server',
-  values: keyCopiesOf(disk.values, ({ index }) => `v${index}`),
+  values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
   facts: [textFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
 })
 

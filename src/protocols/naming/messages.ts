@@ -10,14 +10,11 @@ import type { IdentityProof } from '../shared/service-identity.ts'
 /** An address that the network resolves to a node. It may be reassigned to another node later. */
 export type Address = NodeId
 
-/**
- * An instance's report that it serves `name` at `address`. `beat` is the instance's clock reading when it reported, and
- * tells a newer report from an older one.
- */
+/** An instance's heartbeat to a registry. `beat` is its clock reading, which tells a newer report from an older one. */
 export type InstanceReport = { readonly name: string; readonly address: Address; readonly beat: number }
 
-/** Service discovery messages. */
-type DirectoryMessage =
+/** The messages to and from a name registry. */
+type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
   | { readonly t: 'query'; readonly id: number; readonly name: string }
   | ({ readonly t: 'records'; readonly id: number; readonly name: string } & Records)
@@ -25,17 +22,17 @@ type DirectoryMessage =
   | { readonly t: 'watch'; readonly name: string }
   /** `version` increases with every change, so that an older list does not replace a newer one. */
   | { readonly t: 'update'; readonly name: string; readonly addresses: readonly Address[]; readonly version: number }
-  /** Registers an instance. When repeated, it serves as a heartbeat. */
+  /** Registers an instance of a service. When repeated, it serves as a heartbeat. */
   | ({ readonly t: 'register' } & InstanceReport)
   /** The latest heartbeat of each instance that a registry knows, passed on to another registry. */
   | { readonly t: 'gossip'; readonly reports: readonly InstanceReport[] }
-  /** A health check and its reply, which repeats the check's number `n` and the `address` that was checked. */
+  /** A health check. The reply, `alive`, echoes `n` and `address`. */
   | { readonly t: 'probe'; readonly n: number; readonly address: Address }
   | { readonly t: 'alive'; readonly n: number; readonly address: Address }
 
 /**
- * Messages for calling a service over a connection. `conn` is the connection's id, and `nonce` a fresh number that the
- * service signs in its `proof`. A service resets a connection that it does not know.
+ * Messages for calling a service over the connection `conn`. The service proves its identity by signing the client's
+ * fresh `nonce`. It resets a connection that it does not know.
  */
 type ConnectionMessage =
   | {
@@ -46,37 +43,31 @@ type ConnectionMessage =
       readonly nonce: number
     }
   | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
-  /** Uses an open connection to make a call. `used` carries the call's result. */
+  /** A call over an open connection. The reply is a `used` message. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 
 /** The messages for finding a service by name and for calling it. */
-export type NamingMessage = DirectoryMessage | ConnectionMessage
+export type NamingMessage = RegistryMessage | ConnectionMessage
 /** The `NamingMessage` whose tag `t` is `Type`. */
 export type NamingMessageOf<Type extends NamingMessage['t']> = Extract<NamingMessage, { t: Type }>
 
-/**
- * The result of a lookup, which may be cached for `ttlMs`. `no-such-name` means that the name has no address (RFC
- * 2308).
- */
+/** The result of a lookup, which may be cached for `ttlMs`. `no-such-name` is a negative reply (RFC 2308). */
 type Records = {
   readonly status: 'found' | 'no-such-name'
   readonly addresses: readonly Address[]
   readonly ttlMs: number
 }
 
-/**
- * The outcome of a call to a service. `fail` means that it was certainly not executed, and `unknown` that it may have
- * been.
- */
+/** The outcome of a call to a service. After `fail` it was certainly not executed; after `unknown` it may have been. */
 export type ServiceResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail' | 'unknown'; readonly reason: string }
 
 const formatAddresses = (addresses: readonly Address[]): string => addresses.join(' ') || 'none'
 
-const describeDirectory = (m: DirectoryMessage): MessageInfo => {
+const describeRegistryMessage = (m: RegistryMessage): MessageInfo => {
   switch (m.t) {
     case 'query':
       return messageInfo(`where is ${m.name}?`, 'request')
@@ -117,6 +108,6 @@ export const describeNamingMessage = (m: NamingMessage): MessageInfo => {
     case 'reset':
       return messageInfo('reset', 'reply', 0, m.op)
     default:
-      return describeDirectory(m)
+      return describeRegistryMessage(m)
   }
 }

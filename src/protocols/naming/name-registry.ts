@@ -1,18 +1,17 @@
 /**
- * The node that knows which addresses serve a name: an authoritative name server (RFC 1034, section 4.2). `keptBy` says
- * who maintains the list:
+ * The node that knows which addresses serve a name: an authoritative name server (RFC 1034, section 4.2). The `keptBy`
+ * option says how the list is maintained:
  *
  * - `hand`: somebody writes it into the config.
- * - `heartbeats`: instances register periodically. A registration that is not renewed within `expireMs` expires, like a
- *   lease.
+ * - `heartbeats`: instances register periodically. A registration expires unless it is renewed within `expireMs`.
  * - `health-checks`: instances register, and the registry also probes every address. After two unanswered probes, an
  *   address is left out until it replies again. Any reply counts, even one from an instance of a different service.
  *
- * With `gossipMs`, several registries share their reports, so that an instance has to report to only one of them. Each
- * periodically sends its full list to another, round-robin (Demers et al., "Epidemic Algorithms for Replicated Database
- * Maintenance", PODC 1987). A registry must not treat a mere mention as a sign of life, or the registries would keep a
- * dead instance alive among themselves for ever. So every report has a heartbeat counter, and only a higher counter is
- * news (van Renesse, Minsky and Hayden, "A Gossip-Style Failure Detection Service", Middleware 1998).
+ * With `gossipMs`, each registry periodically sends all its registrations to another, round-robin, so that an instance
+ * has to register with only one (Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987).
+ * If any gossip about an instance renewed its registration (`signOfLife: mention`), the registries would keep a dead
+ * instance alive for ever. So gossip carries the time of the instance's latest heartbeat, and only a later time renews
+ * it (van Renesse, Minsky and Hayden, "A Gossip-Style Failure Detection Service", Middleware 1998).
  *
  * Replies may be cached for `ttlMs`, and negative replies have their own time to live (RFC 2308, section 5).
  * Subscribers are notified of changes immediately. Even so, everything that the registry says is about the past: it
@@ -25,7 +24,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { type ConfigOf, defineOptions, enumOption, nodePairsOption, numberOption } from '../options.ts'
+import { type ConfigOf, defineOptions, enumOption, nodeMappingOption, numberOption } from '../options.ts'
 import { parseNameValuePairs, valuesForName } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
@@ -40,7 +39,7 @@ export const nameRegistryOptions = defineOptions({
   keptBy: enumOption(['hand', 'heartbeats', 'health-checks'], {
     doc: 'Who keeps the list: a person by hand, the heartbeats of instances, or health checks as well.',
   }),
-  records: nodePairsOption({ doc: 'The list that is kept by hand, as name=address.' }),
+  records: nodeMappingOption({ doc: 'The list that is kept by hand, as name=address.' }),
   ttlMs: numberOption({ min: 0, default: 300_000, doc: 'How long an answer may be cached.' }),
   expireMs: numberOption({
     min: 1,
@@ -60,9 +59,7 @@ export const nameRegistryOptions = defineOptions({
 type Config = ConfigOf<typeof nameRegistryOptions>
 /** A registered instance: the name of its service, and its address. */
 type Registration = Pick<InstanceReport, 'name' | 'address'>
-/**
- * `versions` holds the version of each name's address list. It goes up whenever subscribers are sent a changed list.
- */
+/** `versions` holds the version of each name's address list, which goes up whenever a change is published. */
 type Disk = { registrations: Registration[]; versions: { [name: string]: number } }
 type Memory = {
   config: Config
@@ -70,7 +67,7 @@ type Memory = {
   readonly peers: readonly NodeId[]
   gossipRound: number
   /**
-   * The highest heartbeat counter (`beat`) seen, by name and address. It is kept after the registration expires, so
+   * The time of each registration's latest heartbeat, by the instance's clock. An entry outlives its registration, so
    * that stale gossip cannot bring the instance back.
    */
   latestHeartbeats: { [registration: string]: number }
@@ -283,7 +280,7 @@ const view = (state: Registry): NodeView => {
 }
 
 const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails => ({
-  expiring: (config.keptBy === 'hand' ? [] : disk.registrations).map(registration => {
+  ttlEntries: (config.keptBy === 'hand' ? [] : disk.registrations).map(registration => {
     const [sinceUs, ttlUs] = [renewedUs[keyOf(registration)], config.expireMs * 1000]
     return {
       name: registration.address,

@@ -1,20 +1,15 @@
-/**
- * Labs about organisations span days, so they compress time: one second of simulated time stands for an hour. A run
- * starts at midnight UTC.
- */
-export const COMPRESSED_HOUR_MS = 1000
-export const COMPRESSED_HOUR_US = COMPRESSED_HOUR_MS * 1000
+/** The simulated time that stands for one hour in labs that span days, such as those on certificate rotation. */
+export const SIMULATED_MS_PER_HOUR = 1000
+/** One simulated second stands for an hour, so that a run can span days. */
+export const SIMULATED_US_PER_HOUR = SIMULATED_MS_PER_HOUR * 1000
 
 /**
- * Converts `now`, a reading of the node's clock in µs, to hours since the start of the run, at one hour per simulated
- * second. The result is not rounded, and does not wrap at 24.
+ * Converts a node's clock reading to fractional hours since the start of the run, which is at midnight UTC. One
+ * simulated second counts as an hour, so that a run can span days.
  */
-export const hoursSinceStart = (now: number): number => now / COMPRESSED_HOUR_US
+export const hoursSinceStart = (now: number): number => now / SIMULATED_US_PER_HOUR
 
-/**
- * The local time in a time zone, in hours since its midnight on the run's first day. It does not wrap at 24, and may be
- * negative.
- */
+/** The local time in a time zone, in hours since its midnight on the run's first day. May be negative or exceed 24. */
 export const localHour = (utcOffsetH: number, now: number): number => hoursSinceStart(now) + utcOffsetH
 
 const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor

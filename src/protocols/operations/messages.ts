@@ -7,11 +7,11 @@ import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
- * The messages between the services of different organisations. Each call has its own TLS 1.3 handshake with client
- * authentication (RFC 8446, section 2), which the caller numbers with `n`. People are simulated too: an on-call team
- * reports an outage to another organisation with `ticket`, and gets `resolved` back.
+ * The messages between nodes that each stand for one company's service or on-call team. Each call between services has
+ * its own TLS 1.3 handshake with client authentication (RFC 8446, section 2), which the caller numbers with `n`. An
+ * on-call team reports an outage to a company's support with `ticket`, and gets `resolved` back.
  */
-export type OrganisationMessage =
+export type InterCompanyMessage =
   | Call
   | CallReply
   | { readonly t: 'client-hello'; readonly n: number; readonly op: RequestId; readonly accepts: readonly RootCa[] }
@@ -33,14 +33,13 @@ export type OrganisationMessage =
   | { readonly t: 'ticket' }
   | { readonly t: 'resolved' }
 
-/** The `OrganisationMessage` whose tag `t` is `Type`. */
-export type OrganisationMessageOf<Type extends OrganisationMessage['t']> = Extract<OrganisationMessage, { t: Type }>
+/** The message between companies' services whose tag `t` is `Type`, such as the TLS `client-hello`. */
+export type InterCompanyMessageOf<Type extends InterCompanyMessage['t']> = Extract<InterCompanyMessage, { t: Type }>
 
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
-export const describeOrganisationMessage = (m: OrganisationMessage): MessageInfo => {
+export const describeInterCompanyMessage = (m: InterCompanyMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':

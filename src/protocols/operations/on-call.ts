@@ -1,15 +1,14 @@
 /**
- * The options of a service's on-call team. Customers reach the service through other organisations, such as a content
- * delivery network, and any of those can cause an outage.
+ * A node that plays the on-call team of an online service. Customers' requests pass through the services of other
+ * companies, such as a content delivery network, and any of those can cause an outage.
  *
- * The team runs a probe: a synthetic customer that makes a small call every hour and checks the reply (black-box
- * monitoring: Beyer et al., "Site Reliability Engineering", 2016, chapter 6). `probes` is the node that the probe
- * calls. An internal probe calls the service directly. An external probe takes the customers' path, through the other
- * organisations.
+ * Every hour the team sends a probe, a small test call, to the node that the `probes` option names (black-box
+ * monitoring: Beyer et al., "Site Reliability Engineering", 2016, chapter 6). That is either the service itself or the
+ * first node on the customers' path to it.
  *
- * Two failed probes in a row raise the alarm. The team then takes `findH` hours to find the organisation at fault,
- * which the `owner` option names, and files a support ticket there. That organisation decides how soon the ticket is
- * resolved. A contract with a penalty turns hours of outage into money, but does not shorten the outage.
+ * Two failed probes in a row raise the alarm. The diagnosis is scripted: after `findH` hours the team files a support
+ * ticket with the company that owns the failing service (the `owner` option). That company decides how soon the ticket
+ * is resolved. A contract with a penalty turns hours of outage into money, but does not shorten the outage.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -18,11 +17,12 @@ import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { callOf } from '../shared/call.ts'
+import { callForLocalRequest } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
-import { COMPRESSED_HOUR_MS, COMPRESSED_HOUR_US } from './local-time.ts'
-import { describeOrganisationMessage, type OrganisationMessage } from './messages.ts'
+import { SIMULATED_MS_PER_HOUR, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
+/** The options of a node that plays an on-call team: which node it probes, and which company it blames. */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
   owner: nodeOption({ default: '', doc: 'The organisation whose service is failing; empty for none.' }),
@@ -42,28 +42,27 @@ type Memory = {
   outageStartUs: number | null
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
-  /** The total duration of past outages, each rounded to whole hours. The current outage is added only when it ends. */
+  /** The hours of outage on which the contract's penalty is paid. Each outage is rounded and added when it ends. */
   outageH: number
 }
 /**
- * `probe` sends the hourly probe, `timeout` counts an unanswered probe as failed, and `found` fires when the team has
- * found the organisation that causes the outage.
+ * `probe` sends the hourly test call to the monitored service, and `timeout` counts an unanswered one as failed.
+ * `found` ends the hours that the on-call team needs to diagnose an outage, whereupon it files a support ticket.
  */
 type Timer = 'probe' | 'timeout' | 'found'
-type Out = Outbox<OrganisationMessage, Timer>
+type Out = Outbox<InterCompanyMessage, Timer>
 
 const PROBE_TIMEOUT_MS = 500
-/** This many failed probes in a row raise the alarm. */
-const FAILURES_FOR_ALARM = 2
+const CONSECUTIVE_FAILURES_FOR_ALARM = 2
 
 const sendProbe = (memory: Memory, out: Out): void => {
   const { self, config } = memory
-  out.setTimer('probe', afterMs(COMPRESSED_HOUR_MS))
+  out.setTimer('probe', afterMs(SIMULATED_MS_PER_HOUR))
   if (config.probes === '') return
   memory.probesSent += 1
   memory.isProbePending = true
   const id = requestId(`${self}-probe` as NodeId, memory.probesSent)
-  out.send(config.probes, callOf({ id, kind: 'add', key: 'probe', input: 1 }))
+  out.send(config.probes, callForLocalRequest({ id, kind: 'add', key: 'probe', input: 1 }))
   out.setTimer('timeout', afterMs(PROBE_TIMEOUT_MS))
 }
 
@@ -72,23 +71,23 @@ const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
   memory.isProbePending = false
   memory.consecutiveFailures += 1
   memory.outageStartUs ??= now
-  if (memory.consecutiveFailures < FAILURES_FOR_ALARM || memory.isAlarmOn) return
+  if (memory.consecutiveFailures < CONSECUTIVE_FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
   out.note('alarm', { probe: probes })
-  if (owner !== '') out.setTimer('found', afterMs(findH * COMPRESSED_HOUR_MS))
+  if (owner !== '') out.setTimer('found', afterMs(findH * SIMULATED_MS_PER_HOUR))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   memory.isProbePending = false
   memory.consecutiveFailures = 0
-  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / COMPRESSED_HOUR_US)
+  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / SIMULATED_US_PER_HOUR)
   if (memory.isAlarmOn) out.note('alarm over', { outageH: memory.outageH })
   memory.outageStartUs = null
   memory.isAlarmOn = false
   out.cancelTimer('found')
 }
 
-const receive = (memory: Memory, m: OrganisationMessage, now: number, out: Out): void => {
+const receive = (memory: Memory, m: InterCompanyMessage, now: number, out: Out): void => {
   if (m.t === 'resolved') memory.ticket = 'resolved'
   // Only the reply to the latest probe counts. A probe's operation id ends in its number.
   else if (m.t === 'answer' && memory.isProbePending && m.op.endsWith(`#${memory.probesSent}`)) {
@@ -111,14 +110,13 @@ const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<OrganisationMessage, Timer, Partial<Config>>,
+  event: NodeEvent<InterCompanyMessage, Timer, Partial<Config>>,
   out: Out,
 ): void => {
   switch (event.type) {
     case 'started':
-      // Send the hourly probes at 36 minutes past, because the monitored organisations change their certificates and
-      // settings on the hour.
-      out.setTimer('probe', afterMs(0.6 * COMPRESSED_HOUR_MS))
+      // Probe well away from the full hour, when the monitored services change their certificates and settings.
+      out.setTimer('probe', afterMs(0.6 * SIMULATED_MS_PER_HOUR))
       break
     case 'message':
       receive(memory, event.message, event.now, out)
@@ -156,7 +154,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
 }
 
 /** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
-export const onCallTeam: Protocol<null, Memory, OrganisationMessage, Timer, Partial<Config>> = {
+export const onCallTeam: Protocol<null, Memory, InterCompanyMessage, Timer, Partial<Config>> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
@@ -175,5 +173,5 @@ export const onCallTeam: Protocol<null, Memory, OrganisationMessage, Timer, Part
   }),
   on,
   view,
-  describe: describeOrganisationMessage,
+  describe: describeInterCompanyMessage,
 }

@@ -28,11 +28,11 @@ const deleteKeysUpTo = (table: { [n: string]: unknown }, n: number): void => {
 const stabilize = (
   disk: PbftDisk,
   n: number,
-  machine: KvMachineState,
+  snapshot: KvMachineState,
   proof: readonly Signed<Checkpoint>[],
   out: PbftOutbox,
 ): void => {
-  disk.stable = { n, machine, proof }
+  disk.stable = { n, machine: snapshot, proof }
   for (const table of [disk.slots, disk.prepared, disk.checkpoints, disk.snapshots]) deleteKeysUpTo(table, n)
   disk.lastAssigned = Math.max(disk.lastAssigned, n)
   out.note('stable checkpoint', { n })
@@ -113,8 +113,8 @@ const resendAgreementMessages = ({ disk, memory }: PbftState, to: NodeId, after:
 }
 
 /**
- * Sends the stable state to a replica that has not executed that far, or just its proof to one that has but lacks the
- * proof. Then resends this replica's own later checkpoint messages.
+ * Sends a replica the last stable checkpoint if it lacks it: the whole state if the replica has not executed that far,
+ * and otherwise only the proof. Then resends this replica's own later checkpoint messages.
  */
 const sendCheckpoints = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const { stable } = disk

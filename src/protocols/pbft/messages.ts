@@ -9,12 +9,12 @@ import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 
 // The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, under the paper's names. All are
-// signed as in section 4; the authenticators of section 5 are faster but prove less. The signer is the sender, the
-// paper's i. `value` is the digest of a request or of a state.
+// signed as in section 4. The faster MACs of section 5 are not used: they prove nothing to a third party. The signer is
+// the sender, the paper's i.
 
 export type PbftRequest = {
   readonly op: RequestId
-  /** The paper's timestamp t, which increases with each of the client's requests. */
+  /** The client's own request counter (the paper's timestamp t), not the sequence number that the primary assigns. */
   readonly seq: number
   readonly client: NodeId
   readonly kind: OperationKind
@@ -32,9 +32,7 @@ export type PrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/**
- * A replica's result for the request with this `op` and `seq`. `view` tells the client which replica is the primary.
- */
+/** A replica's result. `op` and `seq` echo the client's request, and `view` tells the client who the primary is. */
 export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
@@ -113,9 +111,7 @@ export type PbftMessage =
       readonly proof: readonly Signed<Checkpoint>[]
     }
 
-/**
- * The digest of a signed request, or `'null'` for the null request, the no-op that fills a gap in the sequence numbers.
- */
+/** The digest of a signed request, or `'null'` for the null request, a no-op that fills a gap in the sequence. */
 export const requestDigest = (request: Signed<PbftRequest> | null): string =>
   request === null ? 'null' : digestOf(request as Json)
 
@@ -127,7 +123,6 @@ const shortDigest = (digest: string): string => digest.slice(0, 3)
 /** Formats a request with its unique id, such as `alice#1: write x=2`. */
 export const formatPbftRequest = (request: PbftRequest): string => `${request.op}: ${formatCall(request)}`
 
-/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describePbftMessage = (m: PbftMessage): MessageInfo => {
   switch (m.t) {
     case 'request': {
@@ -155,8 +150,8 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'view-change': {
       const { view, prepared, proof } = m.signed.payload
-      // The sender signs once, and the checkpoint's proof has one signature per message. Each prepared request carries
-      // the signatures of its client, of the primary and of every backup that sent a prepare.
+      // One signature is the sender's, and one comes with each checkpoint message in `proof`. Each prepared request
+      // carries the signatures of its client, of the primary and of every backup that sent a prepare.
       const signatures =
         1 + proof.length + prepared.reduce((sum, certificate) => sum + 2 + certificate.prepares.length, 0)
       return messageInfo(`view-change v${view}`, 'election', signatures * SIGNATURE_BYTES)

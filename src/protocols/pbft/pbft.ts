@@ -26,7 +26,7 @@ import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { applyCommand, findCachedResult } from '../shared/kv-machine.ts'
 import {
   receiveCheckpoint,
@@ -64,7 +64,7 @@ import {
   quorumSize,
   slotOf,
 } from './state.ts'
-import { armProgressTimer, receiveNewView, receiveViewChange, startViewChange } from './view-change.ts'
+import { armViewChangeTimer, receiveNewView, receiveViewChange, startViewChange } from './view-change.ts'
 
 const reply = (
   { disk }: PbftState,
@@ -78,9 +78,7 @@ const reply = (
 const isAuthenticRequest = (signed: Signed<PbftRequest>, out: PbftOutbox): boolean =>
   out.verify(signed) && signed.payload.client === signed.signer
 
-/**
- * Handles a request from its client, or relayed by a backup. If it has already been executed, only the reply is resent.
- */
+/** Handles a request from its client or relayed by a backup. If it was already executed, only resends the reply. */
 const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isAuthenticRequest(signed, out)) return
@@ -89,11 +87,11 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (earlier?.is === 'repeated') reply(state, signed.payload, earlier.output, out)
   if (earlier !== undefined) return
   addPending(disk, signed)
-  if (disk.changing || memory.isTimerRunning) return
+  if (disk.changing || memory.isViewChangeTimerRunning) return
   // Relay the request, because the client may have sent it to this backup only. The primary starts its view-change
-  // timer too, because the others would not notice if it alone were stuck.
+  // timer too: if all the backups execute the request and the primary does not, no other timer will expire.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
-  armProgressTimer(state, out)
+  armViewChangeTimer(state, out)
 }
 
 /** Keeps the latest request of each client until it is executed. */
@@ -152,7 +150,7 @@ const receivePrePrepare = (
   slot.prePrepare = signed
   slot.request = request
   if (request !== null && findCachedResult(disk.machine, request.payload) === undefined) addPending(disk, request)
-  if (!memory.isTimerRunning && disk.pending.length > 0) armProgressTimer(state, out)
+  if (!memory.isViewChangeTimerRunning && disk.pending.length > 0) armViewChangeTimer(state, out)
   sendPrepare(state, payload, out)
 }
 
@@ -186,10 +184,7 @@ const countVotes = <Vote extends { readonly value: string }>(
   value: string,
 ): number => Object.values(votes).filter(({ payload }) => payload.value === value).length
 
-/**
- * Checks whether the votes for sequence number `n` make its request prepared or committed, and executes what is
- * committed.
- */
+/** Checks whether the request at sequence number `n` is now prepared or committed, and executes what is committed. */
 const advance = (state: PbftState, n: number, out: PbftOutbox): void => {
   const { disk, memory } = state
   const slot = slotOf(disk, n)
@@ -256,14 +251,12 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
 const recordProgress = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   disk.viewChangesWithoutProgress = 0
-  memory.isTimerRunning = false
+  memory.isViewChangeTimerRunning = false
   out.cancelTimer('progress')
-  if (disk.pending.length > 0) armProgressTimer(state, out)
+  if (disk.pending.length > 0) armViewChangeTimer(state, out)
 }
 
-/**
- * When a new view starts, a backup sends a prepare for each pre-prepare in the new-view message (the paper's set O).
- */
+/** A backup sends a prepare for each pre-prepare in the new-view message (the paper's set O). */
 const onViewStarted = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   for (const key of Object.keys(disk.slots)) {
@@ -271,7 +264,7 @@ const onViewStarted = (state: PbftState, out: PbftOutbox): void => {
     if (prePrepare !== null && prePrepare !== undefined && prePrepare.signer !== memory.self)
       sendPrepare(state, prePrepare.payload, out)
   }
-  if (disk.pending.length > 0) armProgressTimer(state, out)
+  if (disk.pending.length > 0) armViewChangeTimer(state, out)
 }
 
 const receive = (state: PbftState, from: NodeId, m: PbftMessage, out: PbftOutbox): void => {
@@ -324,7 +317,7 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
   switch (event.type) {
     case 'started':
       scheduleStatus(memory, out)
-      if (disk.pending.length > 0 || disk.changing) armProgressTimer(state, out)
+      if (disk.pending.length > 0 || disk.changing) armViewChangeTimer(state, out)
       break
     case 'message':
       receive(state, event.from, event.message, out)
@@ -354,8 +347,8 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
 }
 
 /**
- * A line for the node's card that names the client whose request this replica has accepted for sequence number 1. A lab
- * uses it to show replicas that were told different things. There is no line unless that number is in the log.
+ * For display: the client whose request this replica has at sequence number 1, while that number is in the log. A lab
+ * uses this to show replicas that were told different things.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client
@@ -364,7 +357,7 @@ const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
 
 const view = (state: PbftState): NodeView => {
   const { disk, memory } = state
-  const values = keyCopiesOf(disk.machine.values, ({ index }) => `#${index}`)
+  const values = displayedValuesOf(disk.machine.values, ({ index }) => `#${index}`)
   const facts: Fact[] = [
     disk.changing ? { label: 'view', value: `to ${disk.view}` } : numberFact('view', disk.view),
     numberFact('executed', disk.executed),

@@ -38,9 +38,9 @@ export type StableCheckpoint = {
 }
 
 /**
- * A replica's protocol state. It is on disk so that a crash does not make the replica forget a vote. Messages do not
- * wait for the disk, so with a slow disk a replica that crashes before its last sync may contradict itself, and then
- * counts as one of the f faulty replicas.
+ * A replica's protocol state. It is on disk so that a crash does not make the replica forget a vote. But votes are sent
+ * without waiting for the sync. So with a slow disk, a replica that crashes may forget a vote and contradict itself,
+ * and then counts as one of the f faulty replicas.
  */
 export type PbftDisk = {
   view: number
@@ -56,18 +56,15 @@ export type PbftDisk = {
    * next view change.
    */
   prepared: { [n: string]: PreparedCertificate }
-  /**
-   * The checkpoint messages received for each sequence number above the stable checkpoint, including this replica's
-   * own.
-   */
+  /** The checkpoint messages, including this replica's own, for each sequence number above the stable checkpoint. */
   checkpoints: { [n: string]: { [replica: string]: Signed<Checkpoint> } }
-  // This replica's own state at each checkpoint that is not stable yet.
+  // This replica's own state at each checkpoint that is not stable yet, by sequence number.
   snapshots: { [n: string]: KvMachineState }
   /** Each client's latest unexecuted request, in order of arrival. */
   pending: Signed<PbftRequest>[]
   // Each replica's latest view-change message, for a view that has not started here yet.
   viewChanges: { [replica: string]: Signed<ViewChange> }
-  /** The new-view message of the last view that started here; null if none has, because view 0 needs none. */
+  /** The new-view message of the last view that this replica entered; null until it has entered one after view 0. */
   newView: Signed<NewView> | null
   /**
    * The highest sequence number known to be taken: assigned by this replica as primary, or covered by a new view or a
@@ -83,17 +80,14 @@ export type PbftMemory = {
   /** All replicas, sorted by name. Replica v mod n is the primary of view v. */
   readonly replicas: readonly NodeId[]
   config: PbftConfig
-  /** Whether `progress`, the view-change timer of section 4.4, is running. */
-  isTimerRunning: boolean
+  isViewChangeTimerRunning: boolean
   /**
    * The last status from each replica, as text to compare. A replica that sends the same status twice in a row is taken
    * to be stuck, and is sent what it has missed.
    */
   lastStatus: { [replica: string]: string }
 }
-/**
- * `progress` starts a view change if no request is executed in time, and `status` sends the periodic status message.
- */
+/** `progress` is the paper's view-change timer, and `status` sends the periodic status message. */
 export type PbftTimer = 'progress' | 'status'
 export type PbftState = ProtocolState<PbftDisk, PbftMemory>
 export type PbftOutbox = Outbox<PbftMessage, PbftTimer>
@@ -124,7 +118,7 @@ export const bootPbft = (
     self,
     replicas: [self, ...peers].sort(),
     config: pbftOptions.withDefaults(config),
-    isTimerRunning: false,
+    isViewChangeTimerRunning: false,
     lastStatus: {},
   },
 })
@@ -190,13 +184,13 @@ export const countDistinctSigners = (signed: readonly { readonly signer: NodeId 
 export const machineDigest = (machine: KvMachineState): string => digestOf(machine as Json)
 
 /**
- * Whether `proof` holds a quorum of checkpoint messages that certify the state with digest `value` at sequence number
- * `n`. If `value` is null, they need only agree with one another. The initial state (`n` = 0) needs no proof.
+ * Whether `proof` holds a quorum of checkpoint messages that certify the state with `digest` at sequence number `n`. If
+ * `digest` is null, they need only agree with one another. The initial state (`n` = 0) needs no proof.
  */
 export const provesCheckpoint = (
   memory: PbftMemory,
   n: number,
-  value: string | null,
+  digest: string | null,
   proof: readonly Signed<Checkpoint>[],
   out: PbftOutbox,
 ): boolean => {
@@ -208,7 +202,7 @@ export const provesCheckpoint = (
       checkpoint =>
         checkpoint.payload.is === 'checkpoint' &&
         checkpoint.payload.n === n &&
-        checkpoint.payload.value === (value ?? first) &&
+        checkpoint.payload.value === (digest ?? first) &&
         isSignedByReplica(memory, checkpoint, out),
     )
   )

@@ -22,9 +22,9 @@ import {
   slotOf,
 } from './state.ts'
 
-// View changes (section 4.4). The next replica replaces a primary that is silent or equivocates. No request that may
-// have been executed anywhere is lost, because every quorum of view-change messages includes one from a correct replica
-// that has prepared it.
+// View changes (Castro and Liskov, OSDI 1999, section 4.4). The next replica replaces a primary that is silent or
+// equivocates. No request that may have been executed anywhere is lost, because every quorum of view-change messages
+// includes one from a correct replica that has prepared it.
 
 /**
  * Leaves the current view for `view`. Until that view starts, this replica takes part only in checkpoints and view
@@ -36,7 +36,7 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
   disk.changing = true
   disk.slots = {}
   disk.viewChangesWithoutProgress += 1
-  memory.isTimerRunning = false
+  memory.isViewChangeTimerRunning = false
   out.cancelTimer('progress')
   const { n, proof } = disk.stable
   const prepared = memory.config.breakRule === 'forget-prepared' ? [] : Object.values(disk.prepared)
@@ -122,10 +122,7 @@ const joinHigherView = (state: PbftState, out: PbftOutbox): void => {
 const currentViewChanges = (state: PbftState): readonly Signed<ViewChange>[] =>
   Object.values(state.disk.viewChanges).filter(({ payload }) => payload.view === state.disk.view)
 
-/**
- * Once a quorum of view-change messages has arrived, the new primary starts the view and the backups start their
- * timers.
- */
+/** Given a quorum of view-change messages, the new primary starts the view and the backups start their timers. */
 const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   const changes = currentViewChanges(state)
@@ -137,16 +134,15 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
     const signed = out.sign<NewView>({ is: 'new-view', view: disk.view, changes, proposals })
     multicastToOtherReplicas(memory, { t: 'new-view', signed }, out)
     enterView(state, signed, out)
-  } else if (!memory.isTimerRunning) armProgressTimer(state, out)
+  } else if (!memory.isViewChangeTimerRunning) armViewChangeTimer(state, out)
 }
 
 /**
- * Starts the view-change timer (`progress`), within which a request must be executed or, during a view change, the new
- * view must start. It runs for `timeoutMs`, doubled for each consecutive view change that executed nothing, up to 64
- * times `timeoutMs`.
+ * Starts the timer within which a request must be executed or, during a view change, the new view must start. It runs
+ * for `timeoutMs`, doubled for each consecutive view change that executed nothing, up to 64 times `timeoutMs`.
  */
-export const armProgressTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
-  memory.isTimerRunning = true
+export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
+  memory.isViewChangeTimerRunning = true
   out.setTimer('progress', afterMs(memory.config.timeoutMs * (1 << Math.min(disk.viewChangesWithoutProgress, 6))))
 }
 
@@ -158,7 +154,6 @@ type Proposal = { readonly n: number; readonly request: Signed<PbftRequest> | nu
  * replica can verify it.
  */
 const proposalsOf = (changes: readonly Signed<ViewChange>[]): readonly Proposal[] => {
-  // The paper's min-s and max-s.
   const minS = Math.max(...changes.map(({ payload }) => payload.stable))
   const preparedProofs = changes.flatMap(({ payload }) => payload.prepared)
   const maxS = Math.max(minS, ...preparedProofs.map(proof => proof.prePrepare.payload.n))
@@ -201,10 +196,7 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, out: PbftOu
   )
 }
 
-/**
- * Enters the announced view if the message is valid, unless this replica has already entered that view or moved past
- * it.
- */
+/** Enters the announced view if the message is valid, unless this replica is already in that view or a later one. */
 export const receiveNewView = (state: PbftState, signed: Signed<NewView>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload
@@ -219,7 +211,7 @@ const enterView = ({ disk, memory }: PbftState, signed: Signed<NewView>, out: Pb
   disk.changing = false
   disk.newView = signed
   disk.slots = {}
-  memory.isTimerRunning = false
+  memory.isViewChangeTimerRunning = false
   out.cancelTimer('progress')
   const requests = proposalsOf(changes)
   let last = Math.max(...changes.map(({ payload }) => payload.stable))

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
-import { sendWhenDurable } from '../shared/disk-queue.ts'
+import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { forwardCalls } from '../shared/forwarding.ts'
 import { adoptEpoch, armFailoverTimer } from './failover.ts'
 import { appendAndApply, commitThrough, epochAt, lastEpoch } from './log.ts'
@@ -8,11 +8,11 @@ import { compareEpochs, type Epoch, type PrimarySnapshot, type Replicate } from 
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
- * Returns whether to follow the sender as primary. If so, this also adopts the sender's epoch, restarts the failover
- * timer and forwards the calls that were waiting for a primary. With fencing, a primary of an earlier epoch is rejected
- * and sent `fenced`. Without fencing, a node follows any sender, unless it believes that it is the primary itself.
+ * Follows the sender as primary: adopts its epoch, restarts the failover timer and forwards the calls that were waiting
+ * for a primary. Returns false if this node refuses. With fencing, it refuses a sender of an earlier epoch, and replies
+ * `fenced`. Without fencing, it refuses only if it believes that it is the primary itself.
  */
-export const acceptPrimary = (
+export const tryFollowPrimary = (
   state: PrimaryBackupState,
   from: NodeId,
   epoch: Epoch,
@@ -56,10 +56,11 @@ export const receiveReplicate = (
   const { disk, memory } = state
   memory.primaryIndex = m.lastIndex
   if (!canAppend(state, m)) {
-    out.send(from, { t: 'behind', epoch: m.epoch, index: disk.index, lastEpoch: lastEpoch(disk) })
+    out.send(from, { t: 'behind', epoch: m.epoch, index: disk.lastLogIndex, lastEpoch: lastEpoch(disk) })
     return
   }
-  for (const { index, epoch, command } of m.entries) if (index > disk.index) appendAndApply(state, epoch, command, out)
+  for (const { index, epoch, command } of m.entries)
+    if (index > disk.lastLogIndex) appendAndApply(state, epoch, command, out)
   const index = m.prevIndex + m.entries.length
   commitThrough(state, Math.min(m.committed, index))
   sendWhenDurable(memory, out, from, { t: 'replicated', epoch: m.epoch, index })
@@ -67,14 +68,14 @@ export const receiveReplicate = (
 
 /** Whether this node's log is a prefix of the sender's, and the entries continue it without a gap. */
 const canAppend = ({ disk }: PrimaryBackupState, m: Replicate): boolean => {
-  const localEpochAt = (index: number): Epoch | null => epochAt(disk.epochs, index)
-  if (m.prevIndex > disk.index || compareEpochs(localEpochAt(m.prevIndex), m.prevEpoch) !== 0) return false
-  // From `epochFrom` on, the sender's log has only entries of its own epoch, so any other entry there came from a
-  // deposed primary.
-  const hasDiverged = disk.index >= m.epochFrom && compareEpochs(localEpochAt(disk.index), m.epoch) !== 0
+  const localEpochAt = (index: number): Epoch | null => epochAt(disk.epochStarts, index)
+  if (m.prevIndex > disk.lastLogIndex || compareEpochs(localEpochAt(m.prevIndex), m.prevEpoch) !== 0) return false
+  // The sender's epoch starts at log index `epochFrom`. If this node's log reaches that index but ends in another
+  // epoch, its last entries came from a deposed primary.
+  const hasDiverged = disk.lastLogIndex >= m.epochFrom && compareEpochs(localEpochAt(disk.lastLogIndex), m.epoch) !== 0
   return (
     !hasDiverged &&
-    m.entries.every(({ index, epoch }) => index > disk.index || compareEpochs(localEpochAt(index), epoch) === 0)
+    m.entries.every(({ index, epoch }) => index > disk.lastLogIndex || compareEpochs(localEpochAt(index), epoch) === 0)
   )
 }
 
@@ -90,18 +91,18 @@ export const receivePrimarySnapshot = (
 ): void => {
   const { disk, memory } = state
   // A delayed duplicate of a snapshot that is already installed must not erase the entries appended since.
-  const isStale = disk.index >= m.index && compareEpochs(lastEpoch(disk), m.epoch) === 0
+  const isStale = disk.lastLogIndex >= m.index && compareEpochs(lastEpoch(disk), m.epoch) === 0
   if (!isStale) {
     noteRolledBackWrites(disk, m, out)
-    disk.index = m.index
-    disk.epochs = [...m.epochs]
-    disk.committed = m.committed
+    disk.lastLogIndex = m.index
+    disk.epochStarts = [...m.epochs]
+    disk.commitIndex = m.committed
     disk.machine = copyJson(m.machine)
     disk.log = [...m.tail]
-    memory.queue.dirty = true
+    memory.diskSync.dirty = true
     out.note('takes a snapshot', { index: m.index })
   }
-  memory.primaryIndex = Math.max(m.index, disk.index)
+  memory.primaryIndex = Math.max(m.index, disk.lastLogIndex)
   sendWhenDurable(memory, out, from, { t: 'replicated', epoch: m.epoch, index: m.index })
 }
 
@@ -111,8 +112,8 @@ export const receivePrimarySnapshot = (
  */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>
-    index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochs, index)) === 0
-  const firstLogIndex = disk.log[0]?.index ?? disk.index + 1
+    index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0
+  const firstLogIndex = disk.log[0]?.index ?? disk.lastLogIndex + 1
   for (const [key, { op, index }] of Object.entries(disk.machine.values))
     if (index < firstLogIndex && !isShared(index)) out.note('rolled back', { key, op })
   for (const { index, command, before } of disk.log)

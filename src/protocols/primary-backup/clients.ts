@@ -30,7 +30,7 @@ export const receivePrimaryBackupCall = (
   stopServingIfIsolated(state, now, out)
   const isPrimary = isServingPrimary(state)
   if (isRead(call) && (isPrimary || memory.config.reads === 'local')) {
-    // The `readSees` option applies only at the primary. Other nodes return their latest value, committed or not.
+    // At the primary, `readSees` decides whether a read sees uncommitted writes. At any other node it always does.
     const output = readLocalValue(state, call.key, isPrimary ? memory.config.readSees : 'applied')
     replyToCall(memory.self, out, from, call, { outcome: 'ok', output })
   } else if (isPrimary) handleWrite(state, from, call, out)
@@ -44,7 +44,7 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
   if (cached?.is === 'expired') return
   if (cached === undefined) {
     const output = appendAndApply(state, disk.epoch, commandOf(call), out)
-    memory.pendingWrites.push({ index: disk.index, from, op, attempt, output })
+    memory.pendingWrites.push({ index: disk.lastLogIndex, from, op, attempt, output })
   } else {
     // A retry of an executed command waits, like the first attempt, until the entry of that first attempt is committed.
     // An entry that has left the log is committed already, so index 0 lets the reply go at once.
@@ -57,16 +57,16 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
 }
 
 /**
- * On a serving primary, advances the commit index and replies to the clients whose writes are now committed. After such
- * progress, the remaining writes get a full timeout again before replication falls back to asynchronous.
+ * On a serving primary, advances the commit index and replies to the clients whose writes are now committed. In
+ * semi-synchronous mode, such progress also restarts the `fallbackMs` timeout for the backups' acknowledgements.
  */
 export const replyToCommittedWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!isServingPrimary(state)) return
   advancePrimaryCommit(state)
-  const ready = memory.pendingWrites.filter(({ index }) => index <= disk.committed)
+  const ready = memory.pendingWrites.filter(({ index }) => index <= disk.commitIndex)
   if (ready.length === 0) return
-  memory.pendingWrites = memory.pendingWrites.filter(({ index }) => index > disk.committed)
+  memory.pendingWrites = memory.pendingWrites.filter(({ index }) => index > disk.commitIndex)
   for (const write of ready) replyToCall(memory.self, out, write.from, write, { outcome: 'ok', output: write.output })
   cancelAsyncFallbackTimer(state, out)
   armAsyncFallbackTimer(state, out)

@@ -1,5 +1,5 @@
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
-import { awaitSyncOption } from '../shared/disk-queue.ts'
+import { awaitSyncOption } from '../shared/disk-sync.ts'
 
 export const primaryBackupOptions = defineOptions({
   mode: enumOption(['asynchronous', 'semi-synchronous', 'synchronous'], {

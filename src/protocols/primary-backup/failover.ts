@@ -3,8 +3,6 @@ import { compareEpochs, type Epoch } from './messages.ts'
 import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
 import { configuredPrimary, type PrimaryBackupOutbox, type PrimaryBackupState, successionOrder } from './state.ts'
 
-// This file has failover: how a node becomes primary, and how it steps down.
-
 /**
  * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over:
  * failover is manual, it is already the primary, or it has lost its disk (epoch number 0) and would wipe out the other
@@ -50,7 +48,7 @@ const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbo
   disk.maxEpochNumber += 1
   disk.epoch = { n: disk.maxEpochNumber, of: memory.self }
   disk.isPrimary = true
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   out.cancelTimer('elect')
   // With `awaitSync` the node starts leading only once the epoch is durable, in `handleSynced`. Otherwise it could
   // reuse the epoch after a crash.
@@ -68,7 +66,7 @@ const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   memory.hasFallenBackToAsync = false
   memory.pendingWrites = []
   memory.progress = {}
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   cancelAsyncFallbackTimer(state, out)
   out.cancelTimer('beat')
   if (wasActive) out.note('steps down', { epoch: disk.epoch.n })
@@ -84,7 +82,7 @@ export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: Primary
     demote(state, out)
     disk.epoch = { ...epoch }
     disk.maxEpochNumber = Math.max(disk.maxEpochNumber, epoch.n)
-    memory.queue.dirty = true
+    memory.diskSync.dirty = true
   }
   memory.primary = epoch.of
 }

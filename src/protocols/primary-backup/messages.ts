@@ -5,17 +5,13 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState, StoredValue } from '../shared/kv-machine.ts'
 
-/**
- * One primary's term of office: a number `n` and the primary's name, `of`. Epochs are ordered by number, then by name.
- */
+/** One primary's term of office: number `n`, led by the node `of`. Epochs are ordered by number, then by node. */
 export type Epoch = { readonly n: number; readonly of: NodeId }
 
 /** An epoch, and in `from` the index of its first log entry. */
 export type EpochStart = { readonly epoch: Epoch; readonly from: number }
 
-/**
- * One write. `before` holds the previous values of its keys, so that a read can ignore the entry until it is committed.
- */
+/** One write. Nodes apply it before it is committed, so `before` keeps its keys' old values for committed reads. */
 export type PrimaryBackupLogEntry = {
   readonly index: number
   readonly epoch: Epoch
@@ -41,8 +37,8 @@ export type Replicate = {
 /** A backup's acknowledgement that it has all entries up to `index`. */
 export type ReplicateAck = { readonly t: 'replicated'; readonly epoch: Epoch; readonly index: number }
 /**
- * A backup's rejection of `replicate`, because its log is too short or has diverged. The log ends at `index`, with an
- * entry of `lastEpoch`.
+ * A backup's rejection of `replicate`, because the backup's log is too short or has diverged. `index` and `lastEpoch`
+ * identify the last entry in that log.
  */
 export type ReplicateRejection = {
   readonly t: 'behind'
@@ -98,7 +94,6 @@ const describeReplicate = ({ epoch, entries, prevIndex }: Replicate): MessageInf
   return messageInfo(`replicate ${formatEpoch(epoch)} i${range}`, 'replicate', bytesOfEntries(entries), op)
 }
 
-/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describePrimaryBackupMessage = (m: PrimaryBackupMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

@@ -3,7 +3,7 @@
  * Principle for Resilient Sharing of Distributed Resources", ICSE 1976; Budhiraja, Marzullo, Schneider and Toueg, "The
  * Primary-Backup Approach", in Mullender (ed.), "Distributed Systems", 2nd edition, 1993.
  *
- * The mode decides when a write is acknowledged (`clients.ts`, `primary.ts`):
+ * The `mode` option decides when a write is acknowledged (`clients.ts`, `primary.ts`):
  *
  * - Asynchronous: once the primary has it. If the primary is replaced, acknowledged writes that no backup has are lost.
  * - Semi-synchronous: once one backup has it too. The write is still lost if a different backup takes over. After
@@ -18,11 +18,11 @@
  * writes that may still be lost (AFTER_COMMIT). The primary does not confirm its role before a read, so a deposed
  * primary that has not noticed serves stale values.
  *
- * Failover (`failover.ts`) is either manual, when an operator names a `primary`, or automatic: a backup that has not
- * heard from the primary for `electMs` takes over. Backups take their turns in the order of their names. No majority is
- * required. A silent primary is not necessarily dead, so a partition leaves two primaries that both accept writes:
- * split brain. With `selfDemoteMs` below `electMs`, a primary that is cut off from all backups stops in time, provided
- * that the clocks run at the same rate. A primary that still reaches some backup does not stop.
+ * Failover (`failover.ts`) is either manual, by a change of the `primary` option, or automatic: a backup that has not
+ * heard from the primary for `electMs` takes over, without any vote. Backups take their turns in the order of their
+ * names. A silent primary is not necessarily dead, so a partition leaves two primaries that both accept writes: split
+ * brain. With `selfDemoteMs` below `electMs`, a primary that is cut off from all backups stops serving before one takes
+ * over, provided that the clocks run at the same rate. A primary that still reaches some backup does not stop.
  *
  * Each primary's term of office is an epoch, identified by a number and the primary's name. With `fencing`, nodes
  * follow the latest epoch that they know and reject primaries of earlier ones. When a partition heals, the new primary
@@ -40,10 +40,10 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
-import { callOf } from '../shared/call.ts'
-import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-queue.ts'
+import { callForLocalRequest } from '../shared/call.ts'
+import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
-import { acceptPrimary, receiveFenced, receivePrimarySnapshot, receiveReplicate } from './backup.ts'
+import { receiveFenced, receivePrimarySnapshot, receiveReplicate, tryFollowPrimary } from './backup.ts'
 import { receivePrimaryBackupCall, replyToCommittedWrites } from './clients.ts'
 import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
@@ -76,7 +76,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
     out.note('trust', { node: from })
   }
   // Ignore replication messages unless this node accepts their sender as primary.
-  if ((m.t === 'replicate' || m.t === 'snapshot') && !acceptPrimary(state, from, m.epoch, now, out)) return
+  if ((m.t === 'replicate' || m.t === 'snapshot') && !tryFollowPrimary(state, from, m.epoch, now, out)) return
   switch (m.t) {
     case 'call':
       receivePrimaryBackupCall(state, from, m, now, out)
@@ -129,11 +129,11 @@ const handleStart = (state: PrimaryBackupState, restarted: boolean, now: number,
     disk.epoch = { n: 0, of: memory.self }
     disk.isPrimary = false
     disk.maxEpochNumber = 0
-    disk.epochs = []
+    disk.epochStarts = []
     memory.primary = null
   }
   disk.hasStarted = true
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   if (disk.isPrimary) startLeading(state, now, out)
   armFailoverTimer(state, out)
 }
@@ -152,7 +152,7 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
 const handleSynced = (state: PrimaryBackupState, now: number, out: Out): void => {
   const { disk, memory } = state
   releaseSyncedMessages(memory, out)
-  const isEpochDurable = compareEpochs(memory.queue.durablePosition.epoch, disk.epoch) === 0
+  const isEpochDurable = compareEpochs(memory.diskSync.durablePosition.epoch, disk.epoch) === 0
   if (disk.isPrimary && !memory.hasStartedLeading && isEpochDurable) startLeading(state, now, out)
   replicateToBackups(state, out)
   replyToCommittedWrites(state, out)
@@ -168,7 +168,7 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receivePrimaryBackupCall(state, memory.self, callOf(event.request), event.now, out)
+      receivePrimaryBackupCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
       break
     case 'timer':
       handleTimer(state, event.timer, event.now, out)
@@ -193,23 +193,23 @@ const view = (state: PrimaryBackupState): NodeView => {
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, { value, op, term, index }] of Object.entries(disk.machine.values)) {
     const copy = { value, op, version: `e${term} i${index}` }
-    values[key] = index > disk.committed ? { ...copy, tentative: true } : copy
+    values[key] = index > disk.commitIndex ? { ...copy, tentative: true } : copy
   }
   const isPrimary = isServingPrimary(state)
   // The card shows a primary's uncommitted values with a question mark after the key, as in `x? 8`.
   const uncommitted = Object.entries(values).filter(([, { tentative }]) => isPrimary && tentative === true)
   const facts: Fact[] = [
     { label: 'epoch', value: disk.epoch.n === 0 ? 'none: the disk was lost' : formatEpoch(disk.epoch) },
-    numberFact('log', disk.committed, `/${disk.index}`),
+    numberFact('log', disk.commitIndex, `/${disk.lastLogIndex}`),
     { label: 'mode', value: memory.hasFallenBackToAsync ? `${memory.config.mode}, fallen back` : memory.config.mode },
   ]
   if (memory.isIsolated) facts.push({ label: 'stopped', value: 'hears no backup' })
   if (memory.hasStartedLeading) {
     for (const peer of memory.peers)
-      facts.push(numberFact(`${peer} behind`, disk.index - (memory.progress[peer]?.acked ?? 0)))
+      facts.push(numberFact(`${peer} behind`, disk.lastLogIndex - (memory.progress[peer]?.acked ?? 0)))
   } else {
     facts.push({ label: 'primary', value: memory.primary ?? 'unknown' })
-    facts.push(numberFact('behind', Math.max(0, memory.primaryIndex - disk.index)))
+    facts.push(numberFact('behind', Math.max(0, memory.primaryIndex - disk.lastLogIndex)))
   }
   if (memory.pendingWrites.length > 0) facts.push(numberFact('waiting clients', memory.pendingWrites.length))
   if (memory.forwarded.length > 0) facts.push(numberFact('waiting calls', memory.forwarded.length))
@@ -230,8 +230,8 @@ export const primaryBackup: Protocol<
   boot: bootPrimaryBackup,
   on: (state, event, out) => {
     handle(state, event, out)
-    const { index, epoch } = state.disk
-    syncIfDirty(state.memory, out, { index, epoch })
+    const { lastLogIndex, epoch } = state.disk
+    syncIfDirty(state.memory, out, { index: lastLogIndex, epoch })
   },
   view,
   describe: describePrimaryBackupMessage,

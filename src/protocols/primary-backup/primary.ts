@@ -1,20 +1,17 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
-import { sendWhenDurable } from '../shared/disk-queue.ts'
+import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { afterMs } from '../shared/timer.ts'
 import { commitThrough, entriesAfter, epochAt } from './log.ts'
 import { compareEpochs, type PrimaryBackupLogEntry, type ReplicateAck, type ReplicateRejection } from './messages.ts'
 import { type BackupProgress, durableLogIndex, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
-// This file has the primary's side of replication. With the `awaitSync` option, the primary sends and commits only
-// entries that are durable on its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a
-// backup holds, and never reuses a log index within its epoch.
+// The primary's side of replication. With the `awaitSync` option, the primary sends and commits only entries that are
+// durable on its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a backup holds, and
+// never reuses a log index within its epoch.
 
 const MAX_ENTRIES_PER_MESSAGE = 64
-/**
- * A repair, which resends what a backup lacks, is not restarted within this many heartbeat intervals, because its
- * messages may still be in flight.
- */
+/** Repair of a backup's log is not restarted within this many heartbeats, as its messages may still be in flight. */
 const REPAIR_RETRY_HEARTBEATS = 4
 
 /**
@@ -27,19 +24,19 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.isIsolated = false
   memory.hasFallenBackToAsync = false
   memory.primary = memory.self
-  memory.inheritedIndex = disk.index
+  memory.inheritedIndex = disk.lastLogIndex
   memory.progress = {}
-  for (const peer of memory.peers) memory.progress[peer] = { acked: 0, sent: durableLogIndex(state), repair: null }
+  for (const peer of memory.peers) memory.progress[peer] = { acked: 0, sent: durableLogIndex(state), lastResend: null }
   memory.heardUs = now
   out.cancelTimer('elect')
   out.note('becomes primary', { epoch: disk.epoch.n })
   sendHeartbeatsToBackups(state, now, out)
 }
 
-/** The first index of this primary's own epoch, whether or not it has an entry yet. */
+/** The log index of the first entry of this primary's epoch, or the next free index if there is no such entry yet. */
 const firstIndexOfEpoch = ({ disk }: PrimaryBackupState): number => {
-  const last = disk.epochs.at(-1)
-  return last !== undefined && compareEpochs(last.epoch, disk.epoch) === 0 ? last.from : disk.index + 1
+  const last = disk.epochStarts.at(-1)
+  return last !== undefined && compareEpochs(last.epoch, disk.epoch) === 0 ? last.from : disk.lastLogIndex + 1
 }
 
 const sendReplicate = (
@@ -49,16 +46,16 @@ const sendReplicate = (
   entries: readonly PrimaryBackupLogEntry[],
   out: PrimaryBackupOutbox,
 ): void => {
-  const { epoch, epochs, committed, index } = state.disk
+  const { epoch, epochStarts, commitIndex, lastLogIndex } = state.disk
   out.send(to, {
     t: 'replicate',
     epoch,
     epochFrom: firstIndexOfEpoch(state),
     prevIndex,
-    prevEpoch: epochAt(epochs, prevIndex),
+    prevEpoch: epochAt(epochStarts, prevIndex),
     entries,
-    committed,
-    lastIndex: index,
+    committed: commitIndex,
+    lastIndex: lastLogIndex,
   })
 }
 
@@ -88,10 +85,15 @@ export const replicateToBackups = (state: PrimaryBackupState, out: PrimaryBackup
 const sendSnapshot = ({ disk, memory }: PrimaryBackupState, to: NodeId, out: PrimaryBackupOutbox): void => {
   const progress = memory.progress[to]
   if (progress === undefined) return
-  const { epoch, index, epochs, committed, machine, log } = disk
-  progress.sent = index
-  const tail = log.filter(entry => entry.index > committed)
-  sendWhenDurable(memory, out, to, copyJson({ t: 'snapshot', epoch, index, epochs, committed, machine, tail }))
+  const { epoch, lastLogIndex, epochStarts, commitIndex, machine, log } = disk
+  progress.sent = lastLogIndex
+  const tail = log.filter(entry => entry.index > commitIndex)
+  sendWhenDurable(
+    memory,
+    out,
+    to,
+    copyJson({ t: 'snapshot', epoch, index: lastLogIndex, epochs: epochStarts, committed: commitIndex, machine, tail }),
+  )
 }
 
 /**
@@ -126,10 +128,7 @@ export const stopServingIfIsolated = (
   out.note('steps down', { epoch: disk.epoch.n, why: 'hears no backup' })
 }
 
-/**
- * The highest index that the mode allows the primary to commit. It is never beyond what is durable on the primary's own
- * disk.
- */
+/** The highest index that the replication mode lets the primary commit; never beyond what is durable on its disk. */
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
   const { peers, progress, hasFallenBackToAsync } = state.memory
@@ -195,7 +194,7 @@ export const receiveBackupReply = (
     out.note('becomes primary', { epoch: disk.epoch.n, why: 'hears a backup again' })
   }
   if (m.t === 'replicated') handleAck(state, from, progress, m, out)
-  else repairBackup(state, from, progress, m, now, out)
+  else repairBackupLog(state, from, progress, m, now, out)
 }
 
 /**
@@ -212,16 +211,16 @@ const handleAck = (
 ): void => {
   const { disk, memory } = state
   progress.acked = Math.max(progress.acked, index)
-  if (progress.repair?.index !== index) progress.repair = null
-  if (memory.hasFallenBackToAsync && index >= disk.index) {
+  if (progress.lastResend?.index !== index) progress.lastResend = null
+  if (memory.hasFallenBackToAsync && index >= disk.lastLogIndex) {
     memory.hasFallenBackToAsync = false
     out.note('back to semi-synchronous')
   }
   if (index >= progress.sent) sendNextBatch(state, from, out)
 }
 
-/** Resends the missing entries to a lagging backup, or sends a snapshot if its log is not a prefix of the primary's. */
-const repairBackup = (
+/** Resends the entries that a backup lacks, or sends a snapshot if the backup's log has diverged from the primary's. */
+const repairBackupLog = (
   state: PrimaryBackupState,
   from: NodeId,
   progress: BackupProgress,
@@ -230,16 +229,16 @@ const repairBackup = (
   out: PrimaryBackupOutbox,
 ): void => {
   const { disk, memory } = state
-  const startedUs = progress.repair?.index === index ? progress.repair.atUs : null
+  const startedUs = progress.lastResend?.index === index ? progress.lastResend.atUs : null
   if (
     startedUs !== null &&
     now >= startedUs &&
     now < startedUs + REPAIR_RETRY_HEARTBEATS * memory.config.heartbeatMs * 1000
   )
     return
-  progress.repair = { index, atUs: now }
-  const isPrefix = index <= disk.index && compareEpochs(epochAt(disk.epochs, index), lastEpoch) === 0
-  // The backup may have acknowledged more and then lost its disk.
+  progress.lastResend = { index, atUs: now }
+  const isPrefix = index <= disk.lastLogIndex && compareEpochs(epochAt(disk.epochStarts, index), lastEpoch) === 0
+  // A backup that has lost its disk now holds fewer entries than it once acknowledged.
   progress.acked = Math.min(progress.acked, isPrefix ? index : 0)
   if (!isPrefix) {
     sendSnapshot(state, from, out)

@@ -1,31 +1,30 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, ProtocolState } from '../../kernel/protocol.ts'
-import { type DiskQueue, emptyDiskQueue } from '../shared/disk-queue.ts'
+import { createDiskSyncState, type DiskSyncState } from '../shared/disk-sync.ts'
 import type { ForwardedCall } from '../shared/forwarding.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import type { Epoch, EpochStart, PrimaryBackupLogEntry, PrimaryBackupMessage } from './messages.ts'
 
 export type PrimaryBackupDisk = {
-  /** False until the node has started with this disk. If it is false after a restart, the disk was lost. */
+  /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
   hasStarted: boolean
   /**
-   * The epoch of the primary that this node follows: with fencing the latest known, and without fencing that of the
-   * primary last heard from. The epoch's number is 0 if this node has lost its disk and has not followed a primary
-   * since.
+   * The epoch of the primary that this node follows. With fencing, this is the latest epoch known. Without fencing, it
+   * is the epoch of whichever primary spoke last. After a lost disk, its number is 0 until the node follows a primary.
    */
   epoch: Epoch
-  /** Whether this node is the primary of `epoch`. */
+  /** Whether this node is the primary of `epoch`. After a lost disk it is not, although `epoch.of` names this node. */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
   maxEpochNumber: number
-  /** The index of the last log entry. Trimming `log` does not change any index. */
-  index: number
-  // Where each epoch starts in the log, oldest first, including the part that has been trimmed.
-  epochs: EpochStart[]
-  /** The commit index: entries up to here are replicated as far as the mode requires. */
-  committed: number
+  /** Trimming `log` does not change any index. */
+  lastLogIndex: number
+  // Oldest first, including the epochs whose entries have been trimmed from `log`.
+  epochStarts: EpochStart[]
+  /** The entries up to here are on as many backups as the replication mode requires (none if it is asynchronous). */
+  commitIndex: number
   machine: KvMachineState
   /** The most recent entries, including all uncommitted ones. */
   log: PrimaryBackupLogEntry[]
@@ -47,10 +46,10 @@ export type BackupProgress = {
   /** The last index sent to the backup. */
   sent: number
   /**
-   * The latest repair, which is a resend to a backup that replied `behind`: the index at which the backup's log ended,
-   * and when the repair started, on the primary's clock.
+   * The latest resend to a backup that lagged behind: the index at which the backup's log ended, and the time on the
+   * primary's clock. It is kept so that the same entries are not resent while they may still be in flight.
    */
-  repair: { readonly index: number; readonly atUs: number } | null
+  lastResend: { readonly index: number; readonly atUs: number } | null
 }
 
 export type PrimaryBackupMemory = {
@@ -64,7 +63,6 @@ export type PrimaryBackupMemory = {
   hasStartedLeading: boolean
   /** Whether this primary has heard from no backup for `selfDemoteMs`, and has therefore stopped serving clients. */
   isIsolated: boolean
-  /** Whether semi-synchronous replication has fallen back to asynchronous. */
   hasFallenBackToAsync: boolean
   isAsyncFallbackTimerSet: boolean
   pendingWrites: PendingWrite[]
@@ -81,13 +79,12 @@ export type PrimaryBackupMemory = {
   suspected: NodeId | null
   // Clients' calls that this node is forwarding to the primary, whether already sent or still queued.
   forwarded: ForwardedCall[]
-  /** Messages that wait for a sync, and the epoch and log index that are durable. */
-  queue: DiskQueue<PrimaryBackupMessage, { readonly index: number; readonly epoch: Epoch }>
+  diskSync: DiskSyncState<PrimaryBackupMessage, { readonly index: number; readonly epoch: Epoch }>
 }
 
 /**
- * `beat` sends heartbeats. `fallback` switches from semi-synchronous to asynchronous replication. `elect` is the
- * failover timeout, at which a backup appoints itself primary.
+ * `beat` sends heartbeats. `fallback` switches from semi-synchronous to asynchronous replication when no backup has
+ * acknowledged in time. `elect` is the failover timeout, at which a backup appoints itself primary.
  */
 export type PrimaryBackupTimer = 'beat' | 'fallback' | 'elect'
 export type PrimaryBackupState = ProtocolState<PrimaryBackupDisk, PrimaryBackupMemory>
@@ -112,9 +109,9 @@ const emptyDisk = (self: NodeId, primary: NodeId): PrimaryBackupDisk => {
     epoch,
     isPrimary: primary === self,
     maxEpochNumber: 1,
-    index: 0,
-    epochs: [{ epoch, from: 1 }],
-    committed: 0,
+    lastLogIndex: 0,
+    epochStarts: [{ epoch, from: 1 }],
+    commitIndex: 0,
     machine: { values: {}, sessions: {} },
     log: [],
   }
@@ -144,20 +141,18 @@ export const bootPrimaryBackup = (
     primaryIndex: 0,
     suspected: null,
     forwarded: [],
-    queue: emptyDiskQueue({ index: disk.index, epoch: { ...disk.epoch } }),
+    diskSync: createDiskSyncState({ index: disk.lastLogIndex, epoch: { ...disk.epoch } }),
   }
   return { disk, memory }
 }
 
 /**
- * Whether this node serves clients as primary. A promoted node does not until it has started leading, nor while it is
- * isolated from all backups.
+ * Whether this node serves clients as primary. With the `awaitSync` option, a promoted node first waits until its new
+ * epoch is durable. A primary that is isolated from all backups stops serving.
  */
 export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
   disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated
 
-/**
- * The index of the last entry that is durable on this node's disk. Without `awaitSync`, every entry counts as durable.
- */
+/** The index of the last entry that is durable on this node. With the `awaitSync` option off, every entry counts. */
 export const durableLogIndex = ({ disk, memory }: PrimaryBackupState): number =>
-  memory.config.awaitSync ? Math.min(memory.queue.durablePosition.index, disk.index) : disk.index
+  memory.config.awaitSync ? Math.min(memory.diskSync.durablePosition.index, disk.lastLogIndex) : disk.lastLogIndex

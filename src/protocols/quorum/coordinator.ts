@@ -1,6 +1,12 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { type AttemptHistory, wasAccepted, wasRefused, withAccepted, withRefused } from '../shared/attempt-history.ts'
+import {
+  type AdmissionRecord,
+  wasAttemptAccepted,
+  wasAttemptRefused,
+  withAcceptedAttempt,
+  withRefusedAttempt,
+} from '../shared/admission-record.ts'
 import type { Call } from '../shared/call.ts'
 import { type CausalContext, emptyCausalContext, formatDot, withDot } from '../shared/causal-context.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -9,7 +15,7 @@ import {
   type ItemVersion,
   itemDigest,
   itemForWrite,
-  mergeItems,
+  mergeVersionedItems,
   type VersionedItem,
   visibleValue,
 } from '../shared/versioned-item.ts'
@@ -47,25 +53,25 @@ export const receiveQuorumCall = (
   const isWrite = call.kind === 'write' || call.kind === 'put'
   const fail = (reason: string): void => replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
   if (!isWrite && !isRead(call)) fail(`a quorum store knows no ${call.kind}`)
-  else if (shouldFailFast(memory, call) || (isWrite && wasRefused(disk.attempts, call))) {
+  else if (shouldFailFast(memory, call) || (isWrite && wasAttemptRefused(disk.admissions, call))) {
     // Do not refuse a duplicate of a write that this node has accepted, because that write may still take effect.
-    if (wasAccepted(disk.attempts, call)) return
-    if (isWrite) saveAcceptedAndRefusedWrites(state, withRefused(disk.attempts, call), out)
+    if (wasAttemptAccepted(disk.admissions, call)) return
+    if (isWrite) saveAcceptedAndRefusedWrites(state, withRefusedAttempt(disk.admissions, call), out)
     fail('too few replicas in reach')
   } else if (isWrite) {
-    saveAcceptedAndRefusedWrites(state, withAccepted(disk.attempts, call), out)
+    saveAcceptedAndRefusedWrites(state, withAcceptedAttempt(disk.admissions, call), out)
     startWrite(state, from, call, now, out)
   } else if (isRecoveringFromDiskLoss(state)) fail('its disk was lost, and it copies first')
   else startRead(state, from, call, out)
 }
 
-/** How many replicas must reply: `call.copies` if the client chose a quorum size for this call, otherwise R or W. */
+/** The quorum size for a call: the client's own choice (`call.copies`) if it made one, otherwise R or W. */
 export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
   call.copies ?? (isRead(call) ? config.r : config.w)
 
 /**
- * Whether to fail the call at once because too few replicas seem reachable. This needs a strict quorum and the option
- * `minorityAnswer: error`. Otherwise the client is left waiting.
+ * Whether to refuse the call at once because too few replicas seem reachable. Only a strict quorum does so, and only if
+ * it is configured to report errors instead of staying silent (the `minorityAnswer` option).
  */
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
@@ -75,17 +81,16 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
 }
 
 /**
- * Persists which write calls this node has accepted and refused, so that it treats a duplicated message like the
- * original. If the store is configured never to refuse a write (`minorityAnswer: silent`), there is nothing to
- * remember.
+ * Persists which writes this node has accepted and refused, so that it treats a duplicate like the original. There is
+ * no need if the node is configured to stay silent when it lacks a quorum, because it then refuses no writes.
  */
 const saveAcceptedAndRefusedWrites = (
   { disk, memory }: QuorumState,
-  attempts: AttemptHistory,
+  admissions: AdmissionRecord,
   out: QuorumOutbox,
 ): void => {
   if (memory.config.minorityAnswer === 'silent') return
-  disk.attempts = attempts
+  disk.admissions = admissions
   out.sync()
 }
 
@@ -200,7 +205,7 @@ const sendFetch = (
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
-/** Handles a replica's acknowledgement of a write, or its reply to a read, at the coordinator. */
+/** Handles a write's acknowledgement or a read's reply. `m.slot` is the replica on whose behalf the sender replies. */
 export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchReply, out: QuorumOutbox): void => {
   const pending = state.memory.pending[m.id]
   const progress = pending?.replicas.find(candidate => candidate.intendedReplica === m.slot)
@@ -243,7 +248,7 @@ const advance = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox)
 const mergeReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest): VersionedItem | null =>
   replicas
     .filter(({ replied }) => replied)
-    .reduce<VersionedItem | null>((newest, { item }) => mergeItems(config.conflict, newest, item), null)
+    .reduce<VersionedItem | null>((newest, { item }) => mergeVersionedItems(config.conflict, newest, item), null)
 
 const resolveRead = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
   const { memory } = state
@@ -331,8 +336,7 @@ const replaceReplica = (
 
 /**
  * Gives up request `id` after `requestTimeoutMs`. A write gets no reply, because it is not rolled back and may still
- * take effect. A read can safely fail: its client gets an error if the `minorityAnswer` option is `error`, and
- * otherwise no reply.
+ * take effect. A read can safely fail, so its client gets an error if the store is configured to report errors.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

@@ -2,18 +2,18 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import {
+  type AntiEntropyExchange,
   type DigestsMessage,
-  describeAntiEntropy,
-  type ExchangeMessage,
+  describeAntiEntropyMessage,
   itemBytes,
-  type KeyedItems,
+  type KeysWithVersions,
   totalItemBytes,
 } from '../shared/anti-entropy.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-message.ts'
 import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
-/** Asks a node to store an item. */
+/** Asks a node to store versions of a key, as one of the key's replicas or in place of the replica named in `slot`. */
 export type StoreRequest = {
   readonly t: 'store'
   /**
@@ -22,8 +22,8 @@ export type StoreRequest = {
    */
   readonly id: string
   /**
-   * The replica that the item is meant for. If that is not the receiver, the receiver keeps the item for hinted
-   * handoff.
+   * Which of the key's N replica slots the write fills, named by the replica that owns it. If the receiver is another
+   * node, it keeps the write for hinted handoff to that replica.
    */
   readonly slot: NodeId
   readonly key: string
@@ -31,14 +31,14 @@ export type StoreRequest = {
   /** The client's operation; null for read repair and hinted handoff. */
   readonly op: RequestId | null
 }
-/** Acknowledges a `StoreRequest`. */
 export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
 
-/** Asks a node for its copy of a key. `id` is the id of the coordinator's request. */
+/** Asks a node for its versions of a key, as one of the key's replicas or in place of the replica named in `slot`. */
 export type FetchRequest = {
   readonly t: 'fetch'
+  /** The id of the coordinator's request. Each attempt of the client's operation `op` has its own. */
   readonly id: string
-  /** The replica whose copy is wanted: the receiver, or the replica whose place it takes in a sloppy quorum. */
+  /** The replica that owns the slot (one of the key's N). In a sloppy quorum, the receiver may be standing in. */
   readonly slot: NodeId
   readonly key: string
   readonly op: RequestId
@@ -46,13 +46,12 @@ export type FetchRequest = {
 /** Answers a `FetchRequest`. `item` is null if the node has no version of the key. */
 export type FetchReply = Omit<FetchRequest, 't'> & { readonly t: 'fetched'; readonly item: VersionedItem | null }
 
-/** Sent by a node that has lost its disk, to ask another node for all its items. */
+/** Sent by a node that has lost its disk, to ask another node for all its data. */
 type StateTransferRequest = { readonly t: 'copy' }
 /**
- * The reply to a node that has lost its disk. `items` holds the sender's own items, followed by those that it keeps for
- * hinted handoff to that node.
+ * The reply to a `copy` request: all the sender's own data, then the writes that it holds as hints for the receiver.
  */
-export type StateTransferReply = { readonly t: 'copied'; readonly items: KeyedItems }
+export type StateTransferReply = { readonly t: 'copied'; readonly items: KeysWithVersions }
 
 type Ping = { readonly t: 'ping' | 'pong' }
 
@@ -64,7 +63,7 @@ export type QuorumMessage =
   | FetchRequest
   | FetchReply
   | DigestsMessage
-  | ExchangeMessage
+  | AntiEntropyExchange
   | StateTransferRequest
   | StateTransferReply
   | Ping
@@ -90,7 +89,7 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       return messageInfo(`${m.key}=${JSON.stringify(visibleValue(m.item))}`, 'reply', itemBytes(m.item), m.op)
     case 'digests':
     case 'exchange':
-      return describeAntiEntropy(m)
+      return describeAntiEntropyMessage(m)
     case 'copied':
       return messageInfo(`copied +${m.items.length}`, 'repair', totalItemBytes(m.items))
     case 'copy':

@@ -34,7 +34,7 @@ import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
-import { callOf } from '../shared/call.ts'
+import { callForLocalRequest } from '../shared/call.ts'
 import { countDotsFrom } from '../shared/causal-context.ts'
 import { timerSuffix } from '../shared/timer.ts'
 import { formatItemVersion, visibleValue } from '../shared/versioned-item.ts'
@@ -72,7 +72,7 @@ import {
   type QuorumState,
   type QuorumTimer,
 } from './state.ts'
-import { armProbeTimer, markAlive, sendProbes } from './suspicion.ts'
+import { armPingTimer, markAlive, pingAndSuspectSilentNodes } from './suspicion.ts'
 
 const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number, out: QuorumOutbox): void => {
   markAlive(state, from, now, out)
@@ -117,7 +117,7 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
 }
 
 const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: QuorumOutbox): void => {
-  if (timer === 'probe') sendProbes(state, now, out)
+  if (timer === 'probe') pingAndSuspectSilentNodes(state, now, out)
   else if (timer === 'gossip') startAntiEntropyRound(state, out)
   else if (timer === 'handoff') handOffHints(state, out)
   else if (timer === 'rejoin') requestStateTransfers(state, out)
@@ -127,16 +127,16 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
 
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
-  // A restarted node may have lost its latest write counters. If it reused them, its new writes would look like ones
-  // that every replica has already seen. So it takes a new actor id, the name under which it numbers its writes. With
-  // last write wins, timestamps decide between writes, so the node keeps its id unless it has lost its whole disk.
+  // A crash may have lost the latest write counters, if they were not synced. Reusing them would make new writes look
+  // like ones that the replicas have already seen, so the node numbers its writes under a new actor id. With last write
+  // wins, timestamps decide instead, so the id changes only if the whole disk was lost (`!disk.hasStarted`).
   if (restarted && (!disk.hasStarted || memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
   if (restarted && !disk.hasStarted) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()
   requestStateTransfers(state, out)
   armAntiEntropyTimer(state.memory.config, out)
-  armProbeTimer(state, out)
+  armPingTimer(state, out)
   handOffHints(state, out)
 }
 
@@ -154,7 +154,7 @@ const on = (
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receiveQuorumCall(state, memory.self, callOf(event.request), event.now, out)
+      receiveQuorumCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
       break
     case 'timer':
       handleTimer(state, event.timer, event.now, out)
@@ -162,7 +162,7 @@ const on = (
     case 'configured':
       memory.config = quorumOptions.withDefaults(event.config)
       armAntiEntropyTimer(state.memory.config, out)
-      armProbeTimer(state, out)
+      armPingTimer(state, out)
       break
     case 'synced':
       break
@@ -198,8 +198,7 @@ const view = ({ disk, memory }: QuorumState): NodeView => {
   if (conflict === 'lww')
     for (const [key, { versions }] of Object.entries(disk.items))
       facts.push({ label: `${key} set`, value: formatWriteTime(Math.max(...versions.map(({ atUs }) => atUs))) })
-  // Show the version vector only with the option `conflict: siblings`. With `conflict: union`, concurrent writes are
-  // merged into one list, so clients never learn of a conflict.
+  // Show each key's version vector only if clients have to resolve conflicts themselves.
   if (conflict === 'siblings')
     for (const [key, { context }] of Object.entries(disk.items))
       for (const node of memory.nodes) facts.push(numberFact(`${key} from ${node}`, countDotsFrom(context, node)))

@@ -4,37 +4,32 @@ import type { StateTransferReply } from './messages.ts'
 import { storeLocally } from './replica.ts'
 import type { QuorumOutbox, QuorumState } from './state.ts'
 
-// This file has a node's recovery from a lost disk, called rejoining. Such a node has lost the writes that it
-// acknowledged (amnesia), so quorums that include it no longer overlap. With the option `rejoin: copy-first` it serves
-// no reads, for clients or other coordinators, until it has copied every other node's data. A recovering replica does
-// the same in Liskov and Cowling, "Viewstamped Replication Revisited", MIT 2012, section 4.3. The node accepts writes
-// meanwhile, because those are safe on the new disk.
+// A node that has lost its disk has lost the writes that it acknowledged (amnesia), so quorums that include it no
+// longer overlap. With the option `rejoin: copy-first` it serves no reads, for clients or other coordinators, until it
+// has copied every other node's data, as in Liskov and Cowling, "Viewstamped Replication Revisited", MIT 2012, section
+// 4.3. The node accepts writes meanwhile, because those are safe on the new disk.
 //
 // Copying from just enough nodes for quorums to overlap would be unsafe. Suppose that the node acknowledged a write
 // just before it crashed. The write's coordinator still counts that acknowledgement towards W, and may be the only node
 // that has the write so far. Any node could be that coordinator.
 //
-// So the node keeps waiting while any other node is unreachable. Two nodes that have both lost their disks wait for
-// each other: that is more loss than this store can tolerate.
+// So the node keeps waiting while any other node is unreachable. A recovering node gives out no data, so two such nodes
+// wait for each other for ever: that is more loss than this store can tolerate.
 
-/** How long to wait before asking a node for its items again. */
 const STATE_TRANSFER_RETRY_MS = 200
 
 /** Whether this node has lost its disk and is still copying the other nodes' data. */
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
 /**
- * With the option `rejoin: copy-first`, marks a node that has lost its disk as still having to copy every other node's
- * data. The mark is on the new disk, like the copied data, so recovery resumes after another crash.
+ * With the option `rejoin: copy-first`, starts recovery with an empty list of the nodes copied from so far. The list is
+ * on the new disk, like the copied data, so recovery resumes after another crash.
  */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
 }
 
-/**
- * While this node recovers from a lost disk, requests all items from the nodes that have not sent theirs yet, and
- * retries until all have. Otherwise it does nothing.
- */
+/** While this node recovers from a lost disk, asks the nodes that have not sent their data yet, until all have. */
 export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   if (disk.recoveredFromNodes === undefined) return
@@ -50,8 +45,8 @@ export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): vo
 }
 
 /**
- * Sends a node that has lost its disk all of this node's items, including those kept for hinted handoff to it. A node
- * that is itself recovering does not reply.
+ * Sends a node that has lost its disk all of this node's data, including the writes held as hints for it. A node that
+ * is itself recovering does not reply.
  */
 export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, out: QuorumOutbox): void => {
   if (isRecoveringFromDiskLoss(state)) return
@@ -61,7 +56,7 @@ export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, ou
   out.send(from, { t: 'copied', items: [...stored, ...hinted] })
 }
 
-/** Merges another node's items into this node's own, and ends the recovery once every other node has replied. */
+/** Merges another node's data into this node's own, and ends the recovery once every other node has replied. */
 export const receiveStateTransferReply = (
   state: QuorumState,
   from: NodeId,

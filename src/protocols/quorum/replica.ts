@@ -1,23 +1,23 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import {
+  type AntiEntropyExchange,
   armAntiEntropyTimer,
   createExchange,
   type DigestsMessage,
   digestsOf,
-  type ExchangeMessage,
-  selectItems,
+  versionsOfKeys,
 } from '../shared/anti-entropy.ts'
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { afterMs } from '../shared/timer.ts'
-import { itemDigest, mergeItems, type VersionedItem } from '../shared/versioned-item.ts'
+import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
 import type { FetchRequest, StoreReply, StoreRequest } from './messages.ts'
 import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
 
 /**
- * Merges an item into this node's own copy. Each write that is new here is recorded in the trace with an `applied` note
- * for every write that it overwrites (`over`). A write that overwrites nothing gets one note with `over: null`.
+ * Merges versions of a key into this node's own. The trace gets one `applied` note for each pair of a new write and a
+ * write that it overwrites (`over`). A new write that overwrites nothing gets one note with `over: null`.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -26,7 +26,7 @@ export const storeLocally = (
   out: QuorumOutbox,
 ): void => {
   const before = storedItem(disk, key)
-  const after = mergeItems(memory.config.conflict, before, item)
+  const after = mergeVersionedItems(memory.config.conflict, before, item)
   if (after === null || itemDigest(after) === itemDigest(before)) return
   disk.items[key] = after
   out.sync()
@@ -41,7 +41,7 @@ export const storeLocally = (
   }
 }
 
-/** Keeps an item for an unreachable `replica` until hinted handoff delivers it (Dynamo, section 4.6). */
+/** Keeps a write for an unreachable `replica` until hinted handoff delivers it (Dynamo, section 4.6). */
 export const storeHint = (
   state: QuorumState,
   replica: NodeId,
@@ -51,14 +51,14 @@ export const storeHint = (
 ): void => {
   const { disk, memory } = state
   const index = disk.hints.findIndex(hint => hint.replica === replica && hint.key === key)
-  const merged = mergeItems(memory.config.conflict, disk.hints[index]?.item ?? null, item) ?? item
+  const merged = mergeVersionedItems(memory.config.conflict, disk.hints[index]?.item ?? null, item) ?? item
   if (index < 0) disk.hints.push({ replica, key, item: merged })
   else disk.hints[index] = { replica, key, item: merged }
   out.sync()
   armHandoff(state, out)
 }
 
-/** Stores an item meant for `replica`: in the local copy if that is this node, otherwise for hinted handoff. */
+/** Stores versions of a key as this node's own if it is `replica`, and otherwise as a hint for `replica`. */
 export const storeForReplica = (
   state: QuorumState,
   replica: NodeId,
@@ -70,28 +70,23 @@ export const storeForReplica = (
   else storeHint(state, replica, key, item, out)
 }
 
-/**
- * Stores the item, for hinted handoff if it is meant for another replica, and acknowledges it without waiting for the
- * disk.
- */
+/** Stores a write and acknowledges it without waiting for the disk, as Cassandra does. A crash can still lose it. */
 export const receiveStore = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
   storeForReplica(state, m.slot, m.key, m.item, out)
   if (m.id.startsWith('hint ')) out.note('handed over', { from, key: m.key })
   out.send(from, { t: 'stored', id: m.id, slot: m.slot, key: m.key, op: m.op })
 }
 
-/**
- * This node's copy of a key. If `replica` is another node, any item kept for hinted handoff to that node is merged in.
- */
+/** Reads this node's versions of a key. If it stands in for another `replica`, its hint for that node is merged in. */
 export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, key: string): VersionedItem | null => {
   const hint =
     replica === memory.self
       ? undefined
       : disk.hints.find(candidate => candidate.replica === replica && candidate.key === key)
-  return mergeItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
+  return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-/** Replies to a coordinator with this node's copy of a key, on behalf of the replica that `m.slot` names. */
+/** Replies to a coordinator's read. `m.slot` is this node, or the replica that it stands in for in a sloppy quorum. */
 export const receiveFetch = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
   out.send(from, {
     t: 'fetched',
@@ -108,10 +103,7 @@ const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   out.setTimer('handoff', afterMs(HINTED_HANDOFF_RETRY_MS))
 }
 
-/**
- * Hinted handoff: sends each hint to its replica, unless that replica is suspected of being down. It repeats until
- * every hint is acknowledged.
- */
+/** Sends each hint to its replica, unless that is suspected of being down. Repeats until every hint is acknowledged. */
 export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   memory.isHandoffTimerSet = false
@@ -123,8 +115,8 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
 }
 
 /**
- * Deletes a hint once the replica that it was kept for has acknowledged it. The hint stays if newer versions have been
- * merged into it since it was sent: the echoed `id` holds the digest of what was sent.
+ * Deletes a hint once its replica has acknowledged it. The acknowledgement's `id` is a digest of the versions that were
+ * sent, so that a hint which has gained newer versions since does not match, and stays.
  */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
@@ -139,16 +131,13 @@ export const receiveHandoffAck = (
   out.sync()
 }
 
-/** The digests of this node's items whose keys `peer` replicates. */
+/** The digests of the keys that this node stores and that `peer` replicates. */
 const sharedDigests = ({ disk, memory }: QuorumState, peer: NodeId): DigestsMessage['digests'] =>
   digestsOf(
     Object.fromEntries(Object.entries(disk.items).filter(([key]) => preferenceList(memory, key).includes(peer))),
   )
 
-/**
- * Anti-entropy, first step: sends the next peer, round robin, the digests of the items that it should hold too. Then
- * sets the `gossip` timer for the next round.
- */
+/** Anti-entropy, first step: picks the next peer in turn, and sends it the digests of the keys that it replicates. */
 export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): void => {
   const { memory } = state
   const peers = memory.nodes.filter(node => node !== memory.self)
@@ -158,14 +147,14 @@ export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): vo
   armAntiEntropyTimer(state.memory.config, out)
 }
 
-/** Anti-entropy, second step: replies to a peer's digests with the items that differ, if there are any. */
+/** Anti-entropy, second step: replies to a peer's digests with this node's versions of any keys that differ. */
 export const receiveDigests = (state: QuorumState, from: NodeId, m: DigestsMessage, out: QuorumOutbox): void => {
   const exchange = createExchange(state.disk.items, sharedDigests(state, from), m)
   if (exchange !== null) out.send(from, exchange)
 }
 
-/** Anti-entropy, last steps: merges the peer's items, and sends back those that it wants. */
-export const receiveExchange = (state: QuorumState, from: NodeId, m: ExchangeMessage, out: QuorumOutbox): void => {
+/** Anti-entropy, last steps: merges the peer's versions, and sends back this node's for the keys that it asks for. */
+export const receiveExchange = (state: QuorumState, from: NodeId, m: AntiEntropyExchange, out: QuorumOutbox): void => {
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
-  if (m.want.length > 0) out.send(from, { t: 'exchange', items: selectItems(state.disk.items, m.want), want: [] })
+  if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(state.disk.items, m.want), want: [] })
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
-import { type AttemptHistory, emptyAttemptHistory } from '../shared/attempt-history.ts'
+import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
 import type { Call } from '../shared/call.ts'
 import type { Dot } from '../shared/causal-context.ts'
 import { ringFrom } from '../shared/ring.ts'
@@ -8,7 +8,7 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 import { type QuorumConfig, quorumOptions } from './config.ts'
 import type { QuorumMessage } from './messages.ts'
 
-/** An item that this node holds for an unreachable replica, until hinted handoff delivers it. */
+/** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
 export type Hint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
 
 export type QuorumDisk = {
@@ -17,21 +17,19 @@ export type QuorumDisk = {
    * changes when the counters may have been lost, so that no dot is issued twice.
    */
   actor: string
-  /** False until the node has started with this disk. If it is false after a restart, the disk was lost. */
+  /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
   hasStarted: boolean
   // The counter of the last dot that this node issued for each key.
   writeCounters: { [key: string]: number }
   items: { [key: string]: VersionedItem }
   hints: Hint[]
-  /**
-   * The nodes whose items this node has copied so far, while it recovers from a lost disk. Absent at all other times.
-   */
+  /** While this node recovers from a lost disk, the nodes whose data it has copied so far. Otherwise absent. */
   recoveredFromNodes?: NodeId[]
   /**
-   * The write calls that this node has recently accepted or refused. Maintained only with the option `minorityAnswer:
-   * error`, under which writes can be refused.
+   * The writes recently accepted or refused, so that a duplicate gets the same decision. Kept only if the store is
+   * configured to refuse writes when too few replicas can be reached.
    */
-  attempts: AttemptHistory
+  admissions: AdmissionRecord
 }
 
 /** The coordinator's record of how far one of the key's N replicas has got with a request. */
@@ -39,14 +37,11 @@ export type ReplicaProgress = {
   readonly intendedReplica: NodeId
   // The node that is asked: the intended replica or, in a sloppy quorum, a fallback node that takes its place.
   contactedNode: NodeId
-  // Whether the contacted node has replied to the request itself: returned its copy to a read, or acknowledged a write.
+  // Whether `contactedNode` has acknowledged the write or answered the read. A read's write-back does not count.
   replied: boolean
-  /**
-   * Whether the contacted node is known to have stored the request's item: the new write, or the result that a read
-   * writes back.
-   */
+  /** Whether `contactedNode` is known to have stored the new write, or the result that a read writes back. */
   stored: boolean
-  /** The item that the contacted node returned to a read. */
+  /** The versions of the key that `contactedNode` returned to a read. */
   item: VersionedItem | null
 }
 
@@ -80,15 +75,14 @@ export type QuorumMemory = {
   readCount: number
   // Counts the rounds of anti-entropy, to choose the next peer.
   gossipRound: number
-  isProbeTimerSet: boolean
+  isPingTimerSet: boolean
   isHandoffTimerSet: boolean
 }
 
 /**
- * - `late:<id>` stops waiting for the slow replicas of a request, and `forget:<id>` gives the request up.
- * - `probe` sends pings.
- * - `gossip` starts a round of anti-entropy.
- * - `handoff` retries hinted handoff.
+ * - `late:<id>` suspects the replicas that have not replied to a request. The request itself goes on.
+ * - `forget:<id>` gives the request up.
+ * - `probe` sends pings, `gossip` starts a round of anti-entropy, and `handoff` retries hinted handoff.
  * - `rejoin` asks the other nodes for their data again, after this node has lost its disk.
  */
 export type QuorumTimer = `late:${string}` | `forget:${string}` | 'probe' | 'gossip' | 'handoff' | 'rejoin'
@@ -107,7 +101,7 @@ export const bootQuorum = (
     writeCounters: {},
     items: {},
     hints: [],
-    attempts: emptyAttemptHistory,
+    admissions: emptyAdmissionRecord,
   },
   memory: {
     self,
@@ -118,15 +112,12 @@ export const bootQuorum = (
     heardUs: {},
     readCount: 0,
     gossipRound: 0,
-    isProbeTimerSet: false,
+    isPingTimerSet: false,
     isHandoffTimerSet: false,
   },
 })
 
-/**
- * All nodes in the order of the consistent-hashing ring, starting at the key's position. The first `n` are its
- * preference list (Dynamo, section 4.3).
- */
+/** All nodes in ring order, starting at the key's position. The first `n` are its preference list. */
 export const ringOrderFor = (
   { nodes, config }: Pick<QuorumMemory, 'nodes' | 'config'>,
   key: string,
@@ -140,13 +131,16 @@ export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, k
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/** Allocates the dot (the unique id: actor and counter) for this node's next write to `key`. */
+/**
+ * Allocates the unique id of this node's next write to `key`. `disk.actor` names the node, and changes after a crash
+ * that may have lost the counters.
+ */
 export const nextDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
   disk.writeCounters[key] = n
   return { node: disk.actor, n }
 }
 
-/** This node's own copy of a key, or null if it has none. Items kept for hinted handoff to other nodes do not count. */
+/** This node's own versions of a key, or null if it has none. Hints held for other nodes do not count. */
 export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null =>
   Object.hasOwn(disk.items, key) ? (disk.items[key] ?? null) : null

@@ -7,7 +7,7 @@ import { isSuspectedDown, type QuorumOutbox, type QuorumState } from './state.ts
 // Dynamo (section 4.8.3): all that matters to a node is whether another node responds to it.
 
 /** The interval between pings to suspected nodes, if heartbeats are off. */
-const PROBE_INTERVAL_MS = 200
+const PING_INTERVAL_MS = 200
 
 /** Suspects `node` of being down, and makes sure that it is pinged until it is heard from again. */
 export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox): void => {
@@ -15,12 +15,12 @@ export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox)
   if (node === memory.self || isSuspectedDown(memory, node)) return
   memory.suspects = [...memory.suspects, node].sort()
   out.note('suspect', { node })
-  armProbeTimer(state, out)
+  armPingTimer(state, out)
 }
 
 /**
- * Records a message from `node`, unless it is outside the store, like a client. Any message clears the suspicion, and
- * then hints are handed off at once if there are any for that node.
+ * Records that `node` has been heard from. This clears any suspicion of it, and hands off the hints held for it.
+ * Clients and other nodes that are not members of the store are ignored.
  */
 export const markAlive = (state: QuorumState, node: NodeId, now: number, out: QuorumOutbox): void => {
   const { memory } = state
@@ -33,21 +33,21 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
 }
 
 /** Schedules the next pings, unless they are scheduled already, or heartbeats are off and no node is suspected. */
-export const armProbeTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
+export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
   const { heartbeatMs } = memory.config
-  if (memory.isProbeTimerSet || (heartbeatMs === 0 && memory.suspects.length === 0)) return
-  memory.isProbeTimerSet = true
-  out.setTimer('probe', afterMs(heartbeatMs > 0 ? heartbeatMs : PROBE_INTERVAL_MS))
+  if (memory.isPingTimerSet || (heartbeatMs === 0 && memory.suspects.length === 0)) return
+  memory.isPingTimerSet = true
+  out.setTimer('probe', afterMs(heartbeatMs > 0 ? heartbeatMs : PING_INTERVAL_MS))
 }
 
 /**
  * Pings the nodes suspected of being down, and schedules the next pings. With heartbeats on, it pings all other nodes
  * and suspects those that have been silent for `suspectMs`.
  */
-export const sendProbes = (state: QuorumState, now: number, out: QuorumOutbox): void => {
+export const pingAndSuspectSilentNodes = (state: QuorumState, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   const { heartbeatMs, suspectMs } = memory.config
-  memory.isProbeTimerSet = false
+  memory.isPingTimerSet = false
   for (const node of memory.nodes) {
     if (node === memory.self || (heartbeatMs === 0 && !isSuspectedDown(memory, node))) continue
     out.send(node, { t: 'ping' })
@@ -55,5 +55,5 @@ export const sendProbes = (state: QuorumState, now: number, out: QuorumOutbox): 
     memory.heardUs[node] = heardUs
     if (heartbeatMs > 0 && now - heardUs > suspectMs * 1000) markSuspect(state, node, out)
   }
-  armProbeTimer(state, out)
+  armPingTimer(state, out)
 }

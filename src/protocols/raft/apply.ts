@@ -33,14 +33,13 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
   const pending = memory.pendingWrites[0]
   if (pending?.index !== index) return
   memory.pendingWrites.shift()
-  // The same index and term mean the same entry (Log Matching), so even a deposed leader can reply to the write.
+  // Reply to the client only if the committed entry is the one that this server appended, which it is if the terms are
+  // equal (Log Matching). This is safe even for a deposed leader.
   if (pending.term !== term || result === undefined || result.is === 'expired') return
   replyToCall(memory.self, out, pending.to, pending, { outcome: 'ok', output: result.output })
 }
 
-/**
- * Section 7: each server independently snapshots the state that it has applied, and discards the log up to that point.
- */
+/** Snapshots the applied state and discards the log behind it. Each server does so independently (section 7). */
 const compact = ({ disk, memory }: RaftState, out: RaftOutbox): void => {
   const { compactAfter, compactKeep, breakRule } = memory.config
   const { lastApplied } = memory
@@ -49,6 +48,6 @@ const compact = ({ disk, memory }: RaftState, out: RaftOutbox): void => {
   if (breakRule === 'forget-sessions') data.sessions = {}
   disk.snapshot = { lastIncludedIndex: lastApplied, lastIncludedTerm: termAt(disk, lastApplied) as number, data }
   discardThrough(disk, lastApplied - compactKeep)
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   out.note('takes a snapshot', { index: lastApplied })
 }

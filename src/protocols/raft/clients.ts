@@ -8,14 +8,11 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { broadcastAppendEntries, propose } from './leader.ts'
 import { entryAt, lastLogIndex } from './log.ts'
-import { type PendingRead, type RaftOutbox, type RaftState, reachedByMajority } from './state.ts'
-
-// This file has a Raft server's handling of client requests. Writes go through the log, and reads bypass it (Ongaro's
-// dissertation, section 6.4).
+import { highestReachedByMajority, type PendingRead, type RaftOutbox, type RaftState } from './state.ts'
 
 /**
- * How many times faster one server's clock is assumed to run than another's, at most. A leader's lease is shortened by
- * this factor (Ongaro's dissertation, section 6.4.1).
+ * The assumed upper bound on the ratio between two servers' clock rates. A larger bound tolerates more drift, but
+ * shortens a leader's lease, which is divided by it (Ongaro's dissertation, section 6.4.1).
  */
 const CLOCK_DRIFT_BOUND = 1.1
 
@@ -89,10 +86,10 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
 }
 
 /**
- * Handles a read at the leader (Ongaro's dissertation, section 6.4). The leader replies once:
- * - its commitIndex is known to be current, because an entry of its own term is committed;
+ * Handles a read at the leader, bypassing the log (Ongaro's dissertation, section 6.4). The reply waits until:
+ * - the leader's commitIndex is known to be current, because an entry of its own term is committed;
  * - a majority has acknowledged a round of heartbeats that started after the read arrived or, with the option `reads:
- *   lease`, its lease is valid;
+ *   lease`, the lease is valid;
  * - all entries up to `readIndex` are applied.
  */
 const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
@@ -105,18 +102,19 @@ const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out
     replyToRead(state, out, from, call)
     return
   }
-  memory.pendingReads.push({ call, to: from, round: memory.round + 1, readIndex })
-  advanceReads(state, now, out)
+  memory.pendingReads.push({ call, to: from, round: memory.heartbeatRound + 1, readIndex })
+  serveConfirmedReads(state, now, out)
 }
 
 /**
- * Whether the leader's lease is valid, so that no other server can be elected as long as clock drift stays within the
- * bound (Ongaro's dissertation, section 6.4.1). The lease lasts for the minimum election timeout, counted from when the
- * heartbeat that a majority acknowledged was sent.
+ * Whether the leader's lease is valid, so that no other server can be elected (Ongaro's dissertation, section 6.4.1).
+ * The lease starts when a heartbeat that a majority acknowledges is sent. It lasts for the minimum election timeout,
+ * shortened to allow for clock drift.
  */
 const holdsLease = ({ memory }: RaftState, now: number): boolean =>
   now <
-  reachedByMajority(memory, now, 'ackedSentUs') + Math.floor(minElectionTimeoutUs(memory.config) / CLOCK_DRIFT_BOUND)
+  highestReachedByMajority(memory, now, 'ackedSentUs') +
+    Math.floor(minElectionTimeoutUs(memory.config) / CLOCK_DRIFT_BOUND)
 
 const replyToRead = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, call: Call): void =>
   replyToCall(memory.self, out, to, call, { outcome: 'ok', output: readValue(memory.machine, call.key) })
@@ -125,15 +123,16 @@ const replyToRead = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, call: C
  * Replies to the pending reads whose heartbeat round a majority has confirmed and whose `readIndex` is applied, and
  * starts the next round for reads that arrived meanwhile. Only one round is in flight at a time.
  */
-export const advanceReads = (state: RaftState, now: number, out: RaftOutbox): void => {
+export const serveConfirmedReads = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { memory } = state
   if (memory.pendingReads.length === 0) return
-  const confirmed = reachedByMajority(memory, memory.round, 'ackedRound')
+  const confirmed = highestReachedByMajority(memory, memory.heartbeatRound, 'ackedRound')
   const isReady = ({ round, readIndex }: PendingRead): boolean => round <= confirmed && memory.lastApplied >= readIndex
   for (const { to, call } of memory.pendingReads.filter(isReady)) replyToRead(state, out, to, call)
   memory.pendingReads = memory.pendingReads.filter(pending => !isReady(pending))
-  if (confirmed < memory.round || !memory.pendingReads.some(({ round }) => round > memory.round)) return
-  memory.round += 1
+  if (confirmed < memory.heartbeatRound || !memory.pendingReads.some(({ round }) => round > memory.heartbeatRound))
+    return
+  memory.heartbeatRound += 1
   broadcastAppendEntries(state, now, out)
 }
 

@@ -8,11 +8,11 @@ import {
   numberOption,
   numberOrNullOption,
 } from '../options.ts'
-import { awaitSyncOption } from '../shared/disk-queue.ts'
+import { awaitSyncOption } from '../shared/disk-sync.ts'
 
 /**
- * A rule of Raft to break on purpose, for lessons and to test the safety checks. Each one violates safety in its own
- * way:
+ * The bugs that the `breakRule` option can inject, for lessons and to test the safety checks. Each breaks one of Raft's
+ * rules, and so violates safety:
  * - `vote-twice` grants every vote requested in a term (section 5.2);
  * - `forget-vote` loses `votedFor` in a crash (Figure 2, persistent state);
  * - `skip-log-check` votes for candidates whose log is behind (section 5.4.1);
@@ -25,7 +25,7 @@ import { awaitSyncOption } from '../shared/disk-queue.ts'
  * - `skip-no-op` serves reads before an entry of the leader's own term is committed (dissertation, section 6.4);
  * - `forget-sessions` leaves the session table out of snapshots (dissertation, section 6.3).
  */
-const breakRules = [
+const injectableBugs = [
   'none',
   'vote-twice',
   'forget-vote',
@@ -88,13 +88,10 @@ export const raftOptions = defineOptions({
     doc: "Forward a client's request to the leader instead of redirecting the client.",
   }),
   awaitSync: awaitSyncOption,
-  breakRule: enumOption(breakRules, { doc: 'A rule of Raft to break on purpose.' }),
+  breakRule: enumOption(injectableBugs, { doc: 'A rule of Raft to break on purpose.' }),
 })
 
 export type RaftConfig = ConfigOf<typeof raftOptions>
 
-/**
- * The minimum election timeout in microseconds. With PreVote, CheckQuorum or leases, a server trusts a leader for this
- * long after hearing from it.
- */
+/** With PreVote, CheckQuorum or leases, a server assumes for this long after hearing from a leader that it is alive. */
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])

@@ -11,7 +11,6 @@ import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 // This file has leader election (section 5.2 of the Raft paper): the election timer, the transitions between roles, and
 // both sides of RequestVote.
 
-/** Resets the election timer to a random timeout from the configured range. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
   const [minMs, maxMs] = memory.config.electionTimeoutMs
   out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs) })
@@ -21,7 +20,7 @@ export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void =
 const enterTerm = ({ disk, memory }: RaftState, term: number): void => {
   disk.currentTerm = term
   disk.votedFor = null
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
   memory.leaderId = null
 }
 
@@ -55,7 +54,7 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   const nextIndex = lastLogIndex(disk) + 1
   for (const peer of memory.peers) memory.progress[peer] = newFollowerProgress(nextIndex, now)
   memory.noOpIndex = nextIndex
-  memory.round += 1
+  memory.heartbeatRound += 1
   out.note('becomes leader', { term: disk.currentTerm })
   out.cancelTimer('election')
   propose(state, null, now, out)
@@ -73,9 +72,7 @@ export const handleElectionTimeout = (state: RaftState, now: number, out: RaftOu
   else startElection(state, now, out)
 }
 
-/**
- * Asks whether this server could win an election, without incrementing its term (Ongaro's dissertation, section 9.6).
- */
+/** Asks whether this server could win an election, without incrementing its term (dissertation, section 9.6). */
 const startPreVote = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   memory.role = 'pre-candidate'
@@ -125,19 +122,15 @@ const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean => 
 }
 
 /**
- * Whether this server ignores candidates because it is the leader or has recently heard from one. Servers do so only
- * with the options `checkQuorum` or `reads: lease`. A lease would be unsafe if another leader could be elected before
- * it ran out.
+ * Leader stickiness: a server ignores vote requests while it is the leader or has recently heard from one. This applies
+ * only with the options `checkQuorum` or `reads: lease`. A lease would be unsafe without it.
  */
-export const trustsLeader = (state: RaftState, now: number): boolean => {
+export const shouldIgnoreCandidates = (state: RaftState, now: number): boolean => {
   const { checkQuorum, reads } = state.memory.config
   return (checkQuorum || reads === 'lease') && hasRecentLeaderContact(state, now)
 }
 
-/**
- * RequestVote RPC, receiver implementation (Figure 2), and PreVote. The caller has already adopted the message's term
- * if it is higher, except for a PreVote or while this server `trustsLeader`.
- */
+/** RequestVote RPC, receiver implementation (Figure 2), and PreVote. Call it after `adoptHigherTerm`. */
 export const receiveRequestVote = (
   state: RaftState,
   from: NodeId,
@@ -156,21 +149,19 @@ export const receiveRequestVote = (
     forTerm: m.term,
   })
   if (m.pre) {
-    // PreVote: say whether this server would grant the vote, without changing any state (Ongaro's dissertation, section
-    // 9.6).
+    // PreVote: say whether this server would grant the vote, without changing any state (dissertation, section 9.6).
     out.send(from, reply(m.term > disk.currentTerm && upToDate && !hasRecentLeaderContact(state, now)))
     return
   }
-  // 1. Reply false if term < currentTerm (5.1). If the candidate's term is higher than currentTerm, this server did not
-  //    adopt it because it `trustsLeader`, and replies false too.
-  // 2. If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote
-  //    (5.2, 5.4).
+  // Figure 2, step 1: reply false if term < currentTerm (5.1). A higher term is refused too: it is still higher only if
+  // this server is ignoring candidates because it has a live leader. Step 2: if votedFor is null or candidateId, and
+  // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
   const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
   if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note('refuses a vote', { candidate: from })
   if (voteGranted && disk.votedFor !== m.candidateId) {
     disk.votedFor = m.candidateId
-    memory.queue.dirty = true
+    memory.diskSync.dirty = true
   }
   if (voteGranted && memory.role !== 'leader') armElectionTimer(state, out)
   sendAfterSync(state, out, from, reply(voteGranted))

@@ -36,8 +36,8 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * A reply normally echoes its request's round and send time. A reply to a leader of an earlier term carries these zeros
- * instead, so that it cannot confirm a read or extend a lease.
+ * A reply normally echoes its request's heartbeat round and send time. A reply to a message of an earlier term carries
+ * these zeros instead, so that it cannot confirm a read or extend a lease.
  */
 const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
 
@@ -62,7 +62,7 @@ export const receiveAppendEntries = (
     round,
     sentUs,
   }
-  // 1. Reply false if term < currentTerm (5.1).
+  // 1. Reply false if term < currentTerm (5.1). The zeros keep the reply from confirming a read or a lease.
   if (m.term < disk.currentTerm) {
     out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
     return
@@ -75,7 +75,7 @@ export const receiveAppendEntries = (
   }
   const localTerm = termAt(disk, prevLogIndex)
   // An entry that a snapshot has replaced has no term to compare. It was committed, so it matches the leader's.
-  const isDiscarded = prevLogIndex < disk.logStart
+  const isDiscarded = prevLogIndex < disk.lastDiscardedIndex
   if (localTerm !== m.prevLogTerm && !isDiscarded && memory.config.breakRule !== 'skip-prev-check') {
     const conflictIndex = firstIndexOfTerm(disk, prevLogIndex)
     sendAfterSync(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
@@ -97,15 +97,15 @@ const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries
   for (const [i, entry] of entries.entries()) {
     const index = prevLogIndex + 1 + i
     // Discarded entries were committed, so they match the leader's.
-    if (index <= disk.logStart) continue
+    if (index <= disk.lastDiscardedIndex) continue
     const localTerm = termAt(disk, index)
-    // 3. If an existing entry conflicts with a new one (same index but different terms), delete it and all that follow
-    //    it (5.3).
+    // Raft paper, Figure 2, step 3: if an existing entry conflicts with a new one (same index but different terms),
+    // delete it and all that follow it (section 5.3).
     if (localTerm !== undefined && localTerm !== entry.term && memory.config.breakRule !== 'keep-conflicts') {
       out.note('erases', { entries: formatEntries(disk, index, lastLogIndex(disk)) })
       truncateFrom(state, index)
     }
-    // 4. Append any new entries not already in the log.
+    // Step 4: append any new entries not already in the log.
     if (index > lastLogIndex(disk)) appendEntry(state, entry)
   }
 }
@@ -144,10 +144,9 @@ export const receiveSnapshot = (
   sendAfterSync(state, out, from, reply)
 }
 
-/** Steps 5 to 8 of the InstallSnapshot RPC (Raft paper, Figure 13). */
 const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm, data }: InstallSnapshot): void => {
   const { disk, memory } = state
-  // 5. Save snapshot file, discard any existing or partial snapshot with a smaller index.
+  // Raft paper, Figure 13, step 5: save snapshot file, discard any existing or partial snapshot with a smaller index.
   disk.snapshot = { lastIncludedIndex, lastIncludedTerm, data: copyJson(data) }
   // 6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it
   //    and reply.
@@ -157,12 +156,12 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
     //    entries, and to lower the durable index.
     truncateFrom(state, memory.commitIndex + 1)
     disk.log = []
-    disk.logStart = lastIncludedIndex
-    disk.logStartTerm = lastIncludedTerm
+    disk.lastDiscardedIndex = lastIncludedIndex
+    disk.lastDiscardedTerm = lastIncludedTerm
   }
   // 8. Reset state machine using snapshot contents.
   memory.machine = copyJson(data)
   memory.commitIndex = lastIncludedIndex
   memory.lastApplied = lastIncludedIndex
-  memory.queue.dirty = true
+  memory.diskSync.dirty = true
 }

@@ -21,15 +21,15 @@ const formatEntry = ({ term, command }: RaftEntry): string => {
  * written, as in `2A`.
  */
 export const formatEntries = (disk: RaftDisk, from: number, to: number): string[] =>
-  disk.log.slice(from - disk.logStart - 1, to - disk.logStart).map(formatEntry)
+  disk.log.slice(from - disk.lastDiscardedIndex - 1, to - disk.lastDiscardedIndex).map(formatEntry)
 
 /**
- * Formats the end of a log, as in `[1 1A] 2`. Each entry is its term followed by the value written, the brackets
- * enclose the committed entries, and `..` stands for earlier entries that are left out.
+ * Formats the end of a log. In `[1 1A] 2`, the brackets enclose the committed entries: term 1's no-op and a write of A
+ * in term 1. Term 2's no-op is uncommitted. A leading `..` stands for earlier entries that are left out.
  */
 export const formatLog = (disk: RaftDisk, commitIndex: number): string => {
   const last = lastLogIndex(disk)
-  const lastHidden = Math.max(disk.logStart, last - MAX_ENTRIES_SHOWN)
+  const lastHidden = Math.max(disk.lastDiscardedIndex, last - MAX_ENTRIES_SHOWN)
   let text = commitIndex > 0 ? '[' : ''
   if (lastHidden > 0) text += commitIndex > 0 && commitIndex <= lastHidden ? '..] ' : '..'
   for (let index = lastHidden + 1; index <= last; index += 1)

@@ -16,7 +16,7 @@ import {
   recordSentEntries,
   updateMatchIndex,
 } from './progress.ts'
-import { majoritySize, type RaftOutbox, type RaftState, reachedByMajority } from './state.ts'
+import { highestReachedByMajority, majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 
 const noEntries: readonly RaftEntry[] = Object.freeze([])
 
@@ -50,7 +50,7 @@ const sendAppend = (
     prevLogTerm: termAt(disk, prevLogIndex) as number,
     entries: sliceLog(state, prevLogIndex + 1, count),
     leaderCommit: memory.commitIndex,
-    round: memory.round,
+    round: memory.heartbeatRound,
     sentUs: now,
   })
 }
@@ -73,7 +73,7 @@ const sendSnapshot = (
   const sentUs = progress.snapshotSentUs
   const resendAfterUs = minElectionTimeoutUs(memory.config)
   if (progress.state === 'snapshot' && (now - sentUs < resendAfterUs || progress.heardUs <= sentUs)) {
-    sendAppend(state, peer, disk.logStart, 0, now, out)
+    sendAppend(state, peer, disk.lastDiscardedIndex, 0, now, out)
     return
   }
   enterSnapshotState(progress, now)
@@ -85,7 +85,7 @@ const sendSnapshot = (
     lastIncludedIndex,
     lastIncludedTerm,
     data,
-    round: memory.round,
+    round: memory.heartbeatRound,
     sentUs: now,
   })
 }
@@ -97,7 +97,7 @@ const sendSnapshot = (
 const replicateTo = (state: RaftState, peer: NodeId, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const progress = memory.progress[peer] as FollowerProgress
-  if (progress.nextIndex <= disk.logStart) {
+  if (progress.nextIndex <= disk.lastDiscardedIndex) {
     sendSnapshot(state, peer, progress, now, out)
     return
   }
@@ -122,7 +122,8 @@ export const propose = (state: RaftState, command: KvCommand | null, now: number
   appendEntry(state, { term: disk.currentTerm, command })
   for (const peer of memory.peers) {
     const progress = memory.progress[peer] as FollowerProgress
-    if (progress.state === 'replicate' && progress.nextIndex > disk.logStart) replicateTo(state, peer, now, out)
+    if (progress.state === 'replicate' && progress.nextIndex > disk.lastDiscardedIndex)
+      replicateTo(state, peer, now, out)
   }
   advanceCommit(state, out)
 }
@@ -145,7 +146,7 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   const { disk, memory } = state
   const { breakRule } = memory.config
   const leaderIndex = durableIndex(state)
-  const n = breakRule === 'commit-minority' ? leaderIndex : reachedByMajority(memory, leaderIndex, 'matchIndex')
+  const n = breakRule === 'commit-minority' ? leaderIndex : highestReachedByMajority(memory, leaderIndex, 'matchIndex')
   if (n <= memory.commitIndex) return
   if (termAt(disk, n) !== disk.currentTerm && breakRule !== 'commit-old-term') return
   const { commitIndex, noOpIndex } = memory
@@ -165,13 +166,10 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
  * (dissertation, section 6.2).
  */
 export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean =>
-  now - reachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
+  now - highestReachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
 
-/**
- * Records in the trace that a follower has acknowledged an uncommitted entry, and how many more acknowledgements a
- * majority needs.
- */
-const noteAgreement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
+/** Records in the trace that a follower has acknowledged an uncommitted entry, and how many more must do so. */
+const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const op = entryAt(disk, index)?.command?.op
   if (op === undefined) return
@@ -181,15 +179,12 @@ const noteAgreement = (state: RaftState, peer: NodeId, index: number, out: RaftO
   if (missing === 0) out.note('completes the majority', { by: peer, op })
 }
 
-/**
- * Handles a follower's confirmation that its log matches up to `index`: commits what it can, and sends any further
- * entries.
- */
+/** Handles a follower's confirmation that its log matches up to `index`: commits what it can, and sends the rest. */
 const handleMatch = (state: RaftState, peer: NodeId, index: number, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const progress = memory.progress[peer] as FollowerProgress
-  if (updateMatchIndex(progress, index) && index > memory.commitIndex) noteAgreement(state, peer, index, out)
-  const hasReachedLogStart = progress.matchIndex >= disk.logStart
+  if (updateMatchIndex(progress, index) && index > memory.commitIndex) traceAcknowledgement(state, peer, index, out)
+  const hasReachedLogStart = progress.matchIndex >= disk.lastDiscardedIndex
   if (progress.state === 'probe' || (progress.state === 'snapshot' && hasReachedLogStart)) enterReplicateState(progress)
   if (index > memory.commitIndex) advanceCommit(state, out)
   if (progress.nextIndex <= lastLogIndex(disk)) replicateTo(state, peer, now, out)
@@ -233,9 +228,9 @@ const handleRejection = (
 }
 
 /**
- * Updates nextIndex and matchIndex of the follower that replied (Raft paper, Figure 2, leaders). The reply must be of
- * the current term. A reply with round 0 is ignored, because it belongs to a message that this server sent as leader of
- * an earlier term.
+ * Updates nextIndex and matchIndex of the follower that replied (Raft paper, Figure 2, leaders). The reply must carry
+ * the current term. It may still answer a message that this server sent as leader of an earlier term. The follower
+ * marks such a reply by echoing heartbeat round 0, which is never used, and it is ignored.
  */
 export const receiveFollowerReply = (
   state: RaftState,

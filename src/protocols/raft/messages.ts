@@ -9,11 +9,11 @@ import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 export type RaftEntry = { readonly term: number; readonly command: KvCommand | null }
 
 /**
- * The fields of a leader's message that the follower echoes in its reply. `round` is the heartbeat round
- * (`RaftMemory.round`, from 1), which confirms reads. `sentUs` is the send time on the leader's clock, from which a
- * lease counts. A reply to a leader of an earlier term has round 0 and confirms nothing.
+ * The fields of a leader's message that the follower echoes in its reply. `round` numbers the heartbeat round (from 1)
+ * by which the leader confirms that it still leads before it serves reads. `sentUs` is the send time on the leader's
+ * clock, from which a lease counts. A reply to a message of an earlier term has round 0 and confirms nothing.
  */
-type RoundAndSendTime = { readonly round: number; readonly sentUs: number }
+type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 
 export type RequestVote = {
   readonly t: 'request-vote'
@@ -21,7 +21,7 @@ export type RequestVote = {
   readonly candidateId: NodeId
   readonly lastLogIndex: number
   readonly lastLogTerm: number
-  /** A PreVote: `term` is the term that the candidate would enter, and nobody's state changes. */
+  /** Whether this is a PreVote, which changes no state. If so, `term` is the term that the candidate would enter. */
   readonly pre: boolean
 }
 
@@ -35,7 +35,7 @@ export type RequestVoteReply = {
   readonly forTerm: number
 }
 
-export type AppendEntries = RoundAndSendTime & {
+export type AppendEntries = EchoedHeartbeatFields & {
   readonly t: 'append-entries'
   readonly term: number
   readonly leaderId: NodeId
@@ -45,13 +45,11 @@ export type AppendEntries = RoundAndSendTime & {
   readonly leaderCommit: number
 }
 
-export type AppendEntriesReply = RoundAndSendTime & {
+export type AppendEntriesReply = EchoedHeartbeatFields & {
   readonly t: 'append-entries-reply'
   readonly term: number
   readonly success: boolean
-  /**
-   * On success, the last index known to match the leader's log. On rejection, the `prevLogIndex` that did not match.
-   */
+  /** On success, the last index known to match the leader's log. On rejection, the mismatched `prevLogIndex`. */
   readonly index: number
   /**
    * On rejection, the term of the conflicting entry and the follower's first index of that term (end of section 5.3).
@@ -65,7 +63,7 @@ export type AppendEntriesReply = RoundAndSendTime & {
  * Carries the leader's whole snapshot in one message, so the chunking fields `offset` and `done` of the Raft paper's
  * Figure 13 are omitted.
  */
-export type InstallSnapshot = RoundAndSendTime & {
+export type InstallSnapshot = EchoedHeartbeatFields & {
   readonly t: 'install-snapshot'
   readonly term: number
   readonly leaderId: NodeId
@@ -74,7 +72,7 @@ export type InstallSnapshot = RoundAndSendTime & {
   readonly data: KvMachineState
 }
 
-export type InstallSnapshotReply = RoundAndSendTime & {
+export type InstallSnapshotReply = EchoedHeartbeatFields & {
   readonly t: 'install-snapshot-reply'
   readonly term: number
   readonly lastIncludedIndex: number
@@ -108,7 +106,7 @@ const describeAppend = ({ term, entries }: AppendEntries): MessageInfo => {
   return messageInfo(`${label} +${entries.length}`, 'replicate', bytesOfEntries(entries), op)
 }
 
-/** A message's label, purpose and size, for the network and the stage. */
+/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
   switch (m.t) {
     case 'append-entries':

@@ -41,8 +41,8 @@ export const newFollowerProgress = (nextIndex: number, now: number): FollowerPro
 })
 
 /**
- * Enters the `probe` state, to find out whether the logs match before `nextIndex`. Entries that are known to match are
- * never resent.
+ * Enters the `probe` state, to find out whether the logs match up to the entry at `nextIndex - 1`. Entries that are
+ * known to match are never resent.
  */
 export const enterProbeState = (progress: FollowerProgress, nextIndex: number): void => {
   progress.state = 'probe'
@@ -58,7 +58,6 @@ export const enterReplicateState = (progress: FollowerProgress): void => {
   progress.nextIndex = progress.matchIndex + 1
 }
 
-/** Records that a snapshot is in flight. */
 export const enterSnapshotState = (progress: FollowerProgress, now: number): void => {
   progress.state = 'snapshot'
   progress.snapshotSentUs = now
@@ -88,8 +87,8 @@ export const isStaleRejection = ({ state, matchIndex, nextIndex }: FollowerProgr
   state === 'snapshot' || index <= matchIndex || (state === 'probe' && index !== nextIndex - 1)
 
 /**
- * Records what any reply in the current term proves: the follower is alive, and still followed this leader when the
- * message reached it.
+ * Records what any reply in the current term proves: the follower is alive, and it still followed this leader when it
+ * received the request. The reply echoes that request's heartbeat round and send time.
  */
 export const recordReply = (progress: FollowerProgress, { round, sentUs }: FollowerReply, now: number): void => {
   progress.heardUs = now

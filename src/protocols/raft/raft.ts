@@ -40,11 +40,11 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
-import { callOf } from '../shared/call.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
-import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-queue.ts'
+import { callForLocalRequest } from '../shared/call.ts'
+import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
-import { advanceReads, receiveRaftCall } from './clients.ts'
+import { receiveRaftCall, serveConfirmedReads } from './clients.ts'
 import { type RaftConfig, raftOptions } from './config.ts'
 import {
   armElectionTimer,
@@ -52,7 +52,7 @@ import {
   handleElectionTimeout,
   receiveRequestVote,
   receiveVote,
-  trustsLeader,
+  shouldIgnoreCandidates,
 } from './election.ts'
 import { receiveAppendEntries, receiveSnapshot } from './follower.ts'
 import { formatLog } from './format-log.ts'
@@ -71,12 +71,12 @@ import {
 
 /**
  * Figure 2, all servers: "if RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
- * follower (5.1)". Two messages are exceptions: a PreVote names a term that nobody has entered yet, and a server that
- * trusts a leader ignores candidates.
+ * follower (5.1)". There are two exceptions. A PreVote names a term that nobody has entered yet. And with CheckQuorum
+ * or leases, a server that leads or has recently heard from a leader ignores vote requests.
  */
 const adoptHigherTerm = (state: RaftState, m: RaftMessage, now: number, out: RaftOutbox): void => {
   if (!('term' in m) || m.term <= state.disk.currentTerm) return
-  if (m.t === 'request-vote' && (m.pre || trustsLeader(state, now))) return
+  if (m.t === 'request-vote' && (m.pre || shouldIgnoreCandidates(state, now))) return
   becomeFollower(state, m.term, out)
 }
 
@@ -95,7 +95,7 @@ const receive = (state: RaftState, from: NodeId, m: RaftMessage, now: number, ou
       // Ignore stale replies from earlier terms.
       if (memory.role !== 'leader' || m.term < disk.currentTerm) break
       receiveFollowerReply(state, from, m, now, out)
-      advanceReads(state, now, out)
+      serveConfirmedReads(state, now, out)
       break
     case 'request-vote':
       receiveRequestVote(state, from, m, now, out)
@@ -126,7 +126,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
   switch (event.type) {
     case 'started':
       // The server may have acknowledged a leader just before it crashed, and that leader's lease may still be running.
-      // So the restart counts as hearing from a leader (`trustsLeader`).
+      // So the restart counts as hearing from a leader (`shouldIgnoreCandidates`).
       if (event.restarted) memory.leaderHeardUs = event.now
       armElectionTimer(state, out)
       break
@@ -138,7 +138,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       else handleHeartbeatTimeout(state, event.now, out)
       break
     case 'request':
-      receiveRaftCall(state, memory.self, callOf(event.request), event.now, out)
+      receiveRaftCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
       break
     case 'configured':
       memory.config = raftOptions.withDefaults(event.config)
@@ -147,7 +147,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       releaseSyncedMessages(memory, out)
       if (memory.role !== 'leader') break
       advanceCommit(state, out)
-      advanceReads(state, event.now, out)
+      serveConfirmedReads(state, event.now, out)
       break
     default:
       assertNever(event)
@@ -175,22 +175,19 @@ const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
   return [...latestByKey].map(([key, value]) => textFact(`${key}?`, value))
 }
 
-/**
- * The index of the last log entry that came from a client, or 0 if there is none. The view reports it as `lastCommand`,
- * for labs to use in their conditions.
- */
-const lastCommandIndex = ({ log, logStart }: RaftDisk): number => {
+/** The index of the last entry that came from a client, or 0 if none did. Labs test it with `shows lastCommand=…`. */
+const lastCommandIndex = ({ log, lastDiscardedIndex }: RaftDisk): number => {
   const offset = log.findLastIndex(({ command }) => command !== null)
-  return offset < 0 ? 0 : logStart + offset + 1
+  return offset < 0 ? 0 : lastDiscardedIndex + offset + 1
 }
 
-/** A leader claims authority over all keys (`*`) for its term. Other servers claim none. */
+/** Reports that a leader believes itself in charge of all keys (`*`), so that a checker can detect a split brain. */
 const authority = ({ disk, memory }: RaftState): NodeView['authority'] =>
   memory.role === 'leader' ? { over: '*', term: disk.currentTerm } : undefined
 
 /** What the stage shows of a server. The fact `log 12/14` means 14 entries, of which 12 are committed. */
 const view = ({ disk, memory }: RaftState): NodeView => {
-  const values = keyCopiesOf(memory.machine.values, ({ term, index }) => `t${term} i${index}`)
+  const values = displayedValuesOf(memory.machine.values, ({ term, index }) => `t${term} i${index}`)
   const { currentTerm, votedFor } = disk
   const facts: Fact[] = [
     numberFact('log', memory.commitIndex, `/${lastLogIndex(disk)}`),
@@ -214,12 +211,11 @@ const view = ({ disk, memory }: RaftState): NodeView => {
 }
 
 /**
- * A log length that the explorer, which searches the orders of events, is assumed never to reach. If `compactAfter` is
- * at least this, the explorer never sees a snapshot.
+ * An exhaustive search of a lab's states (`lab/explore`) is assumed to apply fewer entries than this. With
+ * `compactAfter` at least this high, `ignoresClock` can therefore disregard snapshots, whose resending reads the clock.
  */
-const UNEXPLORED_LOG_LENGTH = 1000
+const EXHAUSTIVE_SEARCH_LOG_BOUND = 1000
 
-/** A Raft server. */
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partial<RaftConfig>> = {
   name: 'raft',
   revision: 3,
@@ -234,16 +230,19 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
       term: disk.currentTerm,
       votedFor: disk.votedFor,
       commitIndex,
-      firstIndex: disk.logStart + 1,
+      firstIndex: disk.lastDiscardedIndex + 1,
       entries: disk.log.slice(),
     },
   }),
   authority,
   describe: describeRaftMessage,
-  // Plain Raft needs only timers. PreVote, CheckQuorum and leases compare clock readings. So does the resending of a
-  // snapshot, which cannot happen if `compactAfter` is too high for any snapshot to be taken.
+  // The exhaustive search has fewer states to visit if a server never reads its clock. PreVote, CheckQuorum and leases
+  // read it. So does resending a snapshot, but not if `compactAfter` is too high for the search ever to take one.
   ignoresClock: ({ preVote, checkQuorum, reads, compactAfter }) =>
-    !preVote && !checkQuorum && reads !== 'lease' && (compactAfter ?? UNEXPLORED_LOG_LENGTH) >= UNEXPLORED_LOG_LENGTH,
+    !preVote &&
+    !checkQuorum &&
+    reads !== 'lease' &&
+    (compactAfter ?? EXHAUSTIVE_SEARCH_LOG_BOUND) >= EXHAUSTIVE_SEARCH_LOG_BOUND,
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
     'becomes leader': '{node} {leads|lead}',

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Call } from '../shared/call.ts'
-import { type DiskQueue, emptyDiskQueue } from '../shared/disk-queue.ts'
+import { createDiskSyncState, type DiskSyncState } from '../shared/disk-sync.ts'
 import type { ForwardedCall } from '../shared/forwarding.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 import { type RaftConfig, raftOptions } from './config.ts'
@@ -13,11 +13,10 @@ import type { FollowerProgress } from './progress.ts'
 export type RaftDisk = {
   currentTerm: number
   votedFor: NodeId | null
-  /** The entries after `logStart`; see `log.ts`. */
+  /** The entries after `lastDiscardedIndex`; see `log.ts`. */
   log: RaftEntry[]
-  /** The index and term of the last discarded entry, which comes just before `log[0]`. */
-  logStart: number
-  logStartTerm: number
+  lastDiscardedIndex: number
+  lastDiscardedTerm: number
   /**
    * The latest snapshot. It is replaced, never mutated. Up to `compactKeep` of the entries that it covers may still be
    * in the log.
@@ -29,10 +28,7 @@ type Snapshot = { lastIncludedIndex: number; lastIncludedTerm: number; data: KvM
 
 type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/**
- * A client's write that the leader has appended, and will reply to once it is applied. `pendingWrites` is sorted by
- * `index`.
- */
+/** A client's write that the leader has appended, and will reply to once it is applied. Kept sorted by `index`. */
 type PendingWrite = {
   readonly index: number
   readonly term: number
@@ -72,9 +68,7 @@ export type RaftMemory = {
   votes: NodeId[]
   /** What the leader knows of each follower. */
   progress: { [peer: string]: FollowerProgress }
-  /**
-   * The index of the no-op that opened the leader's term. Once that is committed, commitIndex is known to be current.
-   */
+  /** The index of the no-op that opened the leader's term. Once it is committed, commitIndex is current. */
   noOpIndex: number
   /**
    * The number of the current heartbeat round, by which a leader confirms that it still leads before it serves reads
@@ -83,13 +77,12 @@ export type RaftMemory = {
    *
    * A new round begins on election and when reads need confirming. Periodic heartbeats repeat the current number.
    */
-  round: number
+  heartbeatRound: number
   pendingWrites: PendingWrite[]
   pendingReads: PendingRead[]
   // The clients' calls that this server has forwarded to a leader, or will once it knows one.
   forwarded: ForwardedCall[]
-  /** Holds outgoing messages until the disk is synced, and tracks the last durable log index. */
-  queue: DiskQueue<RaftMessage, number>
+  diskSync: DiskSyncState<RaftMessage, number>
 }
 
 export type RaftTimer = 'election' | 'heartbeat'
@@ -101,8 +94,8 @@ const emptyDisk = (): RaftDisk => ({
   currentTerm: 0,
   votedFor: null,
   log: [],
-  logStart: 0,
-  logStartTerm: 0,
+  lastDiscardedIndex: 0,
+  lastDiscardedTerm: 0,
   snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: { values: {}, sessions: {} } },
 })
 
@@ -130,11 +123,11 @@ export const bootRaft = (
     votes: [],
     progress: {},
     noOpIndex: 0,
-    round: 0,
+    heartbeatRound: 0,
     pendingWrites: [],
     pendingReads: [],
     forwarded: [],
-    queue: emptyDiskQueue(disk.logStart + disk.log.length),
+    diskSync: createDiskSyncState(disk.lastDiscardedIndex + disk.log.length),
   }
   return { disk, memory }
 }
@@ -146,7 +139,7 @@ export const majoritySize = (memory: RaftMemory): number => Math.floor((memory.p
  * The largest value of a field of `FollowerProgress` that a majority has reached, counting `leaderValue` for the leader
  * itself. For example, match indices of 7, 5 and 2 give 5. Only a leader may call this.
  */
-export const reachedByMajority = (
+export const highestReachedByMajority = (
   memory: RaftMemory,
   leaderValue: number,
   field: 'matchIndex' | 'ackedRound' | 'ackedSentUs' | 'heardUs',

@@ -9,9 +9,9 @@
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
  * that does not verify the certificate then encrypts for the attacker.
  *
- * The learner controls it with requests to this node, of any kind. `add change N` sets the amount of the next request
- * to N, or corrupts that request if it cannot be decrypted. `add replay N` resends the latest request N times. `add
- * forge N` forges a request for N in the name of `victim`.
+ * The learner controls it with operations of any kind, whose key names the attack. `add change N` sets the amount of
+ * the next request to N, or corrupts that request if it cannot be decrypted. `add replay N` resends the latest request
+ * N times. `add forge N` forges a request for N in the name of `victim`.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -27,7 +27,7 @@ import {
   describeSecureMessage,
   encryptionModes,
   type HelloMessage,
-  isSealed,
+  isEncrypted,
   isSigned,
   type RequestBody,
   type SecureMessage,
@@ -49,8 +49,8 @@ export const interceptorOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof interceptorOptions>
-/** The state of one intercepted exchange between a client and the service. */
-type Exchange = {
+/** What the attacker remembers of a client's request, in order to pass the service's reply back. */
+type Interception = {
   readonly client: NodeId
   /**
    * The node that expects an encrypted reply, for which the attacker must re-encrypt the service's reply. Null unless
@@ -59,8 +59,8 @@ type Exchange = {
   encryptReplyFor: NodeId | null
 }
 /**
- * A request that waits for the handshake of the attacker's own connection to the service. `nonce` is the one in the
- * attacker's hello, which the service's certificate repeats.
+ * An intercepted or forged request that waits until the attacker, acting as a client, has connected to the service.
+ * `nonce` is the one in the attacker's hello, which the service's certificate repeats.
  */
 type PendingRequest = {
   readonly conn: RequestId
@@ -70,14 +70,11 @@ type PendingRequest = {
 type Memory = {
   readonly self: NodeId
   config: Config
-  exchanges: { [conn: string]: Exchange }
+  interceptions: { [conn: string]: Interception }
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
   lastRequest: { readonly message: SecureRequestMessage; readonly contents: RequestBody | null } | null
-  /**
-   * The number, such as a sum of money, that replaces the input of the next intercepted request. Null to forward that
-   * request unchanged.
-   */
+  /** The amount that the learner wants put into the next intercepted request, or null to forward it unchanged. */
   nextAmount: number | null
   lastNonce: number
   // How often the attacker has done each thing, keyed by the label shown on the map. `garbled` counts the requests that
@@ -86,26 +83,31 @@ type Memory = {
 }
 type Out = Outbox<SecureMessage, never>
 
-/** This many exchanges are kept. A further one replaces the oldest. */
-const MAX_EXCHANGES = 64
+/** The attacker remembers this many intercepted requests. A further one replaces the oldest. */
+const MAX_INTERCEPTIONS = 64
 
 const sendToService = ({ config }: Memory, message: SecureMessage, out: Out): void => {
   if (config.passTo !== '') out.send(config.passTo, message)
 }
 
-const getOrCreateExchange = ({ exchanges }: Memory, conn: RequestId, client: NodeId): Exchange => {
-  const [oldest, ...others] = Object.keys(exchanges)
-  if (exchanges[conn] === undefined && oldest !== undefined && others.length + 1 >= MAX_EXCHANGES)
-    delete exchanges[oldest]
-  exchanges[conn] ??= { client, encryptReplyFor: null }
-  return exchanges[conn]
+const getOrCreateInterception = ({ interceptions }: Memory, conn: RequestId, client: NodeId): Interception => {
+  const [oldest, ...others] = Object.keys(interceptions)
+  if (interceptions[conn] === undefined && oldest !== undefined && others.length + 1 >= MAX_INTERCEPTIONS)
+    delete interceptions[oldest]
+  interceptions[conn] ??= { client, encryptReplyFor: null }
+  return interceptions[conn]
 }
 
 /**
- * Sends a request to the service with the encryption that the service requires, and has the reply encrypted for the
- * attacker. With `encryption: connection`, this only starts the handshake, and `receiveCertificate` sends the request.
+ * Sends a request with the encryption that the service requires, and names the attacker as the reply's recipient. With
+ * `encryption: connection`, this only starts the handshake, and `receiveCertificate` sends the request.
  */
-const submit = (memory: Memory, conn: RequestId, request: SecureRequest | Signed<SecureRequest>, out: Out): void => {
+const sendAsClient = (
+  memory: Memory,
+  conn: RequestId,
+  request: SecureRequest | Signed<SecureRequest>,
+  out: Out,
+): void => {
   const { passTo, encryption } = memory.config
   if (encryption === 'connection') {
     const nonce = ++memory.lastNonce
@@ -120,12 +122,12 @@ const submit = (memory: Memory, conn: RequestId, request: SecureRequest | Signed
 
 const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: Out): void => {
   const { conn, name, nonce } = hello
-  getOrCreateExchange(memory, conn, client)
+  getOrCreateInterception(memory, conn, client)
   if (!memory.config.impersonates) sendToService(memory, hello, out)
   else out.send(client, { t: 'certificate', conn, proof: out.sign({ name, nonce, session: `${memory.self}/${conn}` }) })
 }
 
-/** The request with a different amount. Any signature is left as it was, because only the signer can make a new one. */
+/** Tampers with a request's input, such as a sum of money. Any signature stays, as only the signer can renew it. */
 const withAmount = (
   request: SecureRequest | Signed<SecureRequest>,
   input: number,
@@ -134,40 +136,40 @@ const withAmount = (
 
 const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMessage, out: Out): void => {
   const { conn, body } = message
-  const exchange = getOrCreateExchange(memory, conn, client)
-  const contents = isSealed(body) ? (out.open(body) ?? null) : body
+  const interception = getOrCreateInterception(memory, conn, client)
+  const contents = isEncrypted(body) ? (out.open(body) ?? null) : body
   const { nextAmount, counts } = memory
   memory.lastRequest = { message, contents }
   memory.nextAmount = null
   if (nextAmount !== null) counts[contents === null ? 'garbled' : 'changed'] += 1
   if (contents === null) {
     out.note('cannot read', null)
-    // The attacker cannot change a request that it cannot decrypt. If told to, it corrupts the ciphertext with an extra
-    // byte instead, and the service then fails to decrypt it.
-    const forwardedBody = isSealed(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
+    // The attacker cannot set the amount in a request that it cannot decrypt. If the learner has asked for a change, it
+    // corrupts the ciphertext with an extra byte instead, and the service then fails to decrypt it.
+    const forwardedBody = isEncrypted(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
     sendToService(memory, { ...message, body: forwardedBody }, out)
     return
   }
   const request = nextAmount === null ? contents.request : withAmount(contents.request, nextAmount)
   const { as, input } = unwrapRequest(contents.request)
   out.note(nextAmount === null ? 'reads' : 'changes', { from: as, input, to: nextAmount })
-  if (isSealed(body)) {
-    exchange.encryptReplyFor = contents.replyTo
-    submit(memory, conn, request, out)
+  if (isEncrypted(body)) {
+    interception.encryptReplyFor = contents.replyTo
+    sendAsClient(memory, conn, request, out)
   } else sendToService(memory, { ...message, body: { ...contents, request } }, out)
 }
 
 /**
- * Handles the service's certificate: completes the attacker's own handshake if it belongs to one, and otherwise
- * forwards it to the client.
+ * Handles the service's certificate. If it answers a hello that the attacker sent in order to submit a request of its
+ * own, the attacker now sends that request. Otherwise the certificate is forwarded to the client.
  */
 const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out: Out): void => {
   const { conn, proof } = certificate
   const { nonce, session } = proof.payload
   const pending = memory.pendingRequests.find(candidate => candidate.conn === conn && candidate.nonce === nonce)
   if (pending === undefined) {
-    const exchange = memory.exchanges[conn]
-    if (exchange !== undefined) out.send(exchange.client, certificate)
+    const interception = memory.interceptions[conn]
+    if (interception !== undefined) out.send(interception.client, certificate)
     return
   }
   memory.pendingRequests = memory.pendingRequests.filter(candidate => candidate !== pending)
@@ -175,19 +177,19 @@ const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out
   sendToService(memory, { t: 'ask', conn, body: out.seal([proof.signer], contents) }, out)
 }
 
-const receiveReply = ({ exchanges }: Memory, reply: SecureReplyMessage, out: Out): void => {
-  const exchange = exchanges[reply.conn]
-  if (exchange === undefined) return
-  const { client, encryptReplyFor } = exchange
-  const opened = encryptReplyFor !== null && isSealed(reply.body) ? out.open(reply.body) : undefined
+const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out: Out): void => {
+  const interception = interceptions[reply.conn]
+  if (interception === undefined) return
+  const { client, encryptReplyFor } = interception
+  const opened = encryptReplyFor !== null && isEncrypted(reply.body) ? out.open(reply.body) : undefined
   if (opened === undefined || encryptReplyFor === null) out.send(client, reply)
   else out.send(client, { ...reply, body: out.seal([encryptReplyFor], out.sign(opened.payload)) })
 }
 
 /**
- * Resends the latest request `times` times, as part of the learner's operation `op`. If the service requires a
- * connection and the attacker has read the request, each copy gets a new connection. Otherwise the recorded body is
- * resent as it is.
+ * Resends the latest request `times` times, under the id `op` of the learner's replay command. If the service requires
+ * a connection and the attacker has the plaintext, it encrypts each copy afresh on a new connection, where the sequence
+ * number is valid. Otherwise it can only resend the recorded body.
  */
 const replay = (memory: Memory, op: RequestId, times: number, out: Out): void => {
   const { lastRequest, config, counts } = memory
@@ -195,7 +197,7 @@ const replay = (memory: Memory, op: RequestId, times: number, out: Out): void =>
   const { message, contents } = lastRequest
   for (let k = 0; k < times; k += 1) {
     counts['sent again'] += 1
-    if (contents !== null && config.encryption === 'connection') submit(memory, op, contents.request, out)
+    if (contents !== null && config.encryption === 'connection') sendAsClient(memory, op, contents.request, out)
     else sendToService(memory, { ...message, conn: op }, out)
   }
 }
@@ -206,17 +208,17 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   const nonce = `${memory.self}:${++memory.lastNonce}`
   const to = { as: victim as NodeId, to: passTo }
   const request: SecureRequest = { op, kind: 'add', key: account, input: amount, ...to, stampUs: now, nonce }
-  submit(memory, op, signs ? out.sign(request) : request, out)
+  sendAsClient(memory, op, signs ? out.sign(request) : request, out)
 }
 
-/** Carries out the attack that the learner has asked for: `change`, `forge` or `replay`. */
-const handleCommand = (memory: Memory, { id, key, input }: ClientRequest, now: number, out: Out): void => {
-  // Some kinds of requests carry a number as text.
+/** Starts the attack that the operation's key names: `change` (the next request's amount), `forge` or `replay`. */
+const handleCommand = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
+  // The amount to put in a request, or the number of replays. It may come as text, and is 1 if missing, 0 or invalid.
   const amount = Number(input ?? 1) || 1
   let error: string | null = null
-  if (key === 'change') memory.nextAmount = amount
-  else if (key === 'forge') forge(memory, id, amount, now, out)
-  else if (key !== 'replay') error = 'it knows add change, add replay and add forge'
+  if (attack === 'change') memory.nextAmount = amount
+  else if (attack === 'forge') forge(memory, id, amount, now, out)
+  else if (attack !== 'replay') error = 'it knows add change, add replay and add forge'
   else if (memory.lastRequest === null) error = 'nothing has passed yet'
   else replay(memory, id, amount, out)
   out.complete(id, error === null ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: error })
@@ -269,8 +271,8 @@ const on = (
 }
 
 /**
- * Summarises what the attacker has read of the latest request: `kiosk=100 signed` for a signed request with the key
- * `kiosk` and the input 100, or `a box` for one that it could not decrypt.
+ * Summarises the latest request for the attacker's card: `x=100 signed` for a signed request with the input 100 for the
+ * data key `x`, or `a box` for ciphertext that the attacker could not decrypt.
  */
 const describeLastRequest = ({ lastRequest }: Memory): string => {
   if (lastRequest === null) return 'nothing yet'
@@ -308,7 +310,7 @@ export const interceptor: Protocol<null, Memory, SecureMessage, never, Partial<C
     memory: {
       self,
       config: interceptorOptions.withDefaults(config),
-      exchanges: {},
+      interceptions: {},
       pendingRequests: [],
       lastRequest: null,
       nextAmount: null,

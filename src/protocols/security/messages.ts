@@ -7,16 +7,15 @@ import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-mes
 import type { IdentityProof } from '../shared/service-identity.ts'
 
 /**
- * The messages between a secure client, a secure server and an attacker in between.
+ * The messages between a secure client, a secure server and an attacker in between. `ask` carries a request, and
+ * `token` passes a user's access token to a node that is to act for that user.
  *
- * Every node has one key, identified by the node's name: no node can sign as another or open a box (an encrypted
- * payload) meant for another. A connection works as in TLS 1.3 (RFC 8446, section 2): a hello, then a certificate with
- * a proof, then encrypted and numbered records (section 5.3). A box outside a connection is an individually encrypted
- * message (JWE, RFC 7516), like TLS early data (RFC 8446, section 8). `ask` carries a request, and `token` passes a
- * user's access token to a node that is to act for that user.
+ * Every node has one key pair, identified by the node's name. No node can sign as another, or decrypt a `Sealed` body
+ * that is meant for another. A request is either encrypted on its own (as in JWE, RFC 7516), or sent over a connection
+ * as in TLS 1.3 (RFC 8446, sections 2 and 5.3): a hello, a certificate with a proof, then encrypted and numbered
+ * records. Only the numbering stops replays, so a request on its own can be replayed, like TLS early data (section 8).
  *
- * `conn` identifies the exchange, with or without a connection, by the id of the operation that opened it. It is
- * visible to everybody, like a port number.
+ * `conn` ties a request to its handshake and reply. It is the operation's id, and as public as a port number.
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
@@ -29,11 +28,11 @@ export type SecureMessage =
 export type HelloMessage = Extract<SecureMessage, { t: 'hello' }>
 /** The reply to a hello, with the server's signed proof of its identity. */
 export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
-/** The message that carries a request to the service, in plaintext or encrypted. */
+/** Carries a request, by which a client asks the service for something, in plaintext or encrypted. */
 export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
 /**
- * The service's reply. It is signed and encrypted if the request was encrypted, unless the service could not decrypt
- * the request or refused it as out of sequence.
+ * The service's reply. The reply to an encrypted request is signed and encrypted in turn. The exceptions are refusals
+ * of a request that could not be decrypted, or whose sequence number is wrong, as in a replay.
  */
 export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
 
@@ -49,28 +48,28 @@ export type SecureRequest = {
   readonly kind: OperationKind
   readonly key: string
   readonly input: Json
-  /** The identity that the caller claims. */
+  /** The node that the request claims to come from. */
   readonly as: NodeId
-  /** The intended service, so that the request cannot be used at another one. */
+  /** The name of the intended service, so that the request cannot be used at another one. */
   readonly to: string
   /** When the request was made, in microseconds on the caller's clock. */
   readonly stampUs: number
   /** Unique to this request, such as `alice:3`, so that a server can recognise a replay. */
   readonly nonce: string
-  /** An access token of the user whose data is requested. `key` is then that user's name. */
+  /** The access token of the user whose data is requested. A user's data is stored under the user's name. */
   readonly token?: Signed<AccessToken>
 }
 
 /** The plaintext of a request message, before any encryption. */
 export type RequestBody = {
   readonly request: SecureRequest | Signed<SecureRequest>
-  /** The sender's own id. If the request is encrypted, the server encrypts its reply for this node. */
+  /** The sender's own id. The reply to an encrypted request is encrypted with the public key of `replyTo`. */
   readonly replyTo: NodeId
-  /** The session id that the server assigned in the handshake, or null outside a connection. */
+  /** The connection's id, which the server assigned in the handshake. Null if the request uses no connection. */
   readonly session: string | null
   /**
-   * The sequence number of this message within its connection, as in a TLS record. Senders always use 1, because each
-   * request gets a connection of its own.
+   * The TLS record sequence number, which the server checks to reject a replay on the same connection. Senders always
+   * use 1, because each request gets a connection of its own.
    */
   readonly record: number
 }
@@ -82,13 +81,13 @@ export type SecureResult =
 type ReplyBody = { readonly op: RequestId; readonly result: SecureResult }
 
 /**
- * How a request can travel: in plaintext (`none`), encrypted by itself with the recipient's public key (`box`), or over
- * a TLS-like connection (`connection`).
+ * How a request can travel: in plaintext (`none`), encrypted individually with the recipient's public key (`box`), or
+ * over a TLS-like connection (`connection`).
  */
 export const encryptionModes = ['none', 'box', 'connection'] as const
 
-/** Whether a message's body is encrypted. */
-export const isSealed = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
+/** Whether a message's body is encrypted, that is, a `Sealed` value with its ciphertext in `box`. */
+export const isEncrypted = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
 
 /** Whether a request carries a signature. The signature is not verified. */
 export const isSigned = (request: SecureRequest | Signed<SecureRequest>): request is Signed<SecureRequest> =>
@@ -99,7 +98,7 @@ export const unwrapRequest = (request: SecureRequest | Signed<SecureRequest>): S
   isSigned(request) ? request.payload : request
 
 const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
-  if (isSealed(body)) {
+  if (isEncrypted(body)) {
     const readers = `for ${body.readers.join(', ')}`
     return messageInfo(`box ${readers}`, 'request', body.box.length / 2, conn, readers)
   }
@@ -111,13 +110,13 @@ const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
 }
 
 const describeReply = ({ conn, body }: SecureReplyMessage): MessageInfo => {
-  if (isSealed(body))
+  if (isEncrypted(body))
     return messageInfo(`answer in a box for ${body.readers.join(', ')}`, 'reply', body.box.length / 2, conn)
   const { result } = body
   return messageInfo(result.outcome === 'ok' ? formatOk(result.output) : `no: ${result.reason}`, 'reply', 16, conn)
 }
 
-/** A message's label, purpose and size. An encrypted body shows only its recipients and its size. */
+/** Gives a message its label, category of traffic and size. An encrypted body shows only who can decrypt it. */
 export const describeSecureMessage = (m: SecureMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':

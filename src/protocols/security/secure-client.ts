@@ -29,8 +29,8 @@ import {
   type ConfigOf,
   defineOptions,
   enumOption,
+  nodeMappingOption,
   nodeOption,
-  nodePairsOption,
   numberOption,
   textOption,
 } from '../options.ts'
@@ -42,7 +42,7 @@ import {
   type CertificateMessage,
   describeSecureMessage,
   encryptionModes,
-  isSealed,
+  isEncrypted,
   type RequestBody,
   type SecureMessage,
   type SecureReplyMessage,
@@ -55,7 +55,7 @@ export const secureClientOptions = defineOptions({
     default: '',
     doc: 'The service that it expects there; empty if it has the same name as the address.',
   }),
-  routes: nodePairsOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
+  routes: nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
   encryption: enumOption(encryptionModes, {
     doc: 'How it protects its requests: not at all, by encrypting each one (box), or by encrypting the connection.',
   }),
@@ -77,7 +77,7 @@ type Pending = {
   readonly stampUs: number
   // False while the request waits for the handshake. An operation that times out unsent has definitely failed.
   isSent: boolean
-  /** Null if the request went in plaintext or has not been sent yet. */
+  /** The node whose public key encrypted the request. Null if it went in plaintext or has not been sent yet. */
   encryptedFor: NodeId | null
 }
 /** The last nonce used. It is on disk so that no nonce is reused after a crash. */
@@ -101,14 +101,14 @@ const completeOperation = (memory: Memory, op: RequestId, result: Completion, ou
 }
 
 /**
- * Sends the request, in plaintext if `encryptedFor` is null. `session` is the session id from the handshake, or null
- * outside a connection.
+ * Sends the request, in plaintext if `encryptedFor` is null. `connectionId` is the id that the server assigned in the
+ * handshake, or null if the `encryption` option calls for no connection.
  */
 const sendRequest = (
   memory: Memory,
   pending: Pending,
   encryptedFor: NodeId | null,
-  session: string | null,
+  connectionId: string | null,
   out: Out,
 ): void => {
   const { self, config } = memory
@@ -120,7 +120,7 @@ const sendRequest = (
   const contents: RequestBody = {
     request: config.signs ? out.sign(unsigned) : unsigned,
     replyTo: self,
-    session,
+    session: connectionId,
     record: 1,
   }
   pending.isSent = true
@@ -168,10 +168,10 @@ const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyM
   const pending = memory.pending[conn]
   if (pending === undefined || !pending.isSent) return
   const { encryptedFor } = pending
-  const signed = isSealed(body) ? out.open(body) : undefined
+  const signed = isEncrypted(body) ? out.open(body) : undefined
   const verified =
     signed !== undefined && signed.signer === encryptedFor && out.verify(signed) ? signed.payload : undefined
-  const reply = encryptedFor === null && !isSealed(body) ? body : verified
+  const reply = encryptedFor === null && !isEncrypted(body) ? body : verified
   if (reply?.op === conn) {
     const { result } = reply
     const { trusts } = memory.config

@@ -37,7 +37,7 @@ import {
   textListOption,
   textOption,
 } from '../options.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { parseNameValuePairs } from '../shared/name-value.ts'
 import {
@@ -45,7 +45,7 @@ import {
   describeSecureMessage,
   encryptionModes,
   type HelloMessage,
-  isSealed,
+  isEncrypted,
   isSigned,
   type RequestBody,
   type SecureMessage,
@@ -89,22 +89,20 @@ type Config = ConfigOf<typeof secureServerOptions>
 type Disk = UnreplicatedStore & {
   /** When each nonce was accepted, in microseconds on the server's clock. Refused requests leave no entry. */
   noncesSeenUs: { [nonce: string]: number }
-  /** The number of connections opened so far. It is on disk so that no session id is reused after a crash. */
+  /** The number of connections opened so far. It is on disk so that no connection id is reused after a crash. */
   connectionCount: number
 }
 type Memory = {
   readonly self: NodeId
   config: Config
-  /** The sequence number that the next TLS-like record of each open session must have. A crash ends all sessions. */
+  /** The sequence number expected next on each open connection, by connection id. A crash closes all connections. */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
 }
 /**
- * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the map counts it:
- *
- * - `out of place`: its sequence number is not the next one of an open connection.
- * - `old`: its timestamp is too far from the server's clock, in the past or in the future.
- * - `repeated`: its nonce has been seen before.
+ * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the map counts it: `out of
+ * place` is a wrong sequence number or an unknown connection, `old` is a timestamp too far in the past or the future,
+ * and `repeated` is a nonce that has been seen before.
  */
 type Refusal = {
   readonly kind: 'unreadable' | 'out of place' | 'forged' | 'old' | 'repeated' | 'not allowed' | 'no token'
@@ -123,18 +121,21 @@ const serviceNameOf = ({ self, config }: Memory): string => config.name || self
 const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }: HelloMessage, out: Out): void => {
   disk.connectionCount += 1
   out.sync()
-  const session = `${memory.self}/${disk.connectionCount}`
+  const connectionId = `${memory.self}/${disk.connectionCount}`
   const [oldest, ...others] = Object.keys(memory.nextRecordBySession)
   if (oldest !== undefined && others.length + 1 >= MAX_CONNECTIONS) delete memory.nextRecordBySession[oldest]
-  memory.nextRecordBySession[session] = 1
-  out.send(from, { t: 'certificate', conn, proof: out.sign({ name: serviceNameOf(memory), nonce, session }) })
+  memory.nextRecordBySession[connectionId] = 1
+  out.send(from, {
+    t: 'certificate',
+    conn,
+    proof: out.sign({ name: serviceNameOf(memory), nonce, session: connectionId }),
+  })
 }
 
 /**
- * Accepts a record only if it is the next one of an open connection, and advances the expected number. This rejects
- * replays.
+ * Rejects replays: accepts only the next sequence number (`record`) of an open connection (`session`), and counts it.
  */
-const acceptRecord = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
+const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
     return false
   nextRecordBySession[session] = record + 1
@@ -144,10 +145,10 @@ const acceptRecord = ({ nextRecordBySession }: Memory, { session, record }: Requ
 /** The plaintext of a request message, or the reason for refusing it if it is not encrypted as required. */
 const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): RequestBody | Refusal => {
   const { encryption } = memory.config
-  const contents = isSealed(body) ? out.open(body) : body
+  const contents = isEncrypted(body) ? out.open(body) : body
   if (contents === undefined) return { kind: 'unreadable', reason: 'cannot be opened' }
-  if (encryption !== 'none' && !isSealed(body)) return { kind: 'unreadable', reason: 'not encrypted' }
-  if (encryption === 'connection' && !acceptRecord(memory, contents))
+  if (encryption !== 'none' && !isEncrypted(body)) return { kind: 'unreadable', reason: 'not encrypted' }
+  if (encryption === 'connection' && !acceptSequenceNumber(memory, contents))
     return { kind: 'out of place', reason: 'no record of this connection' }
   return contents
 }
@@ -169,8 +170,8 @@ const ruleAllows = (rule: string, { as, kind }: SecureRequest): boolean => {
 }
 
 /**
- * Whether the request has an unexpired token from the login service (`tokensFrom`), issued for this service and for the
- * user that `key` names.
+ * Whether the request has an unexpired access token from the login service (`tokensFrom`), issued for this service and
+ * for the owner of the requested data. A user's data is stored under the user's name.
  */
 const hasValidToken = (memory: Memory, { key, token }: SecureRequest, now: number, out: Out): boolean =>
   token !== undefined &&
@@ -213,8 +214,8 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
 }
 
 /**
- * Executes a request on the store. If the option `issuesFor` names a service, this node is that service's login server,
- * and instead returns an access token for the caller.
+ * Executes a request on the store. A login server instead issues the caller an access token for the service that its
+ * `issuesFor` option names.
  */
 const executeRequest = ({ disk, memory }: Server, request: SecureRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
@@ -241,7 +242,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
       : refuse(memory, from, refusal, out)
   out.sync()
   const reply = { op: request.op, result }
-  const body = isSealed(message.body) ? out.seal([contents.replyTo], out.sign(reply)) : reply
+  const body = isEncrypted(message.body) ? out.seal([contents.replyTo], out.sign(reply)) : reply
   out.send(from, { t: 'reply', conn, body })
 }
 
@@ -275,7 +276,7 @@ const view = ({ disk, memory }: Server): NodeView => {
       .slice(-MAX_NONCES_SHOWN)
       .map(nonce => ({ label: `used ${nonce}`, value: 'yes' })),
   ]
-  return { role: 'server', values: keyCopiesOf(disk.values, ({ index }) => `v${index}`), facts }
+  return { role: 'server', values: displayedValuesOf(disk.values, ({ index }) => `v${index}`), facts }
 }
 
 const initialValues = (holds: readonly string[]): UnreplicatedStore['values'] =>

@@ -37,7 +37,7 @@ const HEALTH_CHECK_THRESHOLD = 2
 type BackendStatus = {
   /** The status according to the health checks. */
   healthy: boolean
-  /** How many health checks in a row have disagreed with `healthy`: failed while it is true, or passed while false. */
+  /** How many health checks in a row have contradicted `healthy`: failed while it is true, or passed while false. */
   disagreeingChecks: number
   /** The last round of health checks that the backend replied to. */
   lastRepliedRound: number
@@ -134,11 +134,8 @@ const recordHealthCheck = (status: BackendStatus, backend: string, passed: boole
   out.note(passed ? 'trust' : 'suspect', { node: backend })
 }
 
-/**
- * Records a miss for each backend that has not replied in the current round of health checks. Then starts the next
- * round and returns its number.
- */
-export const startCheckRound = (pool: BackendPool, out: Out): number => {
+/** Counts a miss for each backend that has not replied to the last health check. Returns the next round's number. */
+export const startHealthCheckRound = (pool: BackendPool, out: Out): number => {
   const { checkRound, statusByBackend } = pool
   for (const [backend, status] of Object.entries(statusByBackend))
     if (checkRound > 0 && status.lastRepliedRound < checkRound) recordHealthCheck(status, backend, false, out)
@@ -150,7 +147,7 @@ export const startCheckRound = (pool: BackendPool, out: Out): number => {
  * Counts a reply to a health check as a passed check. A duplicate is ignored, and so is a reply to an earlier round,
  * because that round has already been counted.
  */
-export const receiveCheckReply = (pool: BackendPool, backend: NodeId, round: number, out: Out): void => {
+export const receiveHealthCheckReply = (pool: BackendPool, backend: NodeId, round: number, out: Out): void => {
   const status = lookup(pool.statusByBackend, backend)
   if (status === undefined || round !== pool.checkRound || status.lastRepliedRound === round) return
   status.lastRepliedRound = round

@@ -26,15 +26,15 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
-  type AttemptHistory,
+  type AdmissionRecord,
   attemptIdOf,
-  emptyAttemptHistory,
-  wasAccepted,
-  wasRefused,
-  withAccepted,
-  withRefused,
-} from '../shared/attempt-history.ts'
-import { type Call, type CallReply, callOf } from '../shared/call.ts'
+  emptyAdmissionRecord,
+  wasAttemptAccepted,
+  wasAttemptRefused,
+  withAcceptedAttempt,
+  withRefusedAttempt,
+} from '../shared/admission-record.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
@@ -44,10 +44,10 @@ import {
   chooseBackend,
   createBackendPool,
   readmitBackend,
-  receiveCheckReply,
+  receiveHealthCheckReply,
   reconfigureBackendPool,
   recordRequestOutcome,
-  startCheckRound,
+  startHealthCheckRound,
 } from './backend-pool.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 
@@ -87,10 +87,10 @@ type PendingCall = {
 }
 
 /**
- * The calls that the balancer has accepted or refused, so that it never accepts one copy of a call and refuses another.
- * They are on disk, because a refusal guarantees that the call has no effect, even after a crash.
+ * The calls that the balancer has accepted or refused, so that it ignores a duplicate made by the network. A refusal
+ * promises that the call has no effect, so the balancer must not forget it in a crash and then forward a duplicate.
  */
-type BalancerDisk = { attempts: AttemptHistory }
+type BalancerDisk = { admissions: AdmissionRecord }
 type BalancerMemory = {
   readonly self: NodeId
   config: BalancerConfig
@@ -102,8 +102,7 @@ type BalancerMemory = {
   unsuccessfulCalls: number
 }
 /**
- * `try:` is the timeout of a pending call, `back:` ends a server's ejection, and `check` starts a round of health
- * checks.
+ * `try:<call id>` is a call's timeout, `back:<backend>` readmits an ejected backend, and `check` sends health checks.
  */
 type BalancerTimer = `try:${string}` | `back:${string}` | 'check'
 type BalancerState = ProtocolState<BalancerDisk, BalancerMemory>
@@ -120,7 +119,7 @@ export const repliesNeeded = ({ fanOut, backends }: BalancerConfig): number => {
 
 /** Replies with a definite failure, and records it so that a duplicate of the call is not forwarded. */
 const refuse = ({ disk, memory }: BalancerState, from: NodeId, call: Call, reason: string, out: Out): void => {
-  disk.attempts = withRefused(disk.attempts, call)
+  disk.admissions = withRefusedAttempt(disk.admissions, call)
   memory.unsuccessfulCalls += 1
   replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
 }
@@ -138,9 +137,9 @@ const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, t
 }
 
 /**
- * Ends a call. It succeeds, with the first successful backend's output, if `successesNeeded` backends have succeeded.
- * It fails if it is a read or every backend refused it. Otherwise a write may have taken effect, so the client gets no
- * reply.
+ * Ends a call. If enough backends have succeeded, the client gets the output of the first. If not, the client gets a
+ * failure only where nothing can have changed: the call is a read, or every backend refused it. Otherwise a write may
+ * have taken effect, so the client gets no reply.
  */
 const finishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { memory } = state
@@ -193,9 +192,9 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { config, pool, pendingCalls } = memory
-  // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds, and so would
-  // forwarding it if the original was refused.
-  if (wasAccepted(disk.attempts, call) || wasRefused(disk.attempts, call)) {
+  // Ignore a duplicate made by the network. It must not be refused if the original may succeed, and it must not be
+  // forwarded if the original was refused.
+  if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
     out.note('copy ignored', { op: call.op })
     return
   }
@@ -214,7 +213,7 @@ const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): 
     )
     return
   }
-  disk.attempts = withAccepted(disk.attempts, call)
+  disk.admissions = withAcceptedAttempt(disk.admissions, call)
   const id = attemptIdOf(call)
   const pending: PendingCall = { from, call, successesNeeded, backendRequests: [] }
   for (const to of targets) sendToBackend(memory, pending, to, out)
@@ -253,7 +252,7 @@ const handleTimeout = (state: BalancerState, id: string, out: Out): void => {
 
 const sendHealthChecks = (memory: BalancerMemory, out: Out): void => {
   const { config, pool } = memory
-  const round = startCheckRound(pool, out)
+  const round = startHealthCheckRound(pool, out)
   for (const node of config.backends) out.send(node, { t: 'check', round })
   out.setTimer('check', afterMs(config.checkMs))
 }
@@ -281,16 +280,16 @@ const on = (
   out: Out,
 ): void => {
   const { memory } = state
-  const previousAttempts = state.disk.attempts
+  const previousAdmissions = state.disk.admissions
   switch (event.type) {
     case 'message':
       if (event.message.t === 'call') receiveCall(state, event.from, event.message, out)
       else if (event.message.t === 'answer') receiveReply(state, event.from, event.message, out)
       else if (event.message.t === 'check') out.send(event.from, { t: 'healthy', round: event.message.round })
-      else receiveCheckReply(memory.pool, event.from, event.message.round, out)
+      else receiveHealthCheckReply(memory.pool, event.from, event.message.round, out)
       break
     case 'request':
-      receiveCall(state, memory.self, callOf(event.request), out)
+      receiveCall(state, memory.self, callForLocalRequest(event.request), out)
       break
     case 'timer':
       handleTimer(state, event.timer, out)
@@ -306,7 +305,7 @@ const on = (
     default:
       assertNever(event)
   }
-  if (state.disk.attempts !== previousAttempts) out.sync()
+  if (state.disk.admissions !== previousAdmissions) out.sync()
 }
 
 const view = ({ memory }: BalancerState): NodeView => {
@@ -326,9 +325,7 @@ const view = ({ memory }: BalancerState): NodeView => {
   }
 }
 
-/**
- * A load balancer that forwards each call to one of its servers, or to all of them. `balancerOptions` has the details.
- */
+/** A load balancer that forwards each call to one server, or fans it out to all. `balancerOptions` has the details. */
 export const loadBalancer: Protocol<
   BalancerDisk,
   BalancerMemory,
@@ -341,7 +338,7 @@ export const loadBalancer: Protocol<
   boot: (self, _peers, disk, config) => {
     const full = balancerOptions.withDefaults(config)
     return {
-      disk: disk ?? { attempts: emptyAttemptHistory },
+      disk: disk ?? { admissions: emptyAdmissionRecord },
       memory: {
         self,
         config: full,

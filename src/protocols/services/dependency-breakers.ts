@@ -1,7 +1,7 @@
 /**
- * A service's circuit breakers, one for each dependency that it calls during a read (the option `extras`). They are
- * separate so that one dependency's replies do not mask another's timeouts. Only the `circuit` of each `RetryState` is
- * used.
+ * A circuit breaker for each of a service's dependencies: the other services that add a part to its reply to a read.
+ * The breakers are separate so that one dependency's replies do not mask another's timeouts. Each is the `circuit` of a
+ * `RetryState`, so that it can share the functions of `retry-policy.ts`. The other fields are unused.
  */
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -57,7 +57,7 @@ export const recordDependencyOutcome = (
   if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
 }
 
-/** The state of each dependency's circuit breaker, as lines for the node's card. Empty if breakers are off. */
+/** The lines on a service's card that show the circuit breaker of each dependency (the `extras` option lists them). */
 export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] =>
   config.breakerFailures === 0
     ? []
@@ -67,8 +67,8 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
       }))
 
 /**
- * The sentences that a run's story shows when a circuit breaker opens or closes, keyed by the name of the note in the
- * trace. `{node}` stands for the calling service, and `{extra}` for the dependency that it calls.
+ * The story's sentences for the trace events `circuit open` and `circuit closed`. `{node}` is the calling service, and
+ * `{extra}` is the event's field that names the dependency.
  */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',

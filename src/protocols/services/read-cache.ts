@@ -1,6 +1,6 @@
 /**
- * This file keeps the last value that a service has read for each key. The value is served again as a cache hit
- * (`cacheMs`), or when the backend fails (`fallback`).
+ * A service keeps the last value that it has read for each key. It serves the value again as a cache hit (the `cacheMs`
+ * option), or as a stale fallback when the backend fails (the `fallback` option).
  */
 
 import type { Json } from '../../kernel/json.ts'
@@ -10,14 +10,14 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import type { ServiceMemory } from './service-state.ts'
 
-/** Records the output of a successful call, if it is a read. */
+/** Keeps the output of a successful read, for cache hits and as a stale fallback. Does nothing for a write. */
 export const rememberRead = (memory: ServiceMemory, call: Call, output: Json, now: number): void => {
   if (!isRead(call)) return
   memory.lastReadValues[call.key] = output
   if (memory.config.cacheMs > 0) memory.freshUntilUs[call.key] = now + memory.config.cacheMs * 1000
 }
 
-/** With `cacheMs`, the last value seen, as the result of a read. Null if it has expired, and for a write. */
+/** Serves a read from the cache. Returns null on a miss, if caching is off, or if the call is a write. */
 export const cachedResult = (
   { config, lastReadValues, freshUntilUs }: ServiceMemory,
   call: Call,
@@ -28,8 +28,8 @@ export const cachedResult = (
 }
 
 /**
- * With `fallback`, the last value seen, as the result of a read that has failed or timed out. Null if there is none,
- * and for a write.
+ * Serves a failed read with the last value seen, however stale. Returns null if there is no such value, if the
+ * `fallback` option is off, or if the call is a write.
  */
 export const fallbackResult = (
   { config, lastReadValues }: ServiceMemory,

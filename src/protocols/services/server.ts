@@ -22,18 +22,18 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { type AttemptHistory, emptyAttemptHistory } from '../shared/attempt-history.ts'
-import { type CallReply, callOf } from '../shared/call.ts'
-import { keyCopiesOf } from '../shared/copies-of.ts'
+import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
+import { type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { cacheResponse, findCachedResult, type KvMachineState } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
-  emptyWorkQueue,
+  createWorkQueue,
   enqueueJob,
   type Job,
-  processingRange,
+  processingTimeRange,
   queueFacts,
   queueOptions,
   takeNextJob,
@@ -41,7 +41,7 @@ import {
 } from '../shared/work-queue.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 
-export const serverOptions = defineOptions({
+export const singleServerOptions = defineOptions({
   deduplicate: booleanOption({
     default: false,
     doc: 'It recognises a repeated operation by its idempotency key and returns the original answer.',
@@ -63,21 +63,21 @@ export const serverOptions = defineOptions({
   ...queueOptions.declared,
 })
 
-type ServerConfig = ConfigOf<typeof serverOptions>
+type ServerConfig = ConfigOf<typeof singleServerOptions>
 
 /**
- * The data and the session table of cached replies. They share the disk, because losing only the table would let
- * duplicates through.
+ * The data, and the cached replies (`sessions`). They share the disk, as losing only the replies would let duplicates
+ * in.
  */
 type ServerDisk = UnreplicatedStore &
   KvMachineState & {
     /** The next expected sequence number of each client. */
     expectedSeq: { [client: string]: number }
     /**
-     * The calls that the server has accepted or refused, so that it never accepts one copy of a call and refuses
-     * another, even after a crash. Saved only with `loadShedding`, without which no call is ever refused.
+     * Which calls were accepted or refused, so that a duplicate made by the network gets the same decision, even after
+     * a crash. Saved only with the `loadShedding` option, without which no call is ever refused.
      */
-    attempts: AttemptHistory
+    admissions: AdmissionRecord
   }
 type ServerMemory = {
   readonly self: NodeId
@@ -135,8 +135,8 @@ const executeAndReply = (state: ServerState, job: Job, out: Out): void => {
 }
 
 /**
- * With `deduplicate`, repeats the cached reply to a duplicate call, or drops the call if that reply has been evicted.
- * Returns whether the call was a duplicate.
+ * If the `deduplicate` option is on and the call has been executed before, resends the cached reply and returns true.
+ * If that reply has been evicted, the call is dropped without one.
  */
 const handleDuplicate = (state: ServerState, job: Job, out: Out): boolean => {
   const { session, op } = job.call
@@ -203,7 +203,7 @@ const skipGap = (state: ServerState, client: NodeId, out: Out): void => {
 const startWork = (state: ServerState, now: number, out: Out): void => {
   const { queue, config } = state.memory
   for (let next = takeNextJob(queue, config, now); next !== undefined; next = takeNextJob(queue, config, now)) {
-    const range = processingRange(config)
+    const range = processingTimeRange(config)
     if (range.maxUs === 0) finishJob(state, next.job, out)
     else {
       queue.working[next.worker] = next.job
@@ -217,7 +217,7 @@ const receive = (state: ServerState, job: Job, out: Out): void => {
   if (handleDuplicate(state, job, out)) return
   const outcome = enqueueJob(queue, config, job)
   if (config.loadShedding) {
-    state.disk.attempts = queue.attempts
+    state.disk.admissions = queue.admissions
     out.sync()
   }
   if (outcome === 'queued') startWork(state, job.arrivedUs, out)
@@ -255,13 +255,13 @@ const on = (
       else if (event.message.t === 'check') out.send(event.from, { t: 'healthy', round: event.message.round })
       break
     case 'request':
-      receive(state, { from: state.memory.self, call: callOf(event.request), arrivedUs: now }, out)
+      receive(state, { from: state.memory.self, call: callForLocalRequest(event.request), arrivedUs: now }, out)
       break
     case 'timer':
       handleTimer(state, event.timer, now, out)
       break
     case 'configured':
-      state.memory.config = serverOptions.withDefaults(event.config)
+      state.memory.config = singleServerOptions.withDefaults(event.config)
       startWork(state, now, out)
       break
     case 'started':
@@ -285,7 +285,7 @@ const view = ({ disk, memory }: ServerState): NodeView => {
   )
   return {
     role: 'server',
-    values: keyCopiesOf(disk.values, ({ index }) => `v${index}`),
+    values: displayedValuesOf(disk.values, ({ index }) => `v${index}`),
     facts: [
       numberFact('carried out', disk.applied),
       ...(memory.config.inOrder ? [numberFact('held back', heldBack.length)] : []),
@@ -298,16 +298,18 @@ const view = ({ disk, memory }: ServerState): NodeView => {
   }
 }
 
-/**
- * A single server that holds the only copy of the data, and can deduplicate and order calls. `serverOptions` has the
- * details.
- */
+/** A server with the only copy of the data, which can deduplicate and order calls. See `singleServerOptions`. */
 export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, ServerTimer, Partial<ServerConfig>> = {
   name: 'server',
   revision: 2,
   boot: (self, _peers, disk, config) => ({
-    disk: disk ?? { applied: 0, values: {}, sessions: {}, expectedSeq: {}, attempts: emptyAttemptHistory },
-    memory: { self, config: serverOptions.withDefaults(config), queue: emptyWorkQueue(disk?.attempts), heldBack: {} },
+    disk: disk ?? { applied: 0, values: {}, sessions: {}, expectedSeq: {}, admissions: emptyAdmissionRecord },
+    memory: {
+      self,
+      config: singleServerOptions.withDefaults(config),
+      queue: createWorkQueue(disk?.admissions),
+      heldBack: {},
+    },
   }),
   on,
   view,

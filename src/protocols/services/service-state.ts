@@ -5,7 +5,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import type { AttemptHistory } from '../shared/attempt-history.ts'
+import type { AdmissionRecord } from '../shared/admission-record.ts'
 import type { CallReply } from '../shared/call.ts'
 import { createRetryState, type InFlightAttempt, type RetryState, retryFacts } from '../shared/retry-policy.ts'
 import { type Job, queueFacts, type WorkQueue } from '../shared/work-queue.ts'
@@ -13,49 +13,47 @@ import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-
 import type { ServiceConfig } from './service-options.ts'
 
 /**
- * One worker's progress with a call that the service has accepted. The worker passes the call on to a backend
- * ("downstream"). For a read it also calls the service's dependencies, which each add a part to the reply.
+ * A worker's progress with one call. The worker passes the call on to a backend (the `downstream` option), which
+ * produces the result. For a read it also calls the dependencies (the `extras` option): side services that each add a
+ * part to the reply, like the recommendations on a web page.
  */
-export type ServiceTask = {
+export type JobInProgress = {
   readonly job: Job
   /**
-   * The attempt number of this task's first request to a backend. Retries count up from it. If the client retries too,
-   * the new task gets a higher range of numbers, so that a backend's reply matches only one task.
+   * The attempt number of the first request to a backend. Each of the caller's attempts has its own range, so that a
+   * reply matches only one job. With `retries: 2`, the caller's first attempt uses 1 to 3, and its second 4 to 6.
    */
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
-  /** The downstream attempt in flight, or null while the worker is processing or backing off. */
+  /** The request to a backend that is in flight, or null while the worker is processing or backing off. */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
-  /** The dependencies whose parts the reply will lack, because they were skipped or timed out. */
+  /** The side services that were skipped or timed out, so that the reply goes without their contribution. */
   omittedDependencies: readonly NodeId[]
-  /** The backend's successful result, held until the dependencies have replied too. Null until it arrives. */
+  /** The result of the main request, to the backend. Null until that succeeds, then held for the dependencies. */
   downstreamResult: CallReply['result'] | null
 }
 
-/** Only the record of accepted and refused attempts survives a crash. */
-export type ServiceDisk = { attempts: AttemptHistory }
+/** Which incoming calls were accepted or refused. A refusal promises no effect, so it must survive a crash. */
+export type ServiceDisk = { admissions: AdmissionRecord }
 /** The state that a middle-tier service loses in a crash. */
 export type ServiceMemory = {
   readonly self: NodeId
   config: ServiceConfig
-  queue: WorkQueue<ServiceTask>
+  queue: WorkQueue<JobInProgress>
   // The retry budget, circuit breaker and timeout estimate for calls to the backends.
   retry: RetryState
   dependencyBreakers: BreakersByDependency
   /** The backend that gets the calls. It changes after a timeout. Unused if the option `byKey` shards calls by key. */
   currentBackend: NodeId | null
-  // The attempts sent downstream since the node started, including retries.
-  callCount: number
-  /** The last value that a read of each key returned. It is served from the cache, or stale if the backend fails. */
+  // Counted since the node started, including retries.
+  backendRequestCount: number
+  /** The last value read for each key. It serves cache hits, and is the stale fallback if the backend fails. */
   lastReadValues: { [key: string]: Json }
   /** With `cacheMs`, when each of `lastReadValues` expires from the cache. */
   freshUntilUs: { [key: string]: number }
-  /**
-   * The dependencies whose parts were missing from the latest read (see the option `partialAnswers`). Kept only for
-   * display, and cleared when the next read calls its dependencies.
-   */
+  /** The side services left out of the latest read's reply. Kept only for display, until the next read calls them. */
   omittedDependencies: readonly NodeId[]
 }
 export type ServiceState = ProtocolState<ServiceDisk, ServiceMemory>
@@ -70,7 +68,7 @@ export const serviceView = ({ memory }: ServiceState): NodeView => ({
   currentServer: memory.currentBackend,
   facts: [
     { label: 'asks', value: memory.currentBackend ?? 'nobody' },
-    numberFact('calls made', memory.callCount),
+    numberFact('calls made', memory.backendRequestCount),
     ...(memory.config.version === '' ? [] : [textFact('version', memory.config.version)]),
     ...(memory.omittedDependencies.length === 0
       ? []
@@ -82,35 +80,36 @@ export const serviceView = ({ memory }: ServiceState): NodeView => ({
     ...memory.config.extras.map(dependency =>
       numberFact(
         `waits for ${dependency}`,
-        Object.values(memory.queue.working).filter(task => task.pendingDependencies.includes(dependency)).length,
+        Object.values(memory.queue.working).filter(progress => progress.pendingDependencies.includes(dependency))
+          .length,
       ),
     ),
   ],
 })
 
 /**
- * Describes each worker for the panel: null if it is idle, otherwise its caller and the node that it waits for. A
- * worker that waits for both a dependency and a backend is shown waiting for the dependency.
+ * Describes each worker for the panel: null if it is idle, otherwise its caller and the node that it waits for. If it
+ * waits for both the backend and a side service (a dependency), the dependency is shown.
  */
 const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
   const timeoutUs = config.timeoutMs * 1000
   const length = Math.max(config.workers, ...Object.keys(queue.working).map(worker => Number(worker) + 1))
   return {
     workers: Array.from({ length }, (_, worker) => {
-      const task = queue.working[worker]
-      if (task === undefined) return null
-      const { job, inFlight, pendingDependencies } = task
+      const progress = queue.working[worker]
+      if (progress === undefined) return null
+      const { job, inFlight, pendingDependencies } = progress
       const dependencyWait = pendingDependencies[0] && {
         target: pendingDependencies[0],
         timer: `extras:${worker}`,
         timeoutUs,
       }
-      const downstreamWait = inFlight && {
+      const backendWait = inFlight && {
         target: inFlight.to,
         timer: `timeout:${worker}`,
         timeoutUs: inFlight.timeoutUs,
       }
-      return { caller: job.from, wait: dependencyWait ?? downstreamWait }
+      return { caller: job.from, wait: dependencyWait ?? backendWait }
     }),
     queue: queue.waiting.map(({ from }) => from),
     targets: [...config.downstream, ...config.extras],

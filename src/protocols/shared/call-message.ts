@@ -52,14 +52,13 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
   }
 }
 
-/** The label, purpose and size of a call or its reply, for the network and the stage. */
+/** Gives a call or its reply a label on the screen, a category of traffic and a size in bytes. */
 export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
   message.t === 'call' ? describeCall(message) : describeReply(message)
 
 /**
  * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
- * `RequestVote t3`, and `word` the short form that the map shows beside the message, such as `vote?`. `op` is the
- * client operation that the message serves, if any.
+ * `RequestVote t3`, and the map shows `shortLabel`, such as `vote?`. `op` is the client operation served, if any.
  *
  * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
  * hidden class in V8, which makes runs a third faster.
@@ -69,5 +68,12 @@ export const messageInfo = (
   purpose: MessageInfo['purpose'],
   payloadBytes = 0,
   op: RequestId | null | undefined = null,
-  word?: string,
-): MessageInfo => ({ label, word, purpose, bytes: MESSAGE_HEADER_BYTES + payloadBytes, costUs: 0, op: op ?? undefined })
+  shortLabel?: string,
+): MessageInfo => ({
+  label,
+  word: shortLabel,
+  purpose,
+  bytes: MESSAGE_HEADER_BYTES + payloadBytes,
+  costUs: 0,
+  op: op ?? undefined,
+})

@@ -3,8 +3,8 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest, OperationKind } from '../../kernel/operation.ts'
 
 /**
- * A client's request to a store. One client protocol (`client.ts`) works with every store, so that a lab can swap the
- * store and keep the clients. With any store, a lost reply leaves the client unsure of the outcome.
+ * The message that carries one attempt of a client's operation to a store. Every store accepts it, so that a lab can
+ * swap the store and keep the clients (`client.ts`).
  */
 export interface Call {
   readonly t: 'call'
@@ -21,15 +21,12 @@ export interface Call {
   readonly session: { readonly client: NodeId; readonly seq: number } | null
   /** The opaque context from the client's last reply for this key, as in Dynamo's `put` (section 4.3). */
   readonly context?: Json
-  /**
-   * The quorum size for this request (how many replicas must reply), if the client sets it, as with Cassandra's
-   * consistency levels.
-   */
+  /** How many copies (replicas) must reply, if the client overrides R or W, as with Cassandra's consistency levels. */
   readonly copies?: number
 }
 
-/** Converts an operation that was submitted directly to a node into a call from that node to itself. */
-export const callOf = ({ id, kind, key, input }: ClientRequest): Call => ({
+/** Wraps an operation that the lab has started directly on a server as a `Call`, as if a client had sent it. */
+export const callForLocalRequest = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',
   op: id,
   attempt: 1,

@@ -26,9 +26,8 @@ export type StoredValue = {
 }
 
 /**
- * The latest responses to one client. Several are kept, because a client may have several operations in flight.
- * Responses have been evicted up to and including the sequence number `through`. A command at or below that number is
- * dropped without a reply.
+ * The latest responses to one client, which may have several operations in flight. `through` is the highest sequence
+ * number whose response has been evicted. A command with that number or a lower one is dropped without a reply.
  */
 export type ClientSession = { through: number; responses: Response[] }
 type Response = { readonly seq: number; readonly output: Json }
@@ -42,9 +41,7 @@ export const DEFAULT_RESPONSES_PER_SESSION = 16
 /** A client's operation as stored in a log. `session` is null if the client uses no idempotency keys. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
 
-/**
- * The part of a call that is stored in a log. It leaves out the attempt number, so every retry gives the same command.
- */
+/** The part of a call that is stored in a log. It has no attempt number, so every retry gives the same command. */
 export const commandOf = ({ op, kind, key, input, session }: Call): KvCommand => ({
   op,
   kind,
@@ -53,11 +50,8 @@ export const commandOf = ({ op, kind, key, input, session }: Call): KvCommand =>
   session,
 })
 
-/**
- * Called for every write to a key, with the operation that wrote and the one that it overwrote (null for the initial
- * value).
- */
-export type WriteListener = (key: string, op: RequestId, over: RequestId | null) => void
+/** Called for every write to a key. `overwrittenOp` wrote the previous value, and is null if there was none. */
+export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestId | null) => void
 
 /**
  * The result of applying a command. `repeated`: the output came from the session table, and nothing was executed.
@@ -76,18 +70,20 @@ const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | und
 export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
 
 /**
- * Checks whether a command has been executed before, by its client and sequence number (`session`). Returns the cached
- * output if so, `expired` if the responses from that far back have been evicted, or undefined if the command is new or
- * has no session.
+ * Looks up a command's idempotency key (client and sequence number) in the session table. Returns the cached output,
+ * `expired` if responses that old have been evicted, or undefined if the command is new or has no such key.
  */
-export const findCachedResult = (machine: KvMachineState, session: KvCommand['session']): ApplyResult | undefined => {
-  if (session === null) return undefined
-  const clientSession = sessionOf(machine, session.client)
+export const findCachedResult = (
+  machine: KvMachineState,
+  idempotencyKey: KvCommand['session'],
+): ApplyResult | undefined => {
+  if (idempotencyKey === null) return undefined
+  const clientSession = sessionOf(machine, idempotencyKey.client)
   if (clientSession === undefined) return undefined
-  if (session.seq <= clientSession.through) return { is: 'expired' }
+  if (idempotencyKey.seq <= clientSession.through) return { is: 'expired' }
   for (let i = clientSession.responses.length - 1; i >= 0; i -= 1) {
     const response = clientSession.responses[i] as Response
-    if (response.seq === session.seq) return { is: 'repeated', output: response.output }
+    if (response.seq === idempotencyKey.seq) return { is: 'repeated', output: response.output }
   }
   return undefined
 }
@@ -134,9 +130,9 @@ export const executeCommand = (
   onWrite: WriteListener,
 ): Json => {
   const set = (key: string, value: Json): void => {
-    const over = storedAt(machine, key)?.op ?? null
+    const overwrittenOp = storedAt(machine, key)?.op ?? null
     machine.values[key] = { value, op: command.op, term: position.term, index: position.index }
-    onWrite(key, command.op, over)
+    onWrite(key, command.op, overwrittenOp)
   }
   const { kind, key, input } = command
   switch (kind) {
@@ -177,8 +173,7 @@ export const executeCommand = (
 }
 
 /**
- * Applies a command at most once. If its session already has it, the cached result is returned. A command without a
- * session is always executed.
+ * Executes a command, or returns its cached result if it has run before. Without an idempotency key, it always runs.
  */
 export const applyCommand = (
   machine: KvMachineState,

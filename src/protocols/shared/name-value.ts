@@ -1,4 +1,4 @@
-// Some options are lists of `name=value` entries, such as the one that says which address serves a name.
+// Some options are lists of `name=value` entries, such as a secure client's `routes`.
 
 const parsePair = (entry: string): readonly [string, string] => {
   const separator = entry.indexOf('=')

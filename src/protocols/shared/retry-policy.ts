@@ -77,10 +77,7 @@ export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
 export const retryPolicyIgnoresClock = ({ timeout, breakerFailures = 0 }: Partial<RetryPolicy>): boolean =>
   timeout !== 'adaptive' && breakerFailures === 0
 
-/**
- * The sentence with which a run's story narrates a retry, keyed by its note. `{asks|ask}` is the verb for one subject
- * or for several.
- */
+/** The story's sentence for the trace event `asks again`. `{asks|ask}` is the verb for one subject or for several. */
 export const retryNoteSentences = { 'asks again': 'No answer, so {node} {asks|ask} again' }
 
 /** A client, or a service that calls other services. */
@@ -103,8 +100,8 @@ export type RetryTimer = `timeout:${string}` | `pause:${string}`
 type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
 
 /**
- * Call for each new request, but not for a retry. The request earns `retryBudget` retries, such as 0.1, up to a balance
- * of three.
+ * Adds `retryBudget` tokens to the bucket. Call it for each new request, but not for a retry. A retry costs one token,
+ * so 0.1 allows one retry for every ten requests. The bucket holds at most three tokens.
  */
 export const refillRetryBudget = ({ config, retry }: Caller): void => {
   retry.budgetMillitokens = Math.min(
@@ -114,8 +111,8 @@ export const refillRetryBudget = ({ config, retry }: Caller): void => {
 }
 
 /**
- * Asks the circuit breaker to let a call through, and returns whether it does. If so, the call must be sent: the first
- * call after `breakerOpenMs` turns the circuit half-open, and the breaker waits for that call as its probe.
+ * Asks the circuit breaker to let a call through. If this returns true, the caller must send the call: the breaker may
+ * have turned half-open, and then blocks all other calls until it learns the outcome of this one.
  */
 export const tryPassBreaker = ({ config, retry }: Caller, now: number): boolean => {
   const { circuit } = retry
@@ -141,9 +138,7 @@ export const startAttemptTimer = (
   return { number, to, sentUs: now, timeoutUs }
 }
 
-/**
- * Counts a failure against the circuit breaker, which opens after `breakerFailures` in a row or after a failed probe.
- */
+/** Counts a failure. The circuit breaker opens after `breakerFailures` in a row, or after a failed probe. */
 export const countBreakerFailure = ({ config, retry }: Caller, now: number): void => {
   const { circuit } = retry
   // An open circuit lets no calls through, so a failure now is of a call sent before it opened, and is ignored.
@@ -162,16 +157,14 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Updates the circuit breaker and the adaptive timeout with a reply to attempt number `repliedTo`, which arrived while
- * `attempt` was in flight. A reply to `attempt` itself closes the circuit, whatever its result, because the other side
- * is alive.
- *
- * A late reply to an earlier attempt does not close the circuit, but it may complete the operation. The outcome of a
- * half-open circuit's probe would then never be recorded, so the circuit reopens.
+ * Updates the circuit breaker and the adaptive timeout with a reply to attempt number `repliedTo`. A reply to
+ * `attempt`, the one in flight, closes the circuit whatever its result, because the other side is alive.
  */
 export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, repliedTo: number, now: number): void => {
   const { config, retry } = caller
   if (repliedTo !== attempt.number) {
+    // A late reply to an earlier attempt may end the operation, and then nobody waits for the probe in flight. Any late
+    // reply therefore reopens a half-open circuit, which could otherwise stay half-open for ever.
     if (retry.circuit.is === 'half-open') countBreakerFailure(caller, now)
     return
   }
@@ -180,9 +173,8 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
 }
 
 /**
- * Decides what follows a failed attempt, given the number of `retries` so far: a retry at once, a retry when the
- * `pause:` timer that this sets fires, or none because the retry limit or the budget is exhausted. A retry is charged
- * to the budget here. `name` identifies the request in the timer's name.
+ * Decides whether and when to retry a failed attempt, given the number of `retries` so far, and charges the retry to
+ * the budget. If the retry must wait for a backoff, this sets the timer `pause:<name>` and returns `after a pause`.
  */
 export const scheduleRetry = (
   { config, retry }: Caller,
@@ -213,7 +205,7 @@ export const serverAfterTimeout = (
 ): NodeId | null =>
   current === failed ? (servers[(servers.indexOf(failed) + 1) % servers.length] ?? current) : current
 
-/** The lines on the caller's card that show its adaptive timeout, circuit breaker and retry budget, where enabled. */
+/** The labelled values on the caller's card: its adaptive timeout, circuit breaker and retry budget, where enabled. */
 export const retryFacts = ({ config, retry }: Caller): readonly Fact[] => [
   ...(config.timeout === 'adaptive' ? [numberFact('timeout', Math.round(retry.rtt.rtoUs / 1000), ' ms')] : []),
   ...(config.breakerFailures > 0 ? [{ label: 'circuit', value: retry.circuit.is }] : []),

@@ -8,9 +8,9 @@ import type { Signed } from '../../kernel/signature.ts'
 export type IdentityProof = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
- * Checks that a proof identifies the expected service (RFC 9525). Returns the reason if it does not, and otherwise
- * null. `trustedSigners` lists the nodes that may sign for the service, in place of a certificate authority. If it is
- * null, any name and signer are accepted, as long as the signature and the nonce are valid.
+ * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns the mismatch, or null.
+ * `trustedSigners` may sign for the service, in place of a certificate authority. With `trustedSigners: null`, any name
+ * and signer pass, as long as the signature and the nonce are valid.
  */
 export const identityError = (
   proof: Signed<IdentityProof>,

@@ -1,18 +1,11 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 
-/**
- * A timer delay of exactly `us` microseconds on the node's own clock. Timers take a range, so both bounds are equal.
- */
+/** A timer delay of exactly `us` microseconds on the node's own clock, as a range with equal bounds. */
 export const afterUs = (us: number): TimerRange => ({ minUs: us, maxUs: us })
 
-/**
- * A timer delay of exactly `ms` milliseconds on the node's own clock. Timers take a range, so both bounds are equal.
- */
+/** A timer delay of exactly `ms` milliseconds on the node's own clock, as a range with equal bounds. */
 export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
 
-/**
- * The part of a timer's name after the first colon: `alice#3` for `timeout:alice#3`. A name without a colon is returned
- * whole.
- */
+/** The part of a timer's name after the first colon (`alice#3` for `timeout:alice#3`), or all of it if it has none. */
 export const timerSuffix = (timer: string): string => timer.slice(timer.indexOf(':') + 1)

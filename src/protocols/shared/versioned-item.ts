@@ -24,8 +24,8 @@ export type ItemVersion = {
 }
 
 /**
- * A replica's state for one key: a single version or concurrent siblings, and the context of all writes that it has
- * seen. With last write wins, the context stays empty.
+ * A replica's state for one key (a "data item" in Dynamo): a single version, or concurrent siblings. `context` is a
+ * dotted version vector of all the writes to the key that the replica has seen. With last write wins, it stays empty.
  */
 export type VersionedItem = { readonly versions: readonly ItemVersion[]; readonly context: CausalContext }
 
@@ -57,11 +57,8 @@ const hasVersion = (item: VersionedItem, version: ItemVersion): boolean =>
 const survivors = (local: VersionedItem, remote: VersionedItem): readonly ItemVersion[] =>
   local.versions.filter(version => hasVersion(remote, version) || !containsDot(remote.context, version.dot))
 
-/**
- * Merges two replicas' items for a key, where null means that a replica has none. The merge is commutative, associative
- * and idempotent.
- */
-export const mergeItems = (
+/** Merges two replicas' versions of a key (null for none). The merge is commutative, associative and idempotent. */
+export const mergeVersionedItems = (
   rule: ConflictRule,
   a: VersionedItem | null,
   b: VersionedItem | null,
@@ -89,7 +86,7 @@ export const itemForWrite = (rule: ConflictRule, version: ItemVersion, seen: Cau
 export const formatItemVersion = (rule: ConflictRule, { atUs, dot }: ItemVersion): string =>
   rule === 'lww' ? `${(atUs / 1000).toFixed(1)}@${dot.node}` : formatDot(dot)
 
-/** A string that is equal for two items exactly when merging them would change neither. */
+/** A digest of a key's versions and causal context. Two digests are equal exactly when a merge would change neither. */
 export const itemDigest = (item: VersionedItem | null): string =>
   item === null
     ? ''

@@ -5,13 +5,13 @@ import { msToUs } from '../../kernel/time.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import {
-  type AttemptHistory,
-  emptyAttemptHistory,
-  wasAccepted,
-  wasRefused,
-  withAccepted,
-  withRefused,
-} from './attempt-history.ts'
+  type AdmissionRecord,
+  emptyAdmissionRecord,
+  wasAttemptAccepted,
+  wasAttemptRefused,
+  withAcceptedAttempt,
+  withRefusedAttempt,
+} from './admission-record.ts'
 import type { Call } from './call.ts'
 
 /**
@@ -57,42 +57,46 @@ type QueueConfig = ConfigOf<typeof queueOptions>
 export type Job = { readonly from: NodeId; readonly call: Call; readonly arrivedUs: number }
 
 /**
- * A server's queue and workers. `Task` is whatever the protocol keeps about a job in progress.
+ * A server's queue and workers.
  *
  * - `waiting`: the jobs that no worker has started.
- * - `working`: the jobs in progress, keyed by worker number.
- * - `attempts`: which calls were accepted or refused, so that a duplicate is treated like its original.
+ * - `working`: the protocol's own state for each job in progress, keyed by worker number.
+ * - `admissions`: which calls were accepted or refused, so that a duplicate is treated like its original.
  */
-export type WorkQueue<Task> = { waiting: Job[]; working: { [worker: string]: Task }; attempts: AttemptHistory }
+export type WorkQueue<JobState> = {
+  waiting: Job[]
+  working: { [worker: string]: JobState }
+  admissions: AdmissionRecord
+}
 
-/** Creates an empty queue. After a crash, `attempts` restores the record of which calls were accepted or refused. */
-export const emptyWorkQueue = <Task>(attempts: AttemptHistory = emptyAttemptHistory): WorkQueue<Task> => ({
+/** Creates a queue without jobs. After a crash, pass the `admissions` from the disk. */
+export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdmissionRecord): WorkQueue<JobState> => ({
   waiting: [],
   working: {},
-  attempts,
+  admissions,
 })
 
-/** Records that the server has rejected this attempt of a call, for any reason, so that it rejects duplicates too. */
+/** Records that the server has refused this attempt of a call, for any reason, so that it refuses duplicates too. */
 export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
-  queue.attempts = withRefused(queue.attempts, call)
+  queue.admissions = withRefusedAttempt(queue.admissions, call)
 }
 
 /**
- * Queues a job, unless the queue is full and no worker is idle. The job is then dropped without a reply (`lost`) or,
- * with `loadShedding`, `refused`. All copies of a refused call are refused, and no copy of an accepted call is. This
- * function sends no reply itself.
+ * Queues a job, unless the queue is full and no worker is idle. The result is then `lost` (the caller is to get no
+ * reply) or, with `loadShedding`, `refused`. A refusal promises no effect, so a duplicate of a refused attempt is
+ * always refused. This function sends no reply itself.
  */
 export const enqueueJob = (queue: WorkQueue<unknown>, config: QueueConfig, job: Job): 'queued' | 'lost' | 'refused' => {
-  const { attempts, waiting, working } = queue
-  if (wasRefused(attempts, job.call)) return 'refused'
+  const { admissions, waiting, working } = queue
+  if (wasAttemptRefused(admissions, job.call)) return 'refused'
   const isFull = config.queueLimit > 0 && waiting.length >= config.queueLimit
   if (isFull && findIdleWorker(working, config.workers) === undefined) {
-    // Drop a duplicate of an accepted call silently. A refusal would promise no effect, but the original may have one.
-    if (!config.loadShedding || wasAccepted(attempts, job.call)) return 'lost'
+    // A duplicate of an accepted call is dropped as if lost. Refusing it would deny that the original can take effect.
+    if (!config.loadShedding || wasAttemptAccepted(admissions, job.call)) return 'lost'
     markRefused(queue, job.call)
     return 'refused'
   }
-  queue.attempts = withAccepted(attempts, job.call)
+  queue.admissions = withAcceptedAttempt(admissions, job.call)
   waiting.push(job)
   return 'queued'
 }
@@ -111,8 +115,8 @@ export const findIdleWorker = (
 }
 
 /**
- * Dequeues the next job for an idle worker, if there is one, dropping any jobs that have waited longer than `expireMs`.
- * It does not mark the worker as busy in `working`.
+ * Pairs an idle worker with the next job, or returns undefined if either is lacking. Jobs that have waited longer than
+ * `expireMs` are dropped. It does not mark the worker as busy in `working`.
  */
 export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,
@@ -126,16 +130,13 @@ export const takeNextJob = (
   return job && { worker, job }
 }
 
-/** The range for the timer that ends the processing of a request. */
-export const processingRange = ({ processingMs, processingMaxMs }: QueueConfig): TimerRange => ({
+/** The shortest and longest time that processing a request may take. The simulator samples a delay in between. */
+export const processingTimeRange = ({ processingMs, processingMaxMs }: QueueConfig): TimerRange => ({
   minUs: msToUs(processingMs),
   maxUs: Math.round(Math.max(processingMs, processingMaxMs) * 1000),
 })
 
-/**
- * The lines on a server's card that show its queue length and busy workers. Empty if workers are unlimited and
- * `processingMs` is 0.
- */
+/** The labelled values on a server's card for its queue length and busy workers, if it can be busy at all. */
 export const queueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): readonly Fact[] => {
   if (config.workers === 0 && config.processingMs === 0) return []
   const busy = Object.keys(queue.working).length

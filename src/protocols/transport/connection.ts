@@ -62,18 +62,16 @@ type ConnectionMessage =
   /** A cumulative acknowledgement: all segments before `next` have been delivered. */
   | { readonly t: 'ack'; readonly c: number; readonly next: number }
 
-/**
- * The receiver's side of connection `c`: the next expected sequence number, and the segments that arrived out of order.
- */
-type Incoming = { readonly c: number; next: number; outOfOrder: { [seq: string]: AppMessage } }
+/** The receiver's side of a connection: the next expected sequence number, and the segments that came early. */
+type Incoming = { readonly connectionId: number; next: number; outOfOrder: { [seq: string]: AppMessage } }
 
 type ConnectionDisk = {
   /** The number of the latest connection that this node opened. */
   connectionId: number
   /** The messages that have not been acknowledged yet, in order. */
   unacked: AppMessage[]
-  // The messages delivered to the receiving application, in order, grouped by the data key of the operation that sent
-  // them.
+  // The messages delivered to the receiving application, in order. Operations have keys, as in a store, so the messages
+  // that were sent with the key `x` show as a list under `x`.
   delivered: { [key: string]: { readonly body: Json; readonly op: RequestId }[] }
 }
 type ConnectionMemory = {
@@ -83,8 +81,8 @@ type ConnectionMemory = {
   /** The sequence number of `unacked[0]`. */
   firstSeq: number
   /**
-   * When the sender last made progress: it opened a connection, got an acknowledgement, or queued a message with none
-   * outstanding. It gives up on the connection `giveUpMs` after this.
+   * The start of the current wait for the receiver: the latest step in opening the connection, the latest
+   * acknowledgement, or the first message after an idle period. The sender gives up `giveUpMs` after this.
    */
   lastProgressUs: number
   incoming: { [peer: string]: Incoming }
@@ -130,9 +128,7 @@ const handleRequest = (state: ConnectionState, { id: op, key, input }: ClientReq
   else if (memory.phase === 'open') sendFrom(state, disk.unacked.length - 1, false, out)
 }
 
-/**
- * Abandons the connection and reconnects to resend the unacknowledged messages, some of which may already have arrived.
- */
+/** Abandons the connection, and reconnects to resend the unacknowledged messages. Some may have arrived already. */
 const breakConnection = (state: ConnectionState, why: string, now: number, out: Out): void => {
   const { disk, memory } = state
   if (memory.phase === 'closed') return
@@ -190,16 +186,16 @@ const deliver = ({ disk, memory }: ConnectionState, { op, key, body }: AppMessag
 const receiveSegment = (
   state: ConnectionState,
   from: NodeId,
-  { c, seq, item }: { readonly c: number; readonly seq: number; readonly item: AppMessage },
+  { c: segmentConnectionId, seq, item }: { readonly c: number; readonly seq: number; readonly item: AppMessage },
   out: Out,
 ): void => {
   const incoming = state.memory.incoming[from]
-  if (incoming === undefined || incoming.c < c) {
-    out.send(from, { t: 'reset', c })
+  if (incoming === undefined || incoming.connectionId < segmentConnectionId) {
+    out.send(from, { t: 'reset', c: segmentConnectionId })
     return
   }
-  // Ignore a segment of an earlier connection.
-  if (incoming.c > c) return
+  // The sender has opened a newer connection since it sent this segment, so ignore the segment.
+  if (incoming.connectionId > segmentConnectionId) return
   if (seq >= incoming.next) incoming.outOfOrder[seq] = item
   for (;;) {
     const next = incoming.outOfOrder[incoming.next]
@@ -208,7 +204,7 @@ const receiveSegment = (
     delete incoming.outOfOrder[incoming.next]
     incoming.next += 1
   }
-  out.send(from, { t: 'ack', c, next: incoming.next })
+  out.send(from, { t: 'ack', c: segmentConnectionId, next: incoming.next })
 }
 
 const receive = (state: ConnectionState, from: NodeId, m: ConnectionMessage, now: number, out: Out): void => {
@@ -216,8 +212,9 @@ const receive = (state: ConnectionState, from: NodeId, m: ConnectionMessage, now
   switch (m.t) {
     case 'open': {
       const known = memory.incoming[from]
-      if (known === undefined || known.c < m.c) memory.incoming[from] = { c: m.c, next: 1, outOfOrder: {} }
-      if (known === undefined || known.c <= m.c) out.send(from, { t: 'opened', c: m.c })
+      if (known === undefined || known.connectionId < m.c)
+        memory.incoming[from] = { connectionId: m.c, next: 1, outOfOrder: {} }
+      if (known === undefined || known.connectionId <= m.c) out.send(from, { t: 'opened', c: m.c })
       break
     }
     case 'opened':

@@ -22,23 +22,20 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
 
-/** The interval between a node's hellos to all its peers, on its own clock. */
+/** How often a node sends its peers an OSPF-style hello, by which they tell that the link from it still works. */
 const HELLO_INTERVAL_MS = 40
 /**
- * The link from a peer counts as down after this long without a message from it. That is nearly three hello intervals,
- * so a single lost hello is tolerated.
+ * The link from a peer counts as down after this long without a message from it. One lost hello leaves a gap of 80 ms
+ * and is tolerated. Two in a row leave 120 ms, which is too long.
  */
 const DEAD_INTERVAL_US = 110_000
 
-/** A node's announcement of the peers that it hears. `number` is a sequence number: higher is newer. */
-type LinkState = { readonly number: number; readonly hears: readonly NodeId[] }
-type LinkStates = { readonly [node: string]: LinkState }
+/** A node's list of the peers that it has recently heard from directly (OSPF's LSA). A higher `number` is newer. */
+type LinkAnnouncement = { readonly number: number; readonly hears: readonly NodeId[] }
+type AnnouncementsByNode = { readonly [node: string]: LinkAnnouncement }
 
-/**
- * The periodic message of link-state routing, as in OSPF. Its payload is every link state that the sender knows,
- * including its own.
- */
-type LinkStateHello = { readonly t: 'relay-hello'; readonly hearings: LinkStates }
+/** The periodic hello, as in OSPF. `hearings` says who hears whom: the latest announcement known from each node. */
+type LinkStateHello = { readonly t: 'relay-hello'; readonly hearings: AnnouncementsByNode }
 type Relayed<Message> = {
   readonly t: 'relayed'
   readonly origin: NodeId
@@ -51,37 +48,38 @@ type RoutingState = {
   readonly peers: readonly NodeId[]
   /** When each node was last heard from directly, by this node's clock. */
   heardUs: { [node: string]: number }
-  linkStates: { [node: string]: LinkState }
+  announcements: { [node: string]: LinkAnnouncement }
 }
 
 /** Whether `receiver` has announced that it hears `sender`. Null if it has announced nothing yet. */
-const hears = (linkStates: LinkStates, receiver: NodeId, sender: NodeId): boolean | null =>
-  linkStates[receiver]?.hears.includes(sender) ?? null
+const hears = (announcements: AnnouncementsByNode, receiver: NodeId, sender: NodeId): boolean | null =>
+  announcements[receiver]?.hears.includes(sender) ?? null
 
 /**
  * Chooses the node to which a message for `target` is sent first. That is normally the target itself. If the direct
  * link is known to be down, a peer with working links from this node and to the target is preferred.
  */
-const firstHop = ({ self, peers, linkStates }: RoutingState, target: NodeId): NodeId =>
-  hears(linkStates, target, self) !== false
+const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId): NodeId =>
+  hears(announcements, target, self) !== false
     ? target
-    : (peers.find(via => via !== target && hears(linkStates, via, self) && hears(linkStates, target, via)) ?? target)
+    : (peers.find(via => via !== target && hears(announcements, via, self) && hears(announcements, target, via)) ??
+      target)
 
-/** Recomputes which peers this node hears, and gives its link state the next sequence number. */
-const updateOwnLinkState = (routing: RoutingState, now: number): void => {
-  const { self, peers, heardUs, linkStates } = routing
+/** Renews this node's announcement: the peers that it has heard from within the dead interval, and the next number. */
+const updateOwnAnnouncement = (routing: RoutingState, now: number): void => {
+  const { self, peers, heardUs, announcements } = routing
   const heard = peers.filter(peer => {
     const lastUs = heardUs[peer]
     // A clock that jumped backwards must not extend the time for which a dead link looks alive.
     if (lastUs !== undefined && lastUs > now) heardUs[peer] = now
     return lastUs !== undefined && now - Math.min(lastUs, now) < DEAD_INTERVAL_US
   })
-  linkStates[self] = { number: (linkStates[self]?.number ?? 0) + 1, hears: heard }
+  announcements[self] = { number: (announcements[self]?.number ?? 0) + 1, hears: heard }
 }
 
-const copyLinkStates = (linkStates: LinkStates): LinkStates =>
+const copyAnnouncements = (announcements: AnnouncementsByNode): AnnouncementsByNode =>
   Object.fromEntries(
-    Object.entries(linkStates).map(([node, { number, hears: heard }]) => [node, { number, hears: [...heard] }]),
+    Object.entries(announcements).map(([node, { number, hears: heard }]) => [node, { number, hears: [...heard] }]),
   )
 
 const sendHellos = (
@@ -89,26 +87,24 @@ const sendHellos = (
   now: number,
   out: Pick<Outbox<LinkStateHello, 'relay-hello'>, 'send' | 'setTimer'>,
 ): void => {
-  updateOwnLinkState(routing, now)
-  for (const peer of routing.peers) out.send(peer, { t: 'relay-hello', hearings: copyLinkStates(routing.linkStates) })
+  updateOwnAnnouncement(routing, now)
+  for (const peer of routing.peers)
+    out.send(peer, { t: 'relay-hello', hearings: copyAnnouncements(routing.announcements) })
   out.setTimer('relay-hello', afterMs(HELLO_INTERVAL_MS))
 }
 
-/**
- * Merges the link states that a peer has announced. Returns whether any link changed, so that the change can be passed
- * on at once instead of at the next periodic announcement.
- */
-const mergeLinkStates = (routing: RoutingState, from: NodeId, received: LinkStates): boolean => {
-  const { self, linkStates } = routing
+/** Merges a peer's announcements. Returns whether any link changed, so that the news can be passed on at once. */
+const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: AnnouncementsByNode): boolean => {
+  const { self, announcements } = routing
   let changed = false
   for (const [node, { number, hears: heard }] of Object.entries(received)) {
-    const known = linkStates[node]
-    // A restarted node counts from 1 again. It learns its earlier sequence number from the others and continues from
-    // there. Until then, a link state that comes straight from its owner is accepted even with a lower number.
+    const known = announcements[node]
+    // A restarted node numbers its announcements from 1 again. So if a peer knows a higher number for this node,
+    // continue from there. And accept a peer's announcement about itself even if its number has dropped.
     if (node === self) {
-      if (known !== undefined && number > known.number) linkStates[self] = { number, hears: [...known.hears] }
+      if (known !== undefined && number > known.number) announcements[self] = { number, hears: [...known.hears] }
     } else if (number > (known?.number ?? 0) || (node === from && number !== known?.number)) {
-      linkStates[node] = { number, hears: [...heard] }
+      announcements[node] = { number, hears: [...heard] }
       changed ||= known?.hears.join() !== heard.join()
     }
   }
@@ -120,7 +116,7 @@ const isRelayMessage = <Message extends object>(
 ): message is LinkStateHello | Relayed<Message> =>
   't' in message && (message.t === 'relay-hello' || message.t === 'relayed')
 
-/** Which peers this node reaches through another, as a line for its card: `n3 via n2`. Empty if there are none. */
+/** The line on this node's box on the map that lists the peers it reaches indirectly, if any: `n3 via n2`. */
 const detourFacts = (routing: RoutingState): readonly Fact[] => {
   const detours = routing.peers.flatMap(peer => {
     const hop = firstHop(routing, peer)
@@ -135,9 +131,7 @@ const describeHello = ({ hearings }: LinkStateHello): MessageInfo => {
   return messageInfo(`hello of ${rows.length}`, 'heartbeat', bytes)
 }
 
-/**
- * The outbox for the wrapped protocol. It relays messages to peers through a third node when the direct link is down.
- */
+/** The outbox for the wrapped protocol. It sends through a third node when the direct link to a peer is down. */
 const relayingOutbox = <Message, Timer extends string>(
   routing: RoutingState,
   out: Outbox<Message | Relayed<Message>, Timer>,
@@ -185,7 +179,7 @@ export const withRelay = <Disk, Memory, Message extends object, Timer extends st
     revision: protocol.revision,
     boot: (self, peers, savedDisk, config) => {
       const { disk, memory } = protocol.boot(self, peers, savedDisk, config)
-      return { disk, memory: { self, peers: [...peers], heardUs: {}, linkStates: {}, inner: memory } }
+      return { disk, memory: { self, peers: [...peers], heardUs: {}, announcements: {}, inner: memory } }
     },
     on: (state, event, out) => {
       const { memory } = state
@@ -195,7 +189,7 @@ export const withRelay = <Disk, Memory, Message extends object, Timer extends st
           if (memory.peers.includes(from)) memory.heardUs[from] = now
           if (!isRelayMessage(message)) delegate(state, { type: 'message', now, from, message }, out)
           else if (message.t === 'relay-hello') {
-            if (mergeLinkStates(memory, from, message.hearings)) sendHellos(memory, now, out)
+            if (mergeAnnouncements(memory, from, message.hearings)) sendHellos(memory, now, out)
           } else if (message.target !== memory.self) out.send(message.target, message)
           else delegate(state, { type: 'message', now, from: message.origin, message: message.message }, out)
           break

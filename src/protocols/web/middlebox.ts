@@ -59,7 +59,6 @@ type MiddleboxMemory = {
   readonly self: NodeId
   config: MiddleboxConfig
   flows: { [flow: string]: Flow }
-  /** The round-robin counter that chooses the server for the next new flow. */
   nextServer: number
   expiredFlows: number
   dropped: number

@@ -12,15 +12,9 @@ export type WebRequest = {
   readonly body: readonly number[] | null
   /** `Content-Type: text/plain; charset=...`, or null if it is absent. */
   readonly charset: TextEncoding | null
-  /**
-   * The `Accept-Charset` header (RFC 9110, section 12.5.2), or null if it is absent. The header is deprecated, but
-   * simple enough for a lab.
-   */
+  /** The `Accept-Charset` header, or null. It is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab. */
   readonly accepts: readonly TextEncoding[] | null
-  /**
-   * Whether the request includes the field that version 2 of the service added, which older servers do not know. The
-   * map shows the field as `+gift`.
-   */
+  /** Whether the request orders gift wrapping, the example of a field that only version 2 of the API knows. */
   readonly newField: boolean
 }
 
@@ -32,7 +26,7 @@ export type WebResponse = {
   readonly reason: string
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
-  /** With status 415, the encodings that the server can read in a request (RFC 9110, section 12.5.1). */
+  /** With status 415, the request encodings that the server supports (RFC 9110, section 12.5.1). */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
   readonly size: number
@@ -41,9 +35,9 @@ export type WebResponse = {
 export type WebMessage = WebRequest | WebResponse
 
 /**
- * A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). `k` is its kind. A data segment carries
- * `length` bytes, from offset `from`, of its sender's `m`-th message, which has `total` bytes. It also holds the whole
- * message, to simplify the simulation, but only those bytes count towards its size.
+ * A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). `k` is its kind, and `m` numbers the HTTP
+ * messages that one end sends. A data segment carries `length` of a message's `total` bytes, starting at the offset
+ * `from`. It holds the whole `message` to simplify the simulation, but only `length` counts towards its size.
  */
 export type PacketSegment =
   | { readonly k: 'syn'; readonly mss: number }
@@ -69,7 +63,7 @@ export type PacketSegment =
  */
 export type Packet = {
   readonly t: 'packet'
-  /** The id of the connection, in place of its addresses and ports. */
+  /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
   readonly client: NodeId
   readonly via: readonly NodeId[]
@@ -96,7 +90,7 @@ export const packetBytes = (segment: PacketSegment): number => {
       // The default ping on most systems: 56 bytes of data plus the ICMP and IP headers.
       return 84
     case 'too-big':
-      // An IP header (20) and an ICMP header (8), which quote the lost packet's IP header (20) and its next 8 bytes.
+      // An IP header (20), an ICMP header (8), and the start of the oversized packet: its IP header (20) and 8 bytes.
       return 56
     case 'ack':
     case 'rst':

@@ -33,10 +33,7 @@ const INITIAL_RTO_MS = 300
 /** The connection is abandoned if this many consecutive retransmissions all time out. */
 const MAX_RETRANSMISSIONS = 5
 
-/**
- * The message being sent: its number `m`, its `total` and `acked` sizes in bytes, and the number of consecutive
- * retransmission timeouts.
- */
+/** The HTTP message being sent: its number `m`, its `total` and `acked` bytes, and its consecutive timeouts. */
 type OutgoingMessage = {
   readonly m: number
   readonly total: number
@@ -47,7 +44,7 @@ type OutgoingMessage = {
 
 /** One end of a TCP connection. It carries whole HTTP messages, numbered from 1, instead of a byte stream. */
 export type TcpConnection = {
-  /** The id of the connection, in place of its addresses and ports. */
+  /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
   readonly client: NodeId
   /** The middleboxes on the path, from the client to the server. */
@@ -141,14 +138,14 @@ export const sendWebMessage = (connection: TcpConnection, message: WebMessage, t
   startNext(connection, out)
 }
 
-/** Handles an acknowledgement. If it follows a timeout, the segments after the lost one are resent too. */
-const receiveAck = (connection: TcpConnection, m: number, next: number, out: Out): void => {
+/** Handles a cumulative acknowledgement. After a timeout, it also resends the rest of the message (go-back-N). */
+const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset: number, out: Out): void => {
   const { sending, flow } = connection
-  if (sending === null || m !== sending.m || next <= sending.acked) return
+  if (sending === null || messageNumber !== sending.m || nextOffset <= sending.acked) return
   const hadTimedOut = sending.timeouts > 0
-  sending.acked = next
+  sending.acked = nextOffset
   sending.timeouts = 0
-  if (next >= sending.total) {
+  if (nextOffset >= sending.total) {
     connection.sending = null
     out.cancelTimer(`rto:${flow}`)
     startNext(connection, out)
@@ -157,8 +154,8 @@ const receiveAck = (connection: TcpConnection, m: number, next: number, out: Out
 }
 
 /**
- * Acknowledges a data segment. One that arrives after a gap is not kept, and has to be resent. Returns the message if
- * this segment completes it, and otherwise null.
+ * Acknowledges a data segment, and returns the HTTP message if the segment completes it. A segment that arrives after a
+ * gap is discarded, and has to be resent.
  */
 const receiveData = (
   connection: TcpConnection,
@@ -166,7 +163,7 @@ const receiveData = (
   out: Out,
 ): WebMessage | null => {
   const { m, from, length, total, message } = segment
-  // The peer starts a message only after the previous one is acknowledged, so the previous one is complete.
+  // `m` numbers the peer's HTTP messages. The peer starts the next only once the previous one has fully arrived.
   if (m === connection.receiving.m + 1) connection.receiving = { m, next: 0 }
   const { receiving } = connection
   if (m > receiving.m) return null
@@ -188,10 +185,7 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
   sendUnacked(connection, 'all', out)
 }
 
-/**
- * Handles data, an acknowledgement or an ICMP "packet too big", and ignores other kinds of segment. Returns an HTTP
- * message when its last missing byte arrives, and otherwise null.
- */
+/** Handles data, an acknowledgement or a "packet too big". Returns the HTTP message that it completes, if any. */
 export const receiveSegment = (connection: TcpConnection, segment: PacketSegment, out: Out): WebMessage | null => {
   if (segment.k === 'data') return receiveData(connection, segment, out)
   if (segment.k === 'ack') receiveAck(connection, segment.m, segment.next, out)

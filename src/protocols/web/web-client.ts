@@ -1,7 +1,7 @@
 /**
  * A web client, such as an app, a browser or an HTTP library in a service. It opens a connection, sends a request, and
- * keeps the connection alive for the next one (RFC 9112, section 9.3). The client alone decides for how long: no
- * middlebox on the path has agreed to it.
+ * keeps the connection alive for the next one (RFC 9112, section 9.3). A middlebox does not know how long the client
+ * will keep an idle connection, and may forget it sooner.
  *
  * A request that gets no response ends as unknown, because the server may have executed it. A reset on a reused
  * connection is different: most clients then retry once if the method is idempotent (RFC 9110, section 9.2.2), and so
@@ -58,10 +58,7 @@ export const webClientOptions = defineOptions({
 
 type WebClientConfig = ConfigOf<typeof webClientOptions>
 
-/**
- * The client's end of a connection. `op` is the operation that is using it (null while it is idle), and `uses` counts
- * the requests sent on it.
- */
+/** The client's end of a connection. `op` is its current operation (null while idle), and `uses` counts requests. */
 type PooledConnection = TcpConnection & {
   phase: 'opening' | 'open'
   op: RequestId | null
@@ -69,27 +66,23 @@ type PooledConnection = TcpConnection & {
   idleSinceUs: number
 }
 
-/**
- * A request that waits for its response. `charset` is the encoding of its body. It is `retried` at most once, whether
- * after a 415 or a reset.
- */
+/** A request that awaits its response. It gets one retry in all, after a reset or a rejected `charset` (415). */
 type PendingRequest = { readonly request: ClientRequest; charset: TextEncoding; retried: boolean }
 
-/** `flows` counts the connections opened. It is on disk so that no flow id is reused after a crash. */
+/** `flows` counts the connections opened, and supplies their ids. It is on disk so that a crash reuses no id. */
 type WebClientDisk = { flows: number }
 type WebClientMemory = {
   readonly self: NodeId
   config: WebClientConfig
   connections: { [flow: string]: PooledConnection }
   pending: { [op: string]: PendingRequest }
-  /** The encodings that the service has said it can read, or null if it has not said. */
-  serviceReads: readonly TextEncoding[] | null
+  /** The request encodings that a server listed in its latest 415 response. Null until then. */
+  serverEncodings: readonly TextEncoding[] | null
 }
 type WebClientTimer = `rto:${string}` | `timeout:${string}`
 type WebClientState = ProtocolState<WebClientDisk, WebClientMemory>
 type Out = Outbox<Packet, WebClientTimer>
 
-/** The size of a request's headers. */
 const REQUEST_HEADER_BYTES = 400
 
 const completeRequest = ({ memory }: WebClientState, op: string, result: Completion, out: Out): void => {
@@ -136,10 +129,7 @@ const openConnection = (state: WebClientState, op: RequestId, out: Out): void =>
   sendSyn(end, config, out)
 }
 
-/**
- * Sends the request on an idle connection, or opens a new one. Closes any connection it finds that has been idle for
- * too long.
- */
+/** Sends the request on an idle connection or a new one. Closes any that it finds to have been idle too long. */
 const startRequest = (state: WebClientState, pending: PendingRequest, now: number, out: Out): void => {
   const { memory } = state
   for (const connection of Object.values(memory.connections)) {
@@ -155,10 +145,10 @@ const startRequest = (state: WebClientState, pending: PendingRequest, now: numbe
 }
 
 const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRequest, now: number, out: Out): void => {
-  const { self, config, serviceReads, pending } = state.memory
-  // If the service has already said which encodings it reads, use one of those from the start.
-  const mustSwitch = config.negotiates && serviceReads !== null && !serviceReads.includes(config.charset)
-  const charset = mustSwitch ? (serviceReads[0] ?? config.charset) : config.charset
+  const { self, config, serverEncodings, pending } = state.memory
+  // If a server has already listed the encodings that it supports, avoid another 415.
+  const mustSwitch = config.negotiates && serverEncodings !== null && !serverEncodings.includes(config.charset)
+  const charset = mustSwitch ? (serverEncodings[0] ?? config.charset) : config.charset
   const newRequest: PendingRequest = { request: { id, kind, key, input }, charset, retried: false }
   pending[id] = newRequest
   out.setTimer(`timeout:${id}`, afterMs(config.timeoutMs))
@@ -170,7 +160,7 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   else startRequest(state, newRequest, now, out)
 }
 
-/** Handles a 415 response. A client that negotiates retries once, in an encoding that the server has named. */
+/** Handles a 415 response. With the option `negotiates`, retries once in an encoding that the server supports. */
 const handleUnsupportedEncoding = (
   state: WebClientState,
   connection: PooledConnection,
@@ -180,7 +170,7 @@ const handleUnsupportedEncoding = (
   const { memory } = state
   const pending = memory.pending[op]
   if (pending === undefined) return
-  if (reads !== null) memory.serviceReads = [...reads]
+  if (reads !== null) memory.serverEncodings = [...reads]
   const fallback = reads?.find(encoding => encoding !== pending.charset)
   if (!memory.config.negotiates || fallback === undefined || pending.retried) {
     completeRequest(state, op, { outcome: 'fail', reason: `415 ${reason}` }, out)
@@ -213,8 +203,8 @@ const handleResponse = (
 }
 
 /**
- * Handles a lost connection. Its request is retried if the connection was a reused one and the request has not been
- * retried before. Otherwise it ends as unknown.
+ * Handles a lost connection. A reused one may just have expired while idle, so its request is retried, unless it has
+ * had its one retry. Any other request ends as unknown.
  */
 const handleReset = (state: WebClientState, connection: PooledConnection, now: number, out: Out): void => {
   const { memory } = state
@@ -255,9 +245,7 @@ const receive = (state: WebClientState, { flow, segment }: Packet, now: number, 
   }
 }
 
-/**
- * Resets the request's connection, and ends the request as unknown, because the server may or may not have executed it.
- */
+/** Resets the request's connection, and ends the request as unknown, because the server may have executed it. */
 const handleTimeout = (state: WebClientState, op: string, out: Out): void => {
   const connection = Object.values(state.memory.connections).find(candidate => candidate.op === op)
   if (state.memory.pending[op] === undefined) return
@@ -318,7 +306,7 @@ const view = ({ disk, memory }: WebClientState): NodeView => {
       connections[0] === undefined
         ? { label: 'payload', value: '-' }
         : numberFact('payload', maxPayloadBytes(connections[0])),
-      ...(memory.serviceReads === null ? [] : [textFact('service reads', memory.serviceReads.join(', '))]),
+      ...(memory.serverEncodings === null ? [] : [textFact('service reads', memory.serverEncodings.join(', '))]),
     ],
   }
 }
@@ -329,7 +317,13 @@ export const webClient: Protocol<WebClientDisk, WebClientMemory, Packet, WebClie
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { flows: 0 },
-    memory: { self, config: webClientOptions.withDefaults(config), connections: {}, pending: {}, serviceReads: null },
+    memory: {
+      self,
+      config: webClientOptions.withDefaults(config),
+      connections: {},
+      pending: {},
+      serverEncodings: null,
+    },
   }),
   on,
   view,

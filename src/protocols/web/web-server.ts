@@ -2,9 +2,9 @@
  * A web server that stores texts by key, and responds over the TCP of `tcp.ts`. It shows two ways in which a client and
  * a server can be incompatible.
  *
- * **API versions.** Version 2 of the server's API adds a gift-wrapping field to PUT. A version 1 server either rejects
- * the unknown field or ignores it as a tolerant reader (Fowler, "TolerantReader", 2011; Postel's principle in RFC 761).
- * RFC 9413 describes the cost: what is ignored is silently lost.
+ * **API versions.** A PUT stands for an order in a shop, and version 2 adds a field that asks for gift wrapping. A
+ * version 1 server either rejects the unknown field or ignores it as a tolerant reader (Fowler, "TolerantReader", 2011;
+ * Postel's principle in RFC 761). RFC 9413 describes the cost: what is ignored is silently lost.
  *
  * **Text encodings.** If a client does not declare its encoding, the server assumes its own, which garbles text without
  * any error. The server rejects an encoding that it cannot read with 415, and lists the encodings that it can read (RFC
@@ -59,23 +59,18 @@ export const webServerOptions = defineOptions({
 
 type WebServerConfig = ConfigOf<typeof webServerOptions>
 
-/**
- * A stored text, with the operation that wrote it. `n` says which of the server's PUTs that was, and is shown as the
- * version.
- */
+/** A stored text, with the operation that wrote it. The server's n-th PUT writes version `n`. */
 type StoredText = { readonly text: string; readonly op: RequestId; readonly n: number }
 
-/**
- * `gifts` counts the PUTs whose gift-wrapping field was honoured. Only version 2 of the server's API knows that field.
- */
+/** `gifts` counts the stored PUTs whose `newField` (a shop order's "gift-wrap it") the server understood. */
 type WebServerDisk = { texts: { [key: string]: StoredText }; puts: number; gifts: number }
 type WebServerMemory = {
   readonly self: NodeId
   config: WebServerConfig
   connections: { [flow: string]: TcpConnection }
   refused: number
-  /** The effective maximum segment size (MSS) of the most recently used connection, in bytes. */
-  payload: number
+  /** The effective maximum segment size (MSS) of the most recently used connection. 0 if none has been used. */
+  latestMssBytes: number
 }
 type WebServerTimer = `rto:${string}`
 type WebServerState = ProtocolState<WebServerDisk, WebServerMemory>
@@ -187,7 +182,7 @@ const receive = (state: WebServerState, packet: Packet, out: Out): void => {
     default: {
       const message = receiveSegment(end, segment, out)
       if (message?.is === 'request') handleRequest(state, end, message, out)
-      memory.payload = maxPayloadBytes(end)
+      memory.latestMssBytes = maxPayloadBytes(end)
     }
   }
 }
@@ -200,7 +195,7 @@ const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): vo
     out.note('gave a connection up', { flow: end.flow })
     removeConnection(state.memory.connections, end.flow, out)
   }
-  memory.payload = maxPayloadBytes(end)
+  memory.latestMssBytes = maxPayloadBytes(end)
 }
 
 const on = (
@@ -232,7 +227,7 @@ const on = (
 }
 
 const view = ({ disk, memory }: WebServerState): NodeView => {
-  const { config, refused, payload } = memory
+  const { config, refused, latestMssBytes } = memory
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, { text, op, n }] of Object.entries(disk.texts)) values[key] = { value: text, op, version: `#${n}` }
   return {
@@ -243,21 +238,18 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
       numberFact('stored', disk.puts),
       numberFact('gifts', disk.gifts),
       numberFact('refused', refused),
-      payload === 0 ? { label: 'payload', value: '-' } : numberFact('payload', payload),
+      latestMssBytes === 0 ? { label: 'payload', value: '-' } : numberFact('payload', latestMssBytes),
     ],
   }
 }
 
-/**
- * An HTTP server that stores texts by key, and counts the PUTs that ask for gift wrapping. `webServerOptions` has the
- * details.
- */
+/** An HTTP server that stores texts by key, and may not understand a newer client. See `webServerOptions`. */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServerTimer, Partial<WebServerConfig>> = {
   name: 'web-server',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { texts: {}, puts: 0, gifts: 0 },
-    memory: { self, config: webServerOptions.withDefaults(config), connections: {}, refused: 0, payload: 0 },
+    memory: { self, config: webServerOptions.withDefaults(config), connections: {}, refused: 0, latestMssBytes: 0 },
   }),
   on,
   view,

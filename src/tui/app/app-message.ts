@@ -31,10 +31,7 @@ export type AppMessage =
   /** Real time has passed while something is playing. */
   | { readonly type: 'tick'; readonly elapsedMs: number }
   | MenuMessage
-  /**
-   * An attempt to save `events` has ended. `progress` includes them even if they could not be written to disk, and
-   * `notice` then explains the failure.
-   */
+  /** Saving `events` has ended. If the write failed, `notice` says why, and `progress` includes the events anyway. */
   | {
       readonly type: 'recorded'
       readonly events: readonly NewProgressEvent[]
@@ -53,9 +50,7 @@ export type AppMessage =
       readonly page?: number | undefined
       readonly route?: Extract<AppEffect, { type: 'open-lesson' }>['route'] | undefined
     }
-  /**
-   * A lab has been loaded for the sandbox. `atUs` is the simulated time at which the run opens (default: its start).
-   */
+  /** A lab has been loaded for the sandbox. The run opens at the simulated time `atUs` (default: its start). */
   | {
       readonly type: 'lab-opened'
       readonly lab: Lab
@@ -65,7 +60,7 @@ export type AppMessage =
     }
   | { readonly type: 'atlas-opened'; readonly atlas: readonly AtlasSystem[] }
   | { readonly type: 'glossary-opened'; readonly entries: readonly GlossaryEntry[] }
-  /** A question for the quiz screen (a review, for example) has been loaded or generated. */
+  /** The next question for the quiz screen has been loaded or generated. */
   | { readonly type: 'question-loaded'; readonly source: QuestionSource; readonly item: LoadedQuizItem }
   /** The review schedule has been computed. `startsReview` is true if the learner has asked for a review. */
   | {
@@ -82,34 +77,27 @@ export type AppMessage =
       readonly labs: readonly SandboxLabEntry[]
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
-  /** A sweep, which repeats the sandbox's run with many seeds, has made more runs. `runs` covers all of them so far. */
+  /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: LabRunResults }
-  /** Progress of the sandbox's search for a run that shows a chosen finding, such as a stale read. */
+  /** Progress of the search through seeds and faults for a run with a given finding, such as a stale read. */
   | { readonly type: 'search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }
-  /**
-   * An exercise is ready to open. A learner who has given the path of their file (`hasExplicitPath`) wants its verdict
-   * rather than the task.
-   */
+  /** An exercise is ready. With `hasExplicitPath` the learner named a file, so it opens on the verdict. */
   | {
       readonly type: 'exercise-opened'
-      readonly assignment: JudgingSetup
+      readonly judgingSetup: JudgingSetup
       readonly notice?: string
       readonly hasExplicitPath?: boolean
     }
-  /** The learner has worked on this exercise in another folder, and has to choose a file. */
+  /** The learner began this exercise in another folder, and must choose between that file and a fresh one. */
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionState }
-  /**
-   * The judging of the learner's file has started, after a save, or has made progress. `assignment` is the exercise
-   * together with that file.
-   */
-  | { readonly type: 'exercise-judged'; readonly assignment: JudgingSetup; readonly attempt: ExerciseAttempt }
-  /** A run with a fault that the learner has added has been recorded. `text` is the code that it ran. */
+  /** The judge has started on a saved version of the learner's file, or has updated its verdict on it. */
+  | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
+  /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
   | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: Replay }
   /** Sets the one-sentence notice on the screen, or clears it with null. */
   | { readonly type: 'notice'; readonly sentence: string | null }
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
-/** The next model, and the effects to perform. */
 export type UpdateResult = readonly [AppModel, readonly AppEffect[]]

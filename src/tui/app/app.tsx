@@ -37,7 +37,7 @@ const TooSmall = ({ size }: Pick<AppModel, 'size'>): ReactNode => (
 const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   const screen = currentScreen(model)
   if (isTooSmall(model.size)) return <TooSmall size={model.size} />
-  if (model.shareDialogueCode !== null) return <ShareScreen context={model} state={model.shareDialogueCode} />
+  if (model.sharedRunCode !== null) return <ShareScreen context={model} state={model.sharedRunCode} />
   switch (screen.kind) {
     case 'lesson':
       if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null)

@@ -2,20 +2,17 @@ import type { Transition } from '../screen/transition.ts'
 import type { UpdateResult } from './app-message.ts'
 import { goBack } from './go-back.ts'
 import type { AppModel, AppScreen, StateByScreen } from './model.ts'
-import { pushScreen, replaceScreen } from './model.ts'
+import { pushScreen, replaceCurrentScreen } from './model.ts'
 
-/**
- * Applies the transition that the current screen, whose kind is `kind`, has returned, and gives the next model and the
- * effects to perform.
- */
+/** Applies what the current screen's key or tick handler has returned. `kind` must be that screen's kind. */
 export const applyTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
   transition: Transition<StateByScreen[Kind], AppScreen>,
 ): UpdateResult => {
   const { state, notice = model.notice, focus = model.focus, events = [], runCodeToShare, opens, leaves } = transition
-  // A run code that is copied to the clipboard is shown as well, because not every terminal has a clipboard.
-  let next = replaceScreen({ ...model, notice, focus, shareDialogueCode: runCodeToShare ?? model.shareDialogueCode }, {
+  // Not every terminal has a clipboard, so a copied run code is also shown in the share dialogue.
+  let next = replaceCurrentScreen({ ...model, notice, focus, sharedRunCode: runCodeToShare ?? model.sharedRunCode }, {
     kind,
     state,
   } as AppScreen)

@@ -1,14 +1,26 @@
 import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import { editState } from '../edit-state.ts'
-import { progressEventsOfAttempt, startExercise, withAttempt, withLearnerFault } from '../exercise/exercise-state.ts'
+import {
+  playReplayWithAddedFault,
+  progressEventsOfAttempt,
+  startExercise,
+  withAttempt,
+} from '../exercise/exercise-state.ts'
 import { onLessonEventsRecorded } from '../lesson/lesson-keys.ts'
 import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
-import { onQuizEventsRecorded } from '../quiz/quiz-keys.ts'
+import { onQuizProgressRecorded } from '../quiz/quiz-keys.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { onQuestionLoaded } from '../quiz/topic-quiz.ts'
 import { RUN_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
 import type { AppMessageOf, UpdateResult } from './app-message.ts'
-import { type AppModel, type AppScreen, currentScreen, pushScreen, replaceScreen, type StateByScreen } from './model.ts'
+import {
+  type AppModel,
+  type AppScreen,
+  currentScreen,
+  pushScreen,
+  replaceCurrentScreen,
+  type StateByScreen,
+} from './model.ts'
 
 /** Updates the state of the screen of this kind, if one is open. */
 const updateScreen = <Kind extends keyof StateByScreen>(
@@ -24,24 +36,20 @@ const updateScreen = <Kind extends keyof StateByScreen>(
   return { ...model, screens: [home, ...others.map(change)] }
 }
 
-/** Takes the new progress after events have been saved to the journal, and tells the open lesson and quiz. */
+/** Stores the new progress. An open lesson or quiz may be waiting for this save before it reveals an answer. */
 export const onEventsRecorded = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
   const next = updateScreen(model, 'lesson', state => onLessonEventsRecorded(state, events))
   return {
-    ...updateScreen(next, 'quiz', state => onQuizEventsRecorded(state, events)),
+    ...updateScreen(next, 'quiz', state => onQuizProgressRecorded(state, events)),
     progress,
     notice: notice ?? model.notice,
   }
 }
 
-/** Gives the open quiz the question that has been loaded or generated for it. */
 export const onQuizQuestionLoaded = (model: AppModel, { source, item }: AppMessageOf<'question-loaded'>): AppModel =>
   updateScreen(model, 'quiz', state => onQuestionLoaded(state, source, item, model.progress))
 
-/**
- * Updates the results of the sandbox's sweep, which repeats a run with many seeds. They are ignored if the learner has
- * closed the sweep.
- */
+/** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
   updateScreen(model, 'sandbox', state =>
     editState(state, ({ mode }) => {
@@ -50,8 +58,8 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
   )
 
 /**
- * Handles progress of the sandbox's search for a run with a chosen finding. Once a run is found, it replaces the one on
- * the stage. If the search ends without one, `why` is the explanation, which becomes the notice.
+ * Handles progress of the sandbox's search for a run with the finding that the learner picked. A run that is found
+ * replaces the run on the stage. If the search fails, the notice says why.
  */
 export const onSearchProgress = (
   model: AppModel,
@@ -68,10 +76,7 @@ export const onSearchProgress = (
   })
 }
 
-/**
- * Reloads the open lessons after the course's files have changed. A lesson that is no longer in the course stays open
- * unchanged.
- */
+/** Reloads the open lessons after the course's files have changed. A deleted lesson stays open as it was. */
 export const onCourseChanged = (
   model: AppModel,
   { course, labs, lessons }: AppMessageOf<'course-changed'>,
@@ -91,29 +96,26 @@ export const onCourseChanged = (
   }
 }
 
-/**
- * Handles the messages about an exercise. They open the exercise's screen, update its verdict or replay, or ask the
- * learner which file to use if they have worked on the exercise in another folder. A verdict may also be saved as
- * progress.
- */
+/** Handles the messages that open an exercise or update its screen. A verdict may also be saved as progress. */
 export const onExerciseMessage = (
   model: AppModel,
-  message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'exercise-judged' | 'exercise-replayed'>,
+  message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
 ): UpdateResult => {
   if (message.type === 'existing-solution-found')
     return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
   if (message.type === 'exercise-opened') {
     const notice = message.notice || model.notice
-    const { id, continues } = message.assignment.exercise
-    const isNewProjectStage = continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
-    const screen = { kind: 'exercise', state: startExercise(message.assignment, isNewProjectStage) } as const
+    const { id, continues } = message.judgingSetup.exercise
+    const inheritsPreviousFile =
+      continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
+    const screen = { kind: 'exercise', state: startExercise(message.judgingSetup, inheritsPreviousFile) } as const
     // The next part of a multi-part exercise replaces the screen of the previous part.
-    const show = currentScreen(model).kind === 'exercise' ? replaceScreen : pushScreen
+    const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
     return [show({ ...model, notice }, screen), []]
   }
   if (message.type === 'exercise-replayed')
-    return [updateScreen(model, 'exercise', state => withLearnerFault(state, message.text, message.replay)), []]
-  const events = progressEventsOfAttempt(message.assignment, message.attempt, model.progress)
+    return [updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, message.text, message.replay)), []]
+  const events = progressEventsOfAttempt(message.judgingSetup, message.attempt, model.progress)
   const next = updateScreen(model, 'exercise', state => withAttempt(state, message.attempt))
   return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
 }

@@ -7,8 +7,7 @@ import { selectionsByLetter } from '../sandbox/sandbox-state.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, currentScreen, keyScopesOf } from './model.ts'
 
-/** Whether the key states how certain the learner is, or is the minus sign of a numeric answer. */
-const isQuestionKey = (quiz: QuizState | null, id: string): boolean =>
+const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
   CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.question.form === 'number')
 
 /**
@@ -17,14 +16,16 @@ const isQuestionKey = (quiz: QuizState | null, id: string): boolean =>
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // A page that waits for a workshop's unlock code takes only digits.
+  // A page that a workshop has locked accepts only the digits of its unlock code, so no letter or symbol is bound.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')
-    return [QUIZ_RETRY_KEY, QUIZ_ROUND_KEY].includes(id) || isQuestionKey(screen.state.quiz, id)
+    return [QUIZ_RETRY_KEY, QUIZ_ROUND_KEY].includes(id) || isCertaintyOrMinusKey(screen.state.quiz, id)
   if (screen.kind === 'lesson') {
     const { task } = screen.state
-    return task.kind === 'questions' ? isQuestionKey(task.quiz, id) : currentPageOf(screen.state).keys.includes(id)
+    return task.kind === 'questions'
+      ? isCertaintyOrMinusKey(task.quiz, id)
+      : currentPageOf(screen.state).keys.includes(id)
   }
   if (screen.kind !== 'sandbox') return false
   const { running, mode } = screen.state

@@ -7,7 +7,7 @@ import { runAfterEarlierGoals } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
-import { bookmarkEventOf } from '../lesson/turn-page.ts'
+import { currentPositionEvent } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { trackEndedBy } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
@@ -18,13 +18,13 @@ import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges 
 import { openIncident } from './open.ts'
 import { leaveRouteStop } from './route-transitions.ts'
 
-/** Restores the learner's saved votes and quiz answers. */
+/** Restores the learner's saved quiz answers, and their workshop votes on predictions. */
 const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
   resumeLessonQuiz(withSavedVotes(state, model), model)
 
 /**
- * Like `applyTransition`, but also handles what only a lesson can ask for: opening an incident, changing the workshop's
- * state, and moving past the lesson's first or last page.
+ * Applies the result of a lesson's key or tick handler. On top of `applyTransition`, it can open an incident, change
+ * the workshop's state, or move past the lesson's first or last page.
  */
 export const applyLessonTransition = (model: AppModel, transition: LessonTransition): UpdateResult => {
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
@@ -40,12 +40,12 @@ export const applyLessonTransition = (model: AppModel, transition: LessonTransit
 const navigateOutOfLesson = (
   model: AppModel,
   state: LessonState,
-  { finishes, goesBackFromFirstPage }: LessonTransition,
+  { goesForwardFromLastPage, goesBackFromFirstPage }: LessonTransition,
 ): UpdateResult => {
   const route = findRoute(model.course, state.lesson.route)
-  if (route !== undefined && (finishes || goesBackFromFirstPage))
-    return leaveRouteStop(model, route, state, finishes ? 1 : -1)
-  return finishes ? afterLastPage(model, state) : [model, []]
+  if (route !== undefined && (goesForwardFromLastPage || goesBackFromFirstPage))
+    return leaveRouteStop(model, route, state, goesForwardFromLastPage ? 1 : -1)
+  return goesForwardFromLastPage ? afterLastPage(model, state) : [model, []]
 }
 
 /**
@@ -60,22 +60,18 @@ const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
   return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: MOVE_ON_ENTRY }), []]
 }
 
-/**
- * Like `applyTransition`, but in a workshop, finishing the exercise advances to the next lesson or exercise in the
- * workshop's plan.
- */
+/** Applies the result of an exercise's key handler, which may advance to whatever a workshop's plan has next. */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): UpdateResult => {
-  const { id } = transition.state.assignment.exercise
-  const lesson = transition.movesOn ? lessonBeforeExercise(model, id) : undefined
+  const { id } = transition.state.judgingSetup.exercise
+  const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
   return lesson === undefined
     ? applyTransition(model, 'exercise', transition)
     : advanceAfterLesson(popScreen(model), lesson, id)
 }
 
 /**
- * Advances from the end of a lesson: to the track recap if the lesson ends a track, otherwise to the next lesson, or
- * back if nothing follows. In a workshop, the lesson's planned exercises come first. `finishedExercise` is the id of
- * the exercise that has just ended, if any.
+ * Opens what follows a lesson: its next exercise in a workshop's plan, the track recap, or the next lesson. If nothing
+ * follows, it closes the current screen. `finishedExercise` is the id of an exercise that has just ended.
  */
 export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): UpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
@@ -90,8 +86,8 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
 }
 
 /**
- * The index of the page with this 1-based number. If a workshop or an excerpt skips that page, it is the next page that
- * is not skipped, or else the last one that is not.
+ * The index of the page with this 1-based number. If a workshop or a route skips that page, the next page that is shown
+ * stands in for it, or else the last page that is shown.
  */
 const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
   const next = pages.findIndex(({ skipped }, index) => !skipped && index >= number - 1)
@@ -107,10 +103,9 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // `runAfterEarlierGoals` solves the earlier pages' goals to get the run that this page inherits, which can take a
-  // second or two. Somebody who jumps to a page, follows a workshop or has skipped the previous page needs that run,
-  // but somebody who merely resumes a lesson should not have to wait for it.
-  const needsExpectedRun =
+  // Some pages continue the run in which the earlier goals were reached. Rebuilding that run can take a second or two,
+  // so a learner who merely resumes a lesson gets a run without the goals' solutions instead.
+  const shouldSolveEarlierGoals =
     message.page !== undefined || model.workshop.role !== 'alone' || lesson.pages[pageIndex - 1]?.skipped
   const state = withSavedInput(
     openPage(
@@ -118,7 +113,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
       lab,
       pageIndex,
       model.progress,
-      needsExpectedRun ? runAfterEarlierGoals(lesson, lab, pageIndex) : null,
+      shouldSolveEarlierGoals ? runAfterEarlierGoals(lesson, lab, pageIndex) : null,
     ),
     model,
   )
@@ -127,5 +122,5 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )
   if (alreadyOpen !== undefined && page === undefined) return [pushScreen(model, alreadyOpen), []]
-  return [pushScreen(model, { kind: 'lesson', state }), [{ type: 'record', events: [bookmarkEventOf(state)] }]]
+  return [pushScreen(model, { kind: 'lesson', state }), [{ type: 'record', events: [currentPositionEvent(state)] }]]
 }

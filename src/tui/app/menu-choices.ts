@@ -11,20 +11,17 @@ import { pressLessonLetter } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import type { UpdateResult } from './app-message.ts'
 import { advanceAfterLesson, applyLessonTransition } from './lesson-transitions.ts'
-import { type AppModel, type AppScreenOf, currentScreen, popScreen, pushScreen, replaceScreen } from './model.ts'
+import { type AppModel, type AppScreenOf, currentScreen, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openAtlasSystem, openGoToScreen, openIncident, openQuiz } from './open.ts'
 import { onRouteEndChoice, openRoute } from './route-transitions.ts'
 
 /** Remembers which entry of the current menu is highlighted. Does nothing if the current screen is not a menu. */
 export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
   const screen = currentScreen(model)
-  return 'highlighted' in screen ? replaceScreen(model, { ...screen, highlighted: value }) : model
+  return 'highlighted' in screen ? replaceCurrentScreen(model, { ...screen, highlighted: value }) : model
 }
 
-/**
- * Acts on the entry that was chosen in the current menu. `value` identifies the entry. In most menus it is an id. Menus
- * that mix entries of several kinds put the kind first, as in `route <id>`.
- */
+/** Acts on the menu entry with this `value`: an id, or in a mixed menu a kind and an id, as in `route <id>`. */
 export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
   const screen = currentScreen(model)
   switch (screen.kind) {
@@ -52,7 +49,9 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
     case 'compare-with': {
       const system = model.atlas.find(({ id }) => id === value)
       return [
-        system ? replaceScreen(model, { kind: 'comparison', state: startComparison(screen.first, system) }) : model,
+        system
+          ? replaceCurrentScreen(model, { kind: 'comparison', state: startComparison(screen.first, system) })
+          : model,
         [],
       ]
     }
@@ -78,7 +77,7 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   const [kind, name = ''] = value.split(' ')
   if (kind === 'track')
     return [
-      replaceScreen(model, {
+      replaceCurrentScreen(model, {
         ...screen,
         highlighted: value,
         expandedTrack: screen.expandedTrack === name ? null : name,
@@ -112,12 +111,12 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
 }
 
 /**
- * Handles a choice in the help menu (`?`). A lab key that is chosen there is pressed on the screen from which help was
- * opened.
+ * Handles a choice in the help menu (`?`). Some entries stand for a letter that the lab binds, and choosing one has the
+ * same effect as pressing that letter in the lesson or sandbox below.
  */
 const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): UpdateResult => {
   if (value === 'about' || value === 'sources')
-    return [replaceScreen(model, { ...screen, openText: value, scrolled: 0 }), []]
+    return [replaceCurrentScreen(model, { ...screen, openText: value, scrolled: 0 }), []]
   if (value === 'glossary')
     return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
   const back = popScreen(model)
@@ -128,6 +127,6 @@ const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: strin
   if (kind === 'letter' && below.kind === 'lesson')
     return applyLessonTransition(back, pressLessonLetter(below.state, name))
   if (kind === 'letter' && below.kind === 'sandbox')
-    return [replaceScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, name).state }), []]
+    return [replaceCurrentScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, name).state }), []]
   return [model, []]
 }

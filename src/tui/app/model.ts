@@ -2,7 +2,7 @@ import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import type { AtlasSystemScreenState, ComparisonState } from '../atlas/atlas-state.ts'
 import { editState } from '../edit-state.ts'
-import { type ExerciseState, isExercisePlaying } from '../exercise/exercise-state.ts'
+import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
 import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
 import type { MenuState, UnderlyingScreen } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
@@ -31,10 +31,7 @@ export interface StateByScreen {
   readonly comparison: ComparisonState
   readonly quiz: TopicQuiz
   readonly 'track-recap': TrackRecapState
-  /**
-   * The overview of a route: what it covers, before its first page, or a summary of the fixes that it taught, after its
-   * last.
-   */
+  /** The introduction to a route, or its closing summary. */
   readonly overview: RouteOverviewState
   /** The text typed so far on the screen that jumps to a lesson and page. */
   readonly 'go-to': string
@@ -49,17 +46,14 @@ export type AppScreen =
 export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
-  /** The lesson where the learner left off, whose stage the home screen shows. Null until it is loaded. */
+  /** The lesson that the learner visited last, which the home screen previews. Null until it is loaded. */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, by name, kept so that they can be resumed. */
   readonly sandboxes: { readonly [name: string]: SandboxState }
   /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
-  /**
-   * The run code in the share dialogue, or null if the dialogue is closed. The dialogue covers the screen and captures
-   * key presses.
-   */
-  readonly shareDialogueCode: string | null
+  /** The run code that the share dialogue shows, or null if it is closed. The dialogue captures key presses. */
+  readonly sharedRunCode: string | null
 }
 
 export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { readonly kind: Kind }>
@@ -67,10 +61,7 @@ export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { r
 /** The home screen with the cursor on "Continue", and no track expanded. */
 export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue', expandedTrack: null }
 
-/**
- * The model at the start: on the home screen, outside any workshop, and with the glossary, atlas and review schedule
- * still to be loaded.
- */
+/** The initial model: the home screen, no workshop, and no glossary, atlas or review schedule loaded yet. */
 export const createAppModel = (
   start: Omit<
     AppModel,
@@ -80,7 +71,7 @@ export const createAppModel = (
     | 'suspendedIncidents'
     | 'glossary'
     | 'atlas'
-    | 'shareDialogueCode'
+    | 'sharedRunCode'
     | 'focus'
     | 'schedule'
     | 'workshop'
@@ -93,7 +84,7 @@ export const createAppModel = (
   lastLesson: null,
   sandboxes: {},
   suspendedIncidents: {},
-  shareDialogueCode: null,
+  sharedRunCode: null,
   focus: 'prose',
   workshop: { role: 'alone', banner: null, acceptedUnlockCodes: [], typedUnlockDigits: '', firstVoteAtMs: 0 },
   screens: [HOME_SCREEN],
@@ -101,15 +92,12 @@ export const createAppModel = (
 
 export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1) ?? model.screens[0]
 
-export const replaceScreen = (model: AppModel, screen: AppScreen): AppModel => {
+export const replaceCurrentScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [first, ...others] = model.screens
   return { ...model, screens: others.length === 0 ? [screen] : [first, ...others.slice(0, -1), screen] }
 }
 
-/**
- * Opens a screen on top of the others. An older screen of the same kind is removed, so that the way back home stays
- * short.
- */
+/** Opens a screen on top. Any older screen of the same kind is removed, to keep the way back home short. */
 export const pushScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [home, ...others] = model.screens
   return { ...model, screens: [home, ...others.filter(({ kind }) => kind !== screen.kind), screen] }
@@ -121,9 +109,9 @@ export const popScreen = (model: AppModel): AppModel => {
   return { ...model, screens: [home, ...others.slice(0, -1)] }
 }
 
-export const withWorkshopChanges = (model: AppModel, change: Partial<WorkshopState>): AppModel => ({
+export const withWorkshopChanges = (model: AppModel, patch: Partial<WorkshopState>): AppModel => ({
   ...model,
-  workshop: { ...model.workshop, ...change },
+  workshop: { ...model.workshop, ...patch },
 })
 
 /** Sets the user's role in a workshop. The instructor's screen is assumed to be on a projector. */
@@ -133,7 +121,7 @@ export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel 
     size.isProjected = role === 'instructor'
   })
 
-/** The key scopes that are active on a screen. A page of questions has no running lab. */
+/** The groups of key bindings that are active on a screen. A page of questions has no run to control. */
 export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
   if (screen.kind === 'exercise') return ['everywhere', 'exercise']
   if (screen.kind === 'incident') return ['everywhere', 'incident']
@@ -170,25 +158,22 @@ export type BackgroundWork =
   | { readonly kind: 'search'; readonly task: FindingSearchTask }
 
 const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
-  if (screen.kind === 'exercise') return [{ kind: 'judge', task: screen.state.assignment }]
+  if (screen.kind === 'exercise') return [{ kind: 'judge', task: screen.state.judgingSetup }]
   return screen.kind === 'sandbox' && 'task' in screen.state.mode ? [screen.state.mode] : []
 }
 
-/**
- * The judging, seed sweep or search that should be running now. It belongs to the topmost screen that has such work,
- * even if another screen covers that one.
- */
+/** The work to run now: that of the topmost screen that has any, even if another screen covers it. */
 export const backgroundWork = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
 /**
- * Whether something on the screen is playing, and so needs ticks. Nothing plays while the window is too small, or while
- * the share dialogue or a workshop's full-screen banner is open.
+ * Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is hidden by the "too
+ * small" message, the share dialogue or a workshop's full-screen banner.
  */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (isTooSmall(model.size) || model.shareDialogueCode !== null || model.workshop.banner !== null) return false
-  if (screen.kind === 'incident') return screen.state.shownMs < screen.state.outage.nowMs
+  if (isTooSmall(model.size) || model.sharedRunCode !== null || model.workshop.banner !== null) return false
+  if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.running.playing ?? false
-  if (screen.kind === 'exercise') return isExercisePlaying(screen.state)
+  if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
   return runningLabOf(screen)?.playing ?? false
 }

@@ -1,30 +1,36 @@
-import { nextExerciseTabStop } from '../exercise/exercise-stage.ts'
-import { nextLessonTabStop } from '../lesson/lesson-footer.ts'
-import { sandboxTabStop } from '../sandbox/sandbox-stage.ts'
+import { nextExerciseTabDestination } from '../exercise/exercise-stage.ts'
+import { nextLessonTabDestination } from '../lesson/lesson-footer.ts'
+import { nextSandboxTabDestination } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
-import { type AppModel, type AppScreen, replaceScreen } from './model.ts'
+import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
 
 /**
- * Handles `tab` by switching to the next view or, on a small screen, between the prose and the stage. Returns null to
- * leave the key to the screen.
+ * Handles `tab`, which switches to the next view of the run or, in a small terminal, between the prose and the stage.
+ * Returns null to pass the key on to the current screen's own handler.
  */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {
   if (screen.kind === 'lesson') {
-    const stop = nextLessonTabStop(screen.state, model)
+    const stop = nextLessonTabDestination(screen.state, model)
     if (stop !== null)
-      return replaceScreen({ ...model, focus: stop.focus }, { ...screen, state: { ...screen.state, view: stop.view } })
+      return replaceCurrentScreen(
+        { ...model, focus: stop.focus },
+        { ...screen, state: { ...screen.state, view: stop.view } },
+      )
   }
   if (screen.kind === 'sandbox') {
-    const stop = sandboxTabStop(screen.state, model)
+    const stop = nextSandboxTabDestination(screen.state, model)
     if (stop !== null) {
       const state = { ...screen.state, view: stop.view, selection: null }
-      return replaceScreen({ ...model, focus: stop.focus }, { ...screen, state })
+      return replaceCurrentScreen({ ...model, focus: stop.focus }, { ...screen, state })
     }
   }
   if (screen.kind === 'exercise') {
-    const stop = nextExerciseTabStop(screen.state, model)
+    const stop = nextExerciseTabDestination(screen.state, model)
     if (stop !== null)
-      return replaceScreen({ ...model, focus: stop.focus }, { ...screen, state: { ...screen.state, view: stop.view } })
+      return replaceCurrentScreen(
+        { ...model, focus: stop.focus },
+        { ...screen, state: { ...screen.state, view: stop.view } },
+      )
   }
   return layoutOf(model.size).isSideBySide ? null : { ...model, focus: model.focus === 'prose' ? 'stage' : 'prose' }
 }

@@ -8,14 +8,14 @@ import { openRoutePageEffect } from './route-transitions.ts'
  * Starts the app on the home screen, and loads the page that "Continue" leads to, for a preview of its stage. A
  * first-time user is taken straight into the first lesson.
  */
-export const openHome = (home: AppModel): UpdateResult => {
-  const { course, progress } = home
+export const openInitialScreen = (model: AppModel): UpdateResult => {
+  const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
     const page = pageToResume(route, progress)
-    return [home, page === null ? [] : [openRoutePageEffect(route, page, false)]]
+    return [model, page === null ? [] : [openRoutePageEffect(route, page, false)]]
   }
   const next = lessonToContinue(course, progress)
   const isNew = progress.lessons.size + progress.exercises.size === 0
-  return [home, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shouldShow: isNew }]]
+  return [model, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shouldShow: isNew }]]
 }

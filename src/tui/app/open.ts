@@ -1,8 +1,14 @@
 import type { QuestionSource, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, pickReviewQuestions } from '../../course/review/due.ts'
 import { runPresetExperiments } from '../atlas/atlas-state.ts'
-import { isIncidentSolved, startIncident } from '../incident/incident-state.ts'
-import { requestQuestion, resumeFullQuiz, resumeTopicQuiz, startTopicQuiz, type TopicQuiz } from '../quiz/topic-quiz.ts'
+import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
+import {
+  requestQuestion,
+  startOrResumeFullQuiz,
+  startOrResumeTopicQuiz,
+  startTopicQuiz,
+  type TopicQuiz,
+} from '../quiz/topic-quiz.ts'
 import { REVIEW_TOPIC } from '../review/review.ts'
 import type { UpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
@@ -13,14 +19,11 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
   const saved = model.suspendedIncidents[id]
   return pushScreen(model, {
     kind: 'incident',
-    state: saved === undefined || isIncidentSolved(saved) ? startIncident(id) : saved,
+    state: saved === undefined || isIncidentSolved(saved) ? initialIncidentState(id) : saved,
   })
 }
 
-/**
- * Opens the screen of a real system, and runs the experiments on its first preset (configuration). An unknown id
- * changes nothing.
- */
+/** Opens a real system's page in the atlas, simulating its first configuration. An unknown id changes nothing. */
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system
@@ -47,12 +50,14 @@ const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
 export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionSource[]): UpdateResult =>
   showQuiz(
     model,
-    sources ? startTopicQuiz(topic, model.progress, sources) : resumeTopicQuiz(topic, model.course, model.progress),
+    sources
+      ? startTopicQuiz(topic, model.progress, sources)
+      : startOrResumeTopicQuiz(topic, model.course, model.progress),
   )
 
-/** Starts or resumes the quiz with all of the topic's questions, rather than one round (a short selection of them). */
-export const openAllQuestions = (model: AppModel, topic: QuizTopic): UpdateResult =>
-  showQuiz(model, resumeFullQuiz(topic, model.progress))
+/** Starts or resumes a quiz that goes through all of the topic's questions, not just a selection. */
+export const openFullQuiz = (model: AppModel, topic: QuizTopic): UpdateResult =>
+  showQuiz(model, startOrResumeFullQuiz(topic, model.progress))
 
 /** Opens a quiz of the questions that are due for review. If there are none, it shows a notice instead. */
 export const openReview = (model: AppModel): UpdateResult => {

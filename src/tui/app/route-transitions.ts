@@ -7,7 +7,7 @@ import { routeEndEntries } from '../route/route-entries.ts'
 import { hasRouteSummary, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { UpdateResult } from './app-message.ts'
-import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceScreen } from './model.ts'
+import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
 /**
@@ -21,7 +21,7 @@ export const openRoutePageEffect = ({ id }: Route, { lesson, page }: RoutePage, 
   shouldShow: shouldOpen,
 })
 
-/** Opens the menu of where to go next, with the route's quiz on top of it unless that is finished. */
+/** Opens the menu of where to go after a route. If the route's quiz is unfinished, it opens on top of the menu. */
 const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
   const highlighted = routeEndEntries(model, route.id)[0]?.value ?? ''
   const end = pushScreen(
@@ -52,9 +52,8 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
 }
 
 /**
- * Moves from one stop of a route (an excerpt of a lesson) to the next, or to the previous one if `direction` is -1. The
- * last stop leads to the route's end, by way of a summary if the stops name fixes (`remedy`) for the problems that they
- * show.
+ * Moves past the edge of a route's stop (its excerpt of one lesson), to the route's next or previous page. After the
+ * last page comes the route's summary, if it has one, and then its quiz and the menu of where to go next.
  */
 export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState, direction: 1 | -1): UpdateResult => {
   const page =
@@ -66,10 +65,7 @@ export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState
     : openRouteEnd(model, route)
 }
 
-/**
- * Handles a key on a route's overview, which is either its table of contents (`stops`) or its closing summary of fixes
- * (`remedies`). Enter moves on, and backspace returns from the summary to the last page.
- */
+/** Handles a key on a route's introduction or summary. Enter moves on, and backspace goes back from the summary. */
 export const onRouteOverviewKey = (
   model: AppModel,
   state: RouteOverviewState,
@@ -82,7 +78,7 @@ export const onRouteOverviewKey = (
       : openRouteEnd(model, route)
   if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
   const scrolled = routeOverviewWindow(state, model).topAfter(id)
-  return [replaceScreen(model, { kind: 'overview', state: { ...state, scrolled } }), []]
+  return [replaceCurrentScreen(model, { kind: 'overview', state: { ...state, scrolled } }), []]
 }
 
 /**

@@ -33,15 +33,13 @@ export interface AppPorts {
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
   sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<LabRunResults>
   /**
-   * Searches for a run that shows the task's finding, and repeatedly yields its progress. It starts with the run on the
-   * screen under other seeds, and then tries other runs of the lab.
+   * Searches for a run that shows `task.finding`, and repeatedly yields its progress. It first varies the seed of the
+   * sandbox's current run, and then tries combinations of faults.
    */
   searchForFinding(task: FindingSearchTask, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
-  judge(assignment: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
-  /**
-   * Performs an effect that has no method of its own here, such as loading a lesson, and returns the resulting message.
-   */
+  judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
+  /** Performs any other effect, such as loading a lesson, and returns the resulting message. */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'share' | 'quit' }>,
   ): Promise<AppMessage>
@@ -68,8 +66,8 @@ const opensScreen = (effect: AppEffect): boolean =>
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
 /**
- * Whether an effect bypasses the queue. Quitting must not wait for a lesson to load, and nothing should wait for the
- * clipboard.
+ * Whether an effect starts at once instead of waiting for earlier effects. Quitting must not wait for a lesson to load,
+ * and other effects should not wait for the clipboard or an export.
  */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'share'
 
@@ -91,7 +89,7 @@ export const runApp = (
   let lastTickMs = 0
   let work: { task?: BackgroundWork['task'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let queue = Promise.resolve()
-  const gate = new TypeAheadGuard()
+  const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
   const perform = async (effect: AppEffect): Promise<void> => {
@@ -101,12 +99,13 @@ export const runApp = (
       // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Scheduling reviews loads more code. Unless the learner is waiting for a review, draw the first frame before that.
-    if (effect.type === 'schedule-review' && !effect.startsReview) await gate.firstFrame.then(() => nextTurn())
+    // Spaced repetition loads more code. Draw the first frame before that, unless the learner has asked for a review.
+    if (effect.type === 'schedule-review' && !effect.startsReview)
+      await typeAheadGuard.firstFrame.then(() => nextTurn())
     try {
       if (effect.type === 'record') {
         const { events } = effect
-        await gate.firstFrame
+        await typeAheadGuard.firstFrame
         dispatch({ type: 'recorded', events, ...(await ports.record(events)) })
       } else if (effect.type === 'save-settings') {
         // Writing to disk blocks the process, so let the frame be drawn first.
@@ -133,15 +132,17 @@ export const runApp = (
     const changed = next !== model
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next
-    if (gate.phase === 'loading' ? message.type !== 'resize' : changed) draw(isNewPage)
+    if (typeAheadGuard.phase === 'loading' ? message.type !== 'resize' : changed) draw(isNewPage)
     syncTickTimer()
     syncBackgroundWork().catch(crash)
     // Only the sandbox uses the mouse. Reporting is off while a run code is shown, so that the user can select it.
-    terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.shareDialogueCode === null)
+    terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.sharedRunCode === null)
     enqueue(effects)
   }
   const draw = (isNewPage: boolean): void =>
-    void gate.drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage).catch(crash)
+    void typeAheadGuard
+      .drawWhenReady(() => renderer.render(<App model={model} send={dispatch} />), isNewPage)
+      .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWork(model)
     if (wanted?.task === work.task) return
@@ -151,7 +152,7 @@ export const runApp = (
     const { kind, task } = wanted
     const { signal } = work.stop
     if (kind === 'judge')
-      return ports.judge(task, signal, attempt => dispatch({ type: 'exercise-judged', assignment: task, attempt }))
+      return ports.judge(task, signal, attempt => dispatch({ type: 'judging-progress', judgingSetup: task, attempt }))
     if (kind === 'search') {
       for await (const soFar of ports.searchForFinding(task, signal))
         if (!signal.aborted) dispatch({ type: 'search-progress', soFar })
@@ -186,7 +187,7 @@ export const runApp = (
   enqueue(initialEffects)
   return {
     key: key => {
-      if (!gate.allows(keyActionOf(key.id, ['everywhere']))) return
+      if (!typeAheadGuard.allows(keyActionOf(key.id, ['everywhere']))) return
       if (isMenuVisible(model) && InkInput.handles(key.id)) renderer.press(key.id)
       else dispatch({ type: 'key', ...key })
     },

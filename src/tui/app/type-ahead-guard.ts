@@ -17,9 +17,9 @@ export class TypeAheadGuard {
   })
 
   /**
-   * Calls `draw`. Before the first frame or a new page, it waits two turns of the event loop, so that Node.js reads the
-   * keys that were typed ahead while `allows` still rejects them. A call during that wait is dropped, so `draw` must
-   * draw the latest state.
+   * Calls `draw`, first discarding type-ahead if this is the first frame or a new page. To discard it, this waits while
+   * Node.js reads the pending keys and `allows` rejects them. It takes two turns of the event loop to be sure that
+   * input has been polled. A call during the wait is dropped, so `draw` must draw the latest state.
    */
   async drawWhenReady(draw: () => void, isNewPage: boolean): Promise<void> {
     if (this.phase === 'opening' || this.phase === 'changing-page') return
@@ -33,10 +33,7 @@ export class TypeAheadGuard {
     this.#resolveFirstFrame()
   }
 
-  /**
-   * Whether a key with this action may pass. Before the first frame only quitting works, and enter cannot skip a page
-   * that has not been drawn yet.
-   */
+  /** Whether a key may pass. Before the first frame only `quit` does, and during a page change all but `next`. */
   allows(action: KeyAction | undefined): boolean {
     return this.phase === 'open' || (this.phase === 'changing-page' ? action !== 'next' : action === 'quit')
   }

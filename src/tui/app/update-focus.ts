@@ -1,6 +1,6 @@
 import { type AppModel, currentScreen, isScreenPlaying, runningLabOf } from './model.ts'
 
-/** What `proseIdOf` returns while the explanation of a puzzle is on display. */
+/** The `proseIdOf` of any puzzle's explanation. The wording is arbitrary. */
 const PUZZLE_EXPLANATION_ID = 'the reasons of a puzzle'
 
 /**
@@ -17,9 +17,9 @@ const proseIdOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // On a projector, reaching a goal must not move the focus off the stage, so the id ignores the reached goals.
+  // A new id would switch a projector, which shows one pane, from the stage to the prose. Reaching a goal must not.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
-  if (task.kind === 'puzzle' && task.isExplained && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
+  if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
   return `${model.screens.length} ${kind} ${page} ${step}`
 }
@@ -30,12 +30,11 @@ const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /**
- * Chooses the pane that a small screen shows after an update. New prose gets the focus first. Otherwise the stage gets
- * it if the learner has changed the run, played it or started a seed sweep. `isTick` means that only time has passed,
- * which never moves the focus to the stage.
+ * Chooses the pane that a small screen shows after an update. New prose takes priority. Otherwise the stage is shown if
+ * the learner has changed the run, played it or started a seed sweep, but never after a mere timer tick.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
-  // Replaying a puzzle's run from its explanation changes the prose, but the learner wants to see the run.
+  // Playing a solved puzzle's run changes the prose id, but the learner wants to watch, so the prose gets no focus.
   const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
   if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
   const actsOnRun =

@@ -5,13 +5,13 @@ import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts
 import { helpTextScrollAfterKey } from '../home/help-text-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { exerciseOffers } from '../lesson/exercise-offer.ts'
+import { exerciseKeyHints } from '../lesson/exercise-offer.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, isSameJsonInKeyOrder } from '../lesson/lesson-state.ts'
 import { tickQuizRun } from '../quiz/prediction-run.ts'
 import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
-import { rescheduleReview } from '../review/review.ts'
+import { reviewSchedulingEffects } from '../review/review.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
 import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
@@ -45,7 +45,7 @@ import {
   keyScopesOf,
   popScreen,
   pushScreen,
-  replaceScreen,
+  replaceCurrentScreen,
   runningLabOf,
   underlyingScreenOf,
 } from './model.ts'
@@ -55,10 +55,7 @@ import { onRouteOverviewKey } from './route-transitions.ts'
 import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
-/**
- * The app's reducer: it gives the next model and the effects to perform for any message, and has no side effects
- * itself.
- */
+/** The app's pure reducer: returns the next model and the effects to perform. */
 export const update = (model: AppModel, message: AppMessage): UpdateResult => {
   const [next, effects] = onMessage(model, message)
   // A tall screen shows the glossary entries for a page below its prose.
@@ -91,7 +88,7 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
     case 'recorded': {
       const next = onEventsRecorded(model, message)
       const isAnswer = message.events.some(({ kind }) => kind === 'answered' || kind === 'observed')
-      return [next, isAnswer ? rescheduleReview(next) : []]
+      return [next, isAnswer ? reviewSchedulingEffects(next) : []]
     }
     case 'review-scheduled': {
       const next = { ...model, schedule: message.schedule }
@@ -103,7 +100,7 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
       return onLessonLoaded(model, message)
     case 'lab-opened': {
       const saved = model.sandboxes[message.lab.id]
-      // The lab's file may have changed since the sandbox was left.
+      // Resume the saved sandbox only if the lab's file has not changed since the learner left it.
       const isSame =
         saved !== undefined && isSameJsonInKeyOrder(saved.running.session.lab.definition, message.lab.definition)
       const state = isSame ? saved : openSandbox(message.lab, message.run, message.atUs)
@@ -128,7 +125,7 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
       return [onCourseChanged(model, message), []]
     case 'existing-solution-found':
     case 'exercise-opened':
-    case 'exercise-judged':
+    case 'judging-progress':
     case 'exercise-replayed':
       return onExerciseMessage(model, message)
     case 'notice':
@@ -142,25 +139,25 @@ const onTypedKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResult => 
   if (isTyping) return [onSearchInput(model, screen, key), []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
   if ('id' in intended) return onKey(model, screen, intended)
-  // The key seems to come from another keyboard layout, so show a hint instead of handling it. An open share dialogue
-  // or workshop banner still gets the key press, so that it can close.
-  const isCovered = model.shareDialogueCode !== null || model.workshop.banner !== null
+  // The key seems to come from another keyboard layout, and its meaning is unknown, so show a hint. The exception is an
+  // open share dialogue or workshop banner, which needs the key press in order to close.
+  const isCovered = model.sharedRunCode !== null || model.workshop.banner !== null
   return isCovered ? onKey(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
 const onKey = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
   const action = keyActionOf(key.id, keyScopesOf(screen))
-  const closesSign = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
-  if (action === 'quit' && !closesSign) return [model, [{ type: 'quit' }]]
+  const closesBanner = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
+  if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
   if (isTooSmall(model.size)) return [model, []]
-  if (model.shareDialogueCode !== null) {
+  if (model.sharedRunCode !== null) {
     const views = screen.kind === 'lesson' ? currentPageOf(screen.state).views : []
     const {
-      state: shareDialogueCode,
+      state: sharedRunCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.shareDialogueCode, key.id, runningLabOf(screen)?.session.lab, views)
-    return [{ ...model, shareDialogueCode, notice }, effects]
+    } = onShareKey(model.sharedRunCode, key.id, runningLabOf(screen)?.session.lab, views)
+    return [{ ...model, sharedRunCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
   const inWorkshop = screen.kind === 'lesson' ? onWorkshopKey(screen.state, { ...key, action }, model) : null
@@ -184,7 +181,7 @@ const onAction = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateRe
   if (action === 'faster' || action === 'slower') return changeSpeed(model, action)
   if (action === 'back' && !handlesEscape(screen)) return [goBack(model), []]
   const offer =
-    screen.kind === 'lesson' && exerciseOffers(screen.state, model).find(candidate => candidate.key === key.id)
+    screen.kind === 'lesson' && exerciseKeyHints(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
   return onScreenKey(model, screen, key)
 }
@@ -218,11 +215,11 @@ const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): Updat
       return applyTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
     case 'help': {
       const scrolled = helpTextScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
-      return [replaceScreen({ ...model, focus: 'prose' }, { ...screen, scrolled }), []]
+      return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolled }), []]
     }
     default:
-      // The remaining screens are menus, and Ink handles their cursor keys. Any key that gets here brings the menu back
-      // into view on a small screen.
+      // The rest are menus, whose cursor keys Ink handles. Any other key focuses the prose pane, where the menu is
+      // drawn.
       return [{ ...model, focus: 'prose' }, []]
   }
 }
@@ -232,7 +229,7 @@ const MAX_QUERY_LENGTH = 60
 const onSearchInput = (model: AppModel, screen: AppScreenOf<'search'>, { text }: AppMessageOf<'key'>): AppModel => {
   const query =
     text === undefined ? [...screen.query].slice(0, -1).join('') : (screen.query + text).slice(0, MAX_QUERY_LENGTH)
-  return replaceScreen(model, { ...screen, query, highlighted: '' })
+  return replaceCurrentScreen(model, { ...screen, query, highlighted: '' })
 }
 
 /** Pasted text goes only to text inputs, and is never interpreted as commands. */
@@ -250,10 +247,10 @@ const onPaste = (model: AppModel, text: string): UpdateResult => {
 const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppModel => {
   const screen = currentScreen(model)
   const layout = layoutOf(model.size)
-  if (model.shareDialogueCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
+  if (model.sharedRunCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
     return model
   const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - paneStartRow(model))
-  return replaceScreen(model, { kind: 'sandbox', state })
+  return replaceCurrentScreen(model, { kind: 'sandbox', state })
 }
 
 const onTick = (model: AppModel, realMs: number): UpdateResult => {
@@ -266,7 +263,7 @@ const onTick = (model: AppModel, realMs: number): UpdateResult => {
   if (screen.kind === 'quiz')
     return applyTransition(model, screen.kind, { state: tickQuizRun(screen.state, elapsedMs) })
   if (screen.kind !== 'sandbox') return [model, []]
-  return [replaceScreen(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
+  return [replaceCurrentScreen(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }
 
 /**

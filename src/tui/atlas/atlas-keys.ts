@@ -15,13 +15,13 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
 }
 
 /**
- * Moves an index among `count` pages or rows one step in the direction of the pressed key, wrapping around at both
- * ends. The keymap binds the arrow keys only in its `lab` scope, so that scope is searched too.
+ * Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. The
+ * arrow keys are looked up among the `lab` key bindings, because the keymap defines them only there.
  */
 const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
   (from + count + (STEP_BY_ACTION[keyActionOf(id, ['everywhere', 'lab']) ?? ''] ?? 0)) % count
 
-/** Opens a sandbox that replays the preset's partition experiment. */
+/** Opens a sandbox that plays the experiment in which this configuration of the system suffers a partition. */
 const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
   openDemo(
     {
@@ -36,8 +36,8 @@ const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments)
 type OpenedScreen = CompareWithMenu | { readonly kind: 'sandbox'; readonly state: SandboxState }
 
 /**
- * Space plays the partition experiment in a sandbox, `c` starts a comparison, a digit chooses a preset, and enter,
- * backspace and the arrows turn the pages.
+ * Handles a key on a real system's atlas screen. Space plays the system's behaviour under a partition, `c` starts a
+ * comparison, a digit chooses a preset configuration, and enter, backspace and the arrows turn the pages.
  */
 export const onAtlasSystemKey = (
   state: AtlasSystemScreenState,

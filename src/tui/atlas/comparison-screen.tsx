@@ -19,17 +19,17 @@ const resultAt = ({ partitioned }: PresetExperiments, row: number): ExperimentRe
 
 const describeComparison = ({ leftAndRight }: ComparisonState): readonly Line[] =>
   leftAndRight[0].partitioned.results.map(({ phase, request }, row) => {
-    const answers = leftAndRight.map(
+    const responses = leftAndRight.map(
       side => `${side.preset.lab.title}: ${formatExperimentResult(resultAt(side, row))}.`,
     )
-    return line(`${phase}, ${request}. ${answers.join(' ')}`)
+    return line(`${phase}, ${request}. ${responses.join(' ')}`)
   })
 
 const GAP_COLUMNS = 4
 
 /**
- * Draws one system in each half of the screen. The table below lists the experiment's requests in the middle, with each
- * system's result to the left or right. A small screen has no room for the maps.
+ * Draws one system in each half of the screen, with its map if there is room. A table follows, with the experiment's
+ * requests in the middle and each system's responses on its own side.
  */
 const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }: ScreenContext): readonly Line[] => {
   const layout = layoutOf(size)
@@ -41,15 +41,15 @@ const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }:
       theme,
       GAP_COLUMNS,
     )
-  const answerColumns = Math.floor((width - REQUEST_CELL_COLUMNS - 2) / 2)
-  const answer = (side: PresetExperiments, index: number): Line =>
-    fitToWidth(centreLine([experimentResultCell(resultAt(side, index))], answerColumns), answerColumns, theme)
+  const responseColumns = Math.floor((width - REQUEST_CELL_COLUMNS - 2) / 2)
+  const responseCell = (side: PresetExperiments, index: number): Line =>
+    fitToWidth(centreLine([experimentResultCell(resultAt(side, index))], responseColumns), responseColumns, theme)
   const table = leftAndRight[0].partitioned.results.map(
     (result, index, all): Line => [
-      ...answer(leftAndRight[0], index),
+      ...responseCell(leftAndRight[0], index),
       { text: index === row && layout.isSideBySide ? `${theme.glyph.now} ` : '  ', style: 'accent' },
       ...experimentRequestCell(result, all[index - 1], theme),
-      ...answer(leftAndRight[1], index),
+      ...responseCell(leftAndRight[1], index),
     ],
   )
   return [
@@ -76,7 +76,7 @@ export const ComparisonScreen = ({ context, state }: ViewProps<ComparisonState>)
         ? [{ key: `${index + 1}`, label: `next setting on the ${index === 0 ? 'left' : 'right'}` }]
         : [],
     )}
-    fixedKeys={[
+    commonKeyHints={[
       ...(layoutOf(context.size).isSideBySide ? [{ key: '↑ ↓', label: 'show another moment' }] : []),
       { key: 'esc', label: 'back' },
       { key: '?', label: 'more' },

@@ -9,8 +9,8 @@ const PHASE_COLUMNS = 7
 export const REQUEST_CELL_COLUMNS = 25
 
 /**
- * The table cell that names a request of an atlas experiment, and the phase of the experiment (such as `cut` or
- * `healed`) in which it was made. A repeated phase is left blank, except for a screen reader.
+ * The table cell that names a client's request in an atlas experiment, and its phase, such as `cut` or `healed`. The
+ * phase is left blank if the row above has the same one, except for a screen reader.
  */
 export const experimentRequestCell = (
   { phase, request }: ExperimentResult,
@@ -27,7 +27,7 @@ export const experimentResultCell = (result: ExperimentResult): Span => ({
   style: result.tone,
 })
 
-/** Draws the map of an experiment, without messages, at the time of one of its results. */
+/** Draws an atlas experiment's map, without messages, at the time of the request at `resultIndex`. */
 export const drawExperimentMap = (
   { session, results }: AtlasExperiment,
   resultIndex: number,

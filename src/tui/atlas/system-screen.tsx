@@ -5,8 +5,8 @@ import {
   COMPARISON_METHOD_NOTE,
   comparisonHeading,
   explainPresetLabels,
-  MODEL_ASSUMPTIONS_NOTE,
   OVERLAPPING_REQUESTS_NOTE,
+  SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../course/atlas/system.ts'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
@@ -115,16 +115,13 @@ const panelsOf = (
       ...paragraphs(experiments.preset.says, explainPresetLabels([experiments.preset])),
     ]
   if (page === 'comparedWith') return section('How it was compared', COMPARISON_METHOD_NOTE)
-  if (page === 'leftOut') return section('In every model', MODEL_ASSUMPTIONS_NOTE, OVERLAPPING_REQUESTS_NOTE)
+  if (page === 'leftOut') return section('In every model', SIMULATION_ASSUMPTIONS_NOTE, OVERLAPPING_REQUESTS_NOTE)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]
   return experimentPanels(experiments, page !== 'withoutPartition', layout, theme)
 }
 
-/**
- * The atlas screen for a real system: what its documentation says on the left, and how it behaves in simulation on the
- * right.
- */
+/** The atlas screen for a real system: what its documentation says, beside how it behaves in simulation. */
 export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemScreenState>): ReactNode => {
   const { system, preset } = state.experiments
   const pages = systemPagesOf(system)
@@ -148,7 +145,7 @@ export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemScree
         { key: 'space', label: 'run it' },
         { key: 'c', label: 'compare' },
       ]}
-      fixedKeys={[
+      commonKeyHints={[
         { key: 'enter', label: 'next page' },
         { key: 'esc', label: 'back' },
         { key: '← →', label: 'pages' },

@@ -57,8 +57,7 @@ export const codePanel = (
   },
   draw: (width, height) => {
     const lines = drawCode(text, lineNumber, width, Math.min(height, rows.default), theme)
-    // If the code is too tall, draw the current line alone. `drawCode` then strips all of its indentation, which may
-    // save a row.
+    // If the code is too tall, draw the current line alone. It then loses its indentation, and may wrap less.
     return (lines.length > height ? drawCode(text, lineNumber, width, 1, theme) : lines).slice(0, height)
   },
   describe: () => [

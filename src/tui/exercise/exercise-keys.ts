@@ -7,15 +7,12 @@ import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
 import { applyPlaybackAction, type Playback, stopPlayback } from '../stage/playback.ts'
 import { currentExerciseTips, type ExerciseState, hasPassedExercise, isTextView, withReplay } from './exercise-state.ts'
-import { textViewLines } from './reading.ts'
 import { isAtReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
+import { textViewLines } from './text-views.ts'
 
 export interface ExerciseTransition extends Transition<ExerciseState> {
-  /**
-   * Whether the learner moves on from the exercise. In a workshop plan, this opens the next lesson or exercise.
-   * Elsewhere it has no effect.
-   */
-  readonly movesOn?: boolean
+  /** Asks the app to open the next lesson or exercise of a workshop's plan. Without a plan it has no effect. */
+  readonly advancesInPlan?: boolean
 }
 
 const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTransition => ({
@@ -23,14 +20,14 @@ const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTr
   focus: 'prose',
 })
 
-/** Opens the next part of a multi-part exercise, which continues in the same file. Undefined if there is none. */
-const toNextProjectStage = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
-  const next = nextProjectStage(course.exercises, state.assignment.exercise.id)
-  return next && { state, effects: [{ type: 'open-exercise', id: next.id, folder: dirname(state.assignment.file) }] }
+/** Opens the next exercise of a project (a series of exercises on one file). Undefined if there is none. */
+const openNextExerciseOfProject = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
+  const next = nextProjectStage(course.exercises, state.judgingSetup.exercise.id)
+  return next && { state, effects: [{ type: 'open-exercise', id: next.id, folder: dirname(state.judgingSetup.file) }] }
 }
 
-const resetNotice = ({ assignment }: ExerciseState): string =>
-  assignment.exercise.continues === undefined
+const resetNotice = ({ judgingSetup }: ExerciseState): string =>
+  judgingSetup.exercise.continues === undefined
     ? 'Press ! again to go back to the starter. A copy of your file is kept.'
     : 'Press ! again to take our solution to the previous stage. Your file is kept.'
 
@@ -49,19 +46,17 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
   if (action !== 'next' && action !== 'run') return { state }
   if (state.scroll < maxScroll) return scrollBy(rows - 2)
   return state.view === 'solution'
-    ? (toNextProjectStage(state, context) ?? { state, leaves: 'back', movesOn: true })
+    ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInPlan: true })
     : leave
 }
 
-/**
- * Handles a key while a replay is on the stage: a playback key, or one of the exercise's own keys, which adds a fault.
- */
-const onRunKey = (
+/** Handles a playback key, or one of the keys with which the exercise lets the learner add a fault. */
+const onReplayKey = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   { id, action }: PressedKey,
 ): ExerciseTransition => {
-  const { assignment, attempt, undoStack } = state
+  const { judgingSetup, attempt, undoStack } = state
   const watch = (next: Playback<ReplayCursor>): ExerciseTransition => ({
     state: { ...state, playback: next },
     focus: 'stage',
@@ -72,30 +67,27 @@ const onRunKey = (
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
   if (action === 'details') return showView({ ...state, playback: stopPlayback(replayDriver, playback) }, 'step')
-  if (action === 'another')
+  if (action === 'next-failing-run')
     return { state: withReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
-  const key = assignment.exercise.keys.find(candidate => candidate.key === id)
+  const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
   if (key === undefined) return { state }
-  // Rerun the scenario with the fault added at the current time. At the end of the run there is nothing left to
-  // disturb, so the fault is added at time 0 instead.
+  // Rerun the scenario with this key's fault added at the current time, or at time 0 if the run is already over.
   const scenario = withKeyPressFault(playback.replay.scenario, key, isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000)
   return {
     ...watch(stopPlayback(replayDriver, playback)),
-    effects: [{ type: 'replay-exercise', assignment, text: attempt.text, scenario }],
+    effects: [{ type: 'replay-exercise', judgingSetup, text: attempt.text, scenario }],
   }
 }
 
-/**
- * Handles a key on the screen of an exercise. The reset key must be pressed twice in a row: any other key cancels it.
- */
+/** Handles a key in an exercise. The reset key must be pressed twice in a row: any other key cancels it. */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
-  const state = { ...before, isResetting: false }
-  const { assignment, attempt, playback, view, tip } = state
+  const state = { ...before, awaitsResetConfirmation: false }
+  const { judgingSetup, attempt, playback, view, tip } = state
   switch (key.action) {
     case 'edit':
-      return { state, effects: [{ type: 'edit-exercise', assignment }] }
+      return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
     case 'task':
       return showView(state, view === 'task' ? 'run' : 'task')
     case 'tip':
@@ -104,12 +96,12 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
       if (hasPassedExercise(state, context.progress)) return showView(state, view === 'solution' ? 'run' : 'solution')
       return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
     case 'restart':
-      if (before.isResetting) return { state, effects: [{ type: 'reset-exercise', assignment }] }
-      return { state: { ...state, isResetting: true }, notice: resetNotice(state) }
-    case 'next-project-stage':
-      return toNextProjectStage(state, context) ?? { state, movesOn: true }
+      if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
+      return { state: { ...state, awaitsResetConfirmation: true }, notice: resetNotice(state) }
+    case 'next-part':
+      return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
   if (isTextView(state)) return onTextViewKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return showView(state, 'solution')
-  return playback === null ? { state } : onRunKey(state, playback, key)
+  return playback === null ? { state } : onReplayKey(state, playback, key)
 }

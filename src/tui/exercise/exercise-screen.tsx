@@ -8,9 +8,9 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortNextLabel } from '../workshop/plan-order.ts'
-import { drawExerciseStage, nextExerciseTabStop } from './exercise-stage.ts'
+import { drawExerciseStage, nextExerciseTabDestination } from './exercise-stage.ts'
 import { type ExerciseState, hasPassedExercise, isTextView } from './exercise-state.ts'
-import { textViewLines } from './reading.ts'
+import { textViewLines } from './text-views.ts'
 import { VerdictProse } from './verdict-prose.tsx'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
@@ -20,20 +20,17 @@ const withPriority = (key: KeyHint): KeyHint => ({ ...key, priority: 1 })
 
 const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 
-/**
- * The footer label for moving on to the next lesson or exercise of a workshop plan. Null at the end of the plan, or if
- * there is no plan.
- */
+/** The footer label for the next lesson or exercise of a workshop's plan, or null if there is none. */
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
   const following = lesson === undefined ? null : nextStepLabel(context, lesson, exercise)
   return following === null ? null : shortNextLabel(context, following)
 }
 
-/** The screen of a coding exercise: the verdict beside a replay, or a full-width text such as the task. */
+/** The screen of a coding exercise: the verdict beside a replay, or a full-width text such as the instructions. */
 export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): ReactNode => {
-  const { assignment, attempt, playback, view, scroll, undoStack } = state
-  const { id, title, keys } = assignment.exercise
+  const { judgingSetup, attempt, playback, view, scroll, undoStack } = state
+  const { id, title, keys } = judgingSetup.exercise
   const { exercises } = context.course
   const { rows, isWide } = layoutOf(context.size)
   const common = {
@@ -43,11 +40,11 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
       <StyledText style="dim">{`exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}</StyledText>
     ),
   }
-  const hasNextProjectStage = nextProjectStage(exercises, id) !== undefined
-  const nextLabel = hasNextProjectStage ? 'next stage' : nextInPlanLabel(context, id)
-  // The next part of a multi-part exercise is offered only once this part is passed. The next item of a workshop plan
-  // is always offered, because a group moves on together.
-  const canAdvance = hasNextProjectStage ? hasPassedExercise(state, context.progress) : nextLabel !== null
+  const continuesProject = nextProjectStage(exercises, id) !== undefined
+  const nextLabel = continuesProject ? 'next stage' : nextInPlanLabel(context, id)
+  // A project's next exercise is offered only once this one is passed. Whatever follows in a workshop's plan is always
+  // offered, because the class moves on together.
+  const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (isTextView(state)) {
     const lines = textViewLines(state, context)
@@ -64,7 +61,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
         {...common}
         fullWidth={lines.slice(scroll, scroll + rows)}
         keys={[...hint('enter', next), ...hint('e', 'edit'), ...advanceHints]}
-        fixedKeys={[
+        commonKeyHints={[
           ...hint('← →', 'step', view === 'step'),
           ...hint('↑ ↓', 'scroll', lines.length > rows),
           ...LAST_KEYS,
@@ -74,12 +71,12 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   }
   const stage = drawExerciseStage(state, context)
   const hasRun = playback !== null
-  const tab = nextExerciseTabStop(state, context)
+  const tab = nextExerciseTabDestination(state, context)
   return (
     <Screen
       {...common}
       {...(view === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
-      readsFullStage
+      screenReaderGetsFullStage
       prose={<VerdictProse state={state} isRoomy={isWide} />}
       keys={[
         ...hint('e', 'edit'),
@@ -89,7 +86,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
         ...hint('n', 'another run', attempt.verdict.replays.length > 1),
         ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
       ]}
-      fixedKeys={[
+      commonKeyHints={[
         ...hint('space', playback?.playing ? 'stop' : 'run', hasRun),
         ...hint('← →', 'step', hasRun),
         ...hint('.', playback?.isFolded ? 'unfold' : 'fold', hasRun),

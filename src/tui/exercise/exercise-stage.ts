@@ -20,14 +20,14 @@ import { lanesOfReplay, mapOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
-/** A stage of this height has room for two state panels, as well as the story and the code. */
+/** The height at which the stage fits two of the map, variables and list panels above the story and the code. */
 const MIN_ROWS_FOR_TWO_STATE_PANELS = 30
 
 /**
- * Draws the map with each card's lines truncated to its width. `drawMap` would omit a line that is too long, but
- * learners should see at least the start of what their code shows.
+ * Draws the map, truncating text that is too wide for its card. `drawMap` would omit such a line, but learners should
+ * see at least the start of what their code shows.
  */
-const drawFittedMap = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
+const drawMapWithTruncatedCards = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
   const boxes = layOutMap(view, { width, height }).cards
   const cards = view.cards.map(card => ({
     ...card,
@@ -42,22 +42,19 @@ const drawFittedMap = (view: MapView, width: number, height: number, theme: Them
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
   const countLevels = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
-  // Estimate the height from the number of distinct vertical positions (levels) on the map. Each level of server cards
-  // takes three rows, and clients (`people`) on several levels need a taller map.
+  // A level is a distinct vertical position on the map. Each level of server cards takes three rows, and clients on
+  // several levels need a taller map.
   const needed = Math.max(5, 3 * countLevels(view.cards) + 1, countLevels(view.clients) > 1 ? 7 : 0)
   const height = Math.min(isRoomy ? needed + 4 : needed, Math.ceil(rows / 2))
   return {
     ...mapPanel(view, height),
     allocationOrder: 1,
     heightRange: () => ({ min: height, max: height }),
-    draw: (width, _, theme) => drawFittedMap(view, width, height, theme),
+    draw: (width, _, theme) => drawMapWithTruncatedCards(view, width, height, theme),
   }
 }
 
-/**
- * The panels that can show the cluster's state above the story. `list` shows a list that each machine keeps, such as
- * its log.
- */
+/** The panels that can show the cluster's state. `list` shows the variable that `Exercise.panel` names: a log, say. */
 type StatePanelKind = 'list' | 'map' | 'variables'
 
 /**
@@ -82,12 +79,15 @@ const viewIndexOf = ({ view }: ExerciseState, count: number): number =>
   Math.max(0, Math.min(count - 1, RUN_VIEWS.indexOf(view as (typeof RUN_VIEWS)[number])))
 
 /**
- * The view that the next press of `tab` leads to, with its footer label and the pane that gets the focus. `tab` cycles
- * through the groups of state panels, and then the timeline (a space-time diagram). Null if no run is on display.
+ * Where the next press of `tab` leads: the view, its footer label and the pane to focus. `tab` cycles through the
+ * panels above the story (map, variables and so on), and then the space-time diagram. Null if no run is shown.
  */
-export const nextExerciseTabStop = (state: ExerciseState, { size, focus }: Pick<ScreenContext, 'size' | 'focus'>) => {
+export const nextExerciseTabDestination = (
+  state: ExerciseState,
+  { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
+) => {
   if (state.playback === null || isTextView(state)) return null
-  const { exercise } = state.assignment
+  const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
   const stop = (view: ExerciseState['view'], label: string, side: Pane = 'stage') => ({ view, label, focus: side })
@@ -99,12 +99,9 @@ export const nextExerciseTabStop = (state: ExerciseState, { size, focus }: Pick<
   return next < groups.length ? stopAt(next, groups[next]?.at(-1)) : stop('timeline', 'timeline')
 }
 
-/**
- * The panels of a run, from the top: the cluster's state, the story, and the learner's code around the line that ran
- * most recently.
- */
+/** The panels of a run, from the top: the cluster's state, the story, and the code that ran most recently. */
 const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layout: Layout, theme: Theme): Panel[] => {
-  const { exercise } = state.assignment
+  const { exercise } = state.judgingSetup
   const { rows, stageColumns: width, isWide } = layout
   const groups = statePanelGroupsOf(exercise, playback.replay, layout)
   // While the run is playing, a screen reader gets only the map and the story. The variables and the code follow once
@@ -120,8 +117,8 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
-  // A long story may take all the rows that the code does not need. A wide screen also keeps three lines of code, and a
-  // blank row between panels.
+  // A long story may take every row that the code's current line does not need. A wide screen is also tall, so there
+  // three rows are reserved for code, and a blank row between panels.
   const maxStoryRows =
     rowsForStoryAndCode - Math.max(isWide ? 3 + statePanels.length + 1 : 1, stackHeightRange(code, width).min)
   return [...statePanels, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }), ...code]
@@ -129,7 +126,7 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
 
 const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly Panel[] => {
   const {
-    assignment: { exercise, file },
+    judgingSetup: { exercise, file },
     attempt: { text, verdict },
     playback,
   } = state
@@ -144,10 +141,7 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
   return [replayStoryPanel(state, playback, lanesOfReplay(exercise, playback.replay), rows)]
 }
 
-/**
- * Draws the stage of an exercise: the replay or its timeline. Without a replay it shows the code around an error in the
- * learner's file, or nothing.
- */
+/** Draws an exercise's replay. Without one, it draws the code around an error in the learner's file, or nothing. */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
   const width = state.view === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns

@@ -2,23 +2,21 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import { abbreviateSnapshot } from '../../exercise/replay/format-snapshot.ts'
 import { type InspectedVariables, isSnapshotContainer, snapshotEntriesOf } from '../../exercise/replay/snapshot.ts'
 import { type ClusterState, EMPTY_MACHINE_STATE } from '../../exercise/run/recording.ts'
-import { NEUTRAL_COLOURS } from '../../lab/panels/label.ts'
+import { CATEGORICAL_COLOURS } from '../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
 import { picturePanel } from '../stage/picture-panel.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
-import { solutionMachines } from './state-panel.ts'
+import { machinesRunningLearnerCode } from './state-panel.ts'
 
 type PanelSpec = NonNullable<Exercise['panel']>
 
 const MAX_TEXT_LENGTH = 9
-/** The most items of a list that are laid out. It is more than the widest screen shows. */
+/** Caps the number of list items to lay out. The widest screen shows fewer. */
 const MAX_LIST_ITEMS = 30
 
-/**
- * Finds the field with this name at any depth of a value, because the learner's code decides how its data is nested.
- */
+/** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */
 const findField = (value: unknown, name: string): unknown => {
   if (!isSnapshotContainer(value)) return undefined
   const pairs = snapshotEntriesOf(value)
@@ -50,14 +48,11 @@ const itemsOf = (spec: PanelSpec, { machineStates }: ClusterState, id: string): 
   return Array.isArray(items) ? items : []
 }
 
-/**
- * The first cell of a machine's row: its id, a summary of its variables (the first two lines of its card on the map),
- * and any fault.
- */
+/** The first cell of a machine's row: its id, a two-line summary of its variables, and any fault. */
 const rowHeaderOf = (exercise: Exercise, { machineStates, statuses, cuts }: ClusterState, id: string): GridCell => {
   const [first = '', second = ''] = exerciseCardLines(exercise, (machineStates[id] ?? EMPTY_MACHINE_STATE).variables)
   const status = statuses[id] ?? 'up'
-  const isCutOff = solutionMachines(exercise).every(
+  const isCutOff = machinesRunningLearnerCode(exercise).every(
     other => other === id || cuts.some(({ from, to }) => from === id && to === other),
   )
   const fault = status === 'paused' ? 'frozen' : isCutOff && cuts.length > 0 ? 'cut off' : ''
@@ -78,7 +73,7 @@ interface GridContext {
    * selects its colour.
    */
   readonly colourByValues: readonly unknown[]
-  /** The 1-based position of the item that the broken rule is about. */
+  /** The 1-based position in the list at which the judge found a violation, such as a log index. */
   readonly marked: number | undefined
 }
 
@@ -94,7 +89,8 @@ const rowOf = (
     if (number > items.length) return number === marked ? { text: 'none', tint: 'bad' } : undefined
     const item = items[number - 1]
     const [text = '', detail] = spec.item.map(template => fillTemplate(template, item))
-    const hue = NEUTRAL_COLOURS[colourByValues.indexOf(findField(item, spec.colourBy ?? '')) % NEUTRAL_COLOURS.length]
+    const hue =
+      CATEGORICAL_COLOURS[colourByValues.indexOf(findField(item, spec.colourBy ?? '')) % CATEGORICAL_COLOURS.length]
     return {
       text,
       detail: detail === undefined ? undefined : { text: detail },
@@ -108,7 +104,7 @@ const rowOf = (
 
 const gridOf = (context: GridContext): GridShape => {
   const { exercise, spec, clusterState, marked } = context
-  const machines = solutionMachines(exercise)
+  const machines = machinesRunningLearnerCode(exercise)
   const end = Math.max(1, marked ?? 0, ...machines.map(id => itemsOf(spec, clusterState, id).length))
   const focus = marked ?? end
   const first = Math.max(1, Math.min(focus - 1, end - MAX_LIST_ITEMS + 1))
@@ -138,7 +134,7 @@ const colourByValuesOf = memoizeLast((spec: PanelSpec, clusterStates: readonly C
 export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: ReplayCursor): Panel => {
   const { replay, step, nowUs } = cursor
   const clusterState = clusterStateAt(replay, step, nowUs)
-  const marked = isAtReplayEnd(cursor) ? replay.markedItem : undefined
+  const marked = isAtReplayEnd(cursor) ? replay.offendingListPosition : undefined
   const grid = gridOf({
     exercise,
     spec,

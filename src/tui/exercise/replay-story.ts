@@ -17,22 +17,19 @@ import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
 
-/** A story narrower than this omits line numbers, and leaves them to the code panel below it. */
-const MIN_NUMBERED_COLUMNS = 60
+/** A narrower story does not cite lines of the learner's code. The code panel below it shows their numbers. */
+const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
 const MAX_SENTENCE_ROWS = 3
-/** The columns of a row to reserve for the marker, the timestamp and the slack that word wrapping leaves. */
+/** The columns of a story row that hold no text: the cursor, the timestamp and what word wrapping leaves over. */
 const RESERVED_COLUMNS = 16
 
 /**
- * A screen reader gets the story's current block of this many lines, and the block before it. A window that slid line
- * by line would be read out again on every step.
+ * For a screen reader, the story is cut into blocks of this many lines, and the latest two are shown. A window that
+ * slid line by line would be read out again on every step.
  */
 const SCREEN_READER_BLOCK_LINES = 50
 
-/**
- * The arrow that shows a recorded message in the space-time diagram. A recording does not have the message's purpose,
- * size or cost, so those are placeholders.
- */
+/** A recorded message's arrow in the space-time diagram. Fields that a recording lacks get placeholder values. */
 const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedEnvelope, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
@@ -58,8 +55,8 @@ const STORY_KIND_BY_STEP_KIND = {
 } as const
 
 /**
- * The story lines of a replay. Each line has the `index` of its step. A line that only marks a gap in the folded
- * (condensed) story takes the index of the next step.
+ * The story of a replay: a line for each recorded step or, if `isFolded`, for each step of its summary. A line's
+ * `index` is that of its step. A line such as "5 s pass" takes the index of the next step.
  */
 const storyLinesOf = memoizeLast(
   (replay: Replay, isFolded: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
@@ -69,8 +66,8 @@ const storyLinesOf = memoizeLast(
     return narrated.map((entry, position) => {
       const step = replay.steps[entry.step ?? -1]
       const index = entry.step ?? narrated[position + 1]!.step!
-      // The full story has a separate step for the message that caused a state change. Leave the arrow to that step, so
-      // that it is not drawn twice.
+      // A state change refers to the message that caused it. The unfolded story also has a step for that message, so
+      // leave the arrow to that step rather than draw it twice.
       const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
       return {
         atUs: entry.atUs,
@@ -86,16 +83,16 @@ const storyLinesOf = memoizeLast(
 )
 
 /**
- * Shortens overlong lines, because the story panel drops a sentence that does not fit. If the line that explains the
- * failure (`finding`) is too long, the short `verdict` replaces it. The prose pane shows that explanation in full.
+ * Shortens overlong lines, because the story panel drops a sentence that does not fit. An overlong explanation of the
+ * failure, which the prose pane shows in full, is replaced by `shortFailureText`.
  */
 const shortenLines = memoizeLast(
-  (lines: readonly StoryLine[], maxLength: number, verdict: string): readonly StoryLine[] =>
+  (lines: readonly StoryLine[], maxLength: number, shortFailureText: string): readonly StoryLine[] =>
     lines.map(storyLine => {
       if (storyLine.text.length <= maxLength) return storyLine
       return {
         ...storyLine,
-        text: storyLine.kind === 'finding' ? verdict : `${takeColumns(storyLine.text, maxLength - 2)}..`,
+        text: storyLine.kind === 'finding' ? shortFailureText : `${takeColumns(storyLine.text, maxLength - 2)}..`,
       }
     }),
 )
@@ -107,10 +104,10 @@ const countRows = (lines: readonly StoryLine[], width: number): number => {
 
 /**
  * Fits a long story into `rows` without losing the faults, which usually caused the failure. It keeps the last lines,
- * and gives up to a third of the rows to the latest faults before them. The story is returned unchanged if there are no
- * such faults to keep, or if only one step would be hidden.
+ * and gives up to a third of the rows to the latest faults before them. A line that counts the hidden lines goes
+ * between the two, so hiding a single line would gain nothing.
  */
-const withCauseInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
+const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
     selection.length <= maxRows && countRows(selection, width) <= maxRows
   if (fits(lines, rows)) return lines
@@ -140,18 +137,18 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * The panel with the story of a replay. Given `lanes` (one for each machine), it is drawn as a space-time diagram. Its
- * minimum height is what the story needs, clamped to `rows`.
+ * The panel with a replay's story, which becomes a space-time diagram if `lanes` is given. The panel's minimum height
+ * is what the story needs, clamped to `rowLimits`.
  */
 export const replayStoryPanel = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   lanes: LanesView | null,
-  rows: { readonly min: number; readonly max: number },
+  rowLimits: { readonly min: number; readonly max: number },
 ): Panel => {
   const { replay, step, nowUs, isFolded, hasSteppedBack, playing } = playback
-  const rule = state.assignment.exercise.rules[replay.rule ?? '']
-  const verdict = rule === undefined ? 'The code fails' : `Rule broken: "${rule}"`
+  const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
+  const shortFailureText = rule === undefined ? 'The code fails' : `Rule broken: "${rule}"`
   const viewOf = (lines: readonly StoryLine[]): StoryView => ({
     title: titleOf(state, playback),
     lines,
@@ -162,22 +159,25 @@ export const replayStoryPanel = (
   const linesAt = (width: number, height: number): readonly StoryLine[] => {
     const maxLength =
       lanes === null ? (width - RESERVED_COLUMNS) * Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - 3)) : 300
-    return shortenLines(storyLinesOf(replay, isFolded, width >= MIN_NUMBERED_COLUMNS), maxLength, verdict)
+    return shortenLines(
+      storyLinesOf(replay, isFolded, width >= MIN_WIDTH_FOR_CODE_LINE_NUMBERS),
+      maxLength,
+      shortFailureText,
+    )
   }
   return {
     heightRange: width => {
-      const needed = 1 + countRows(linesAt(width, rows.max).slice(0, rows.max), width)
-      const min = Math.max(rows.min, Math.min(rows.max, needed))
+      const needed = 1 + countRows(linesAt(width, rowLimits.max).slice(0, rowLimits.max), width)
+      const min = Math.max(rowLimits.min, Math.min(rowLimits.max, needed))
       return { min, ideal: min, max: Infinity }
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // If the exercise sets `outline`, its folded story is already cut down to the key events. The cause of a failure
-      // is then among the last lines, so earlier faults need not be kept in view.
-      const hasOutline = state.assignment.exercise.outline !== undefined
+      // An `outline` in exercise.yaml already cuts the summary down to the key events, so it needs no more shortening.
+      const hasOutline = state.judgingSetup.exercise.outline !== undefined
       const keepsFaultsInView =
         !hasOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
-      const view = viewOf(keepsFaultsInView ? withCauseInView(lines, width, height - 1) : lines)
+      const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, lanes).draw(width, height, theme)
     },
     // A screen reader only reads out new lines, so after a step back an extra line names the current step.

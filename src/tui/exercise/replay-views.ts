@@ -30,10 +30,10 @@ const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Re
 const connects = ({ from, to }: MapCut, a: string, b: string): boolean =>
   (from === a && to === b) || (from === b && to === a)
 
-/** The lines (`wires`) to draw on the map: one for each pair of machines that exchange a message in the run. */
-const wiresOf = memoizeLast(
+/** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
+const usedLinksOf = memoizeLast(
   ({ machines, links, latencyMs }: Exercise, { envelopes }: Replay): MapView['workingLinks'] => {
-    // Clients come first, because the map draws a client's line from the client to the server.
+    // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
       ids.slice(index + 1).flatMap(to => {
@@ -56,7 +56,7 @@ export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): L
   return { lanes, laneCutsOf: cuts => computeLaneCuts(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id) }
 })
 
-/** The messages in flight, plus the current step's message if it was lost, which is drawn halfway along its wire. */
+/** The messages in flight, plus the current step's message if it was lost, which is drawn halfway along its link. */
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MapMessage[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.envelope
@@ -74,10 +74,7 @@ const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): 
   )
 }
 
-/**
- * The map of a replay at the cursor. Servers are drawn as boxes (`cards`), and clients as names. Clients that the
- * exercise places at the same position are drawn as one.
- */
+/** The map of a replay at the playback position. Clients that share a position on the map are drawn as one. */
 export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
   const { cards, statuses, cuts, machineStates } = clusterStateAt(replay, cursor.step, cursor.nowUs)
@@ -120,9 +117,9 @@ export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView =
       })),
     messages: messagesOf(cursor, displayIdOf),
     cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
-    workingLinks: wiresOf(exercise, replay)
-      .filter(wire => !cuts.some(cut => connects(cut, wire.from, wire.to)))
-      .map(wire => ({ ...wire, from: displayIdOf(wire.from), to: displayIdOf(wire.to) })),
+    workingLinks: usedLinksOf(exercise, replay)
+      .filter(link => !cuts.some(cut => connects(cut, link.from, link.to)))
+      .map(link => ({ ...link, from: displayIdOf(link.from), to: displayIdOf(link.to) })),
     selectableLinks: [],
     placeNames: [],
   }

@@ -22,22 +22,18 @@ import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCel
 type States = ClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
-/**
- * The cell widths, in columns, at which machines can be shown side by side: `ample` for any values, and `min` for short
- * ones.
- */
+/** The cell widths needed to show machines side by side: `min` for short values, and `ample` for any values. */
 const CELL_WIDTH = { min: 9, ample: 18 }
-/** The candidate limits on the rows that one value may take. The panel uses the largest limit at which it fits. */
+/** How many rows one value may take. These limits are tried in order until the whole panel fits its height. */
 const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
 /**
- * How many of a replay's states are measured to choose the panel's layout. More samples take longer, but are less
- * likely to miss the largest state.
+ * The panel is sized from this many snapshots of the machines' variables and disks. More samples take longer, but are
+ * less likely to miss the largest snapshot.
  */
 const LAYOUT_SAMPLES = 12
 const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
-/** The ids of the machines that run the learner's code. */
-export const solutionMachines = ({ machines }: Exercise): readonly string[] =>
+export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
   Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_PROGRAM)
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
@@ -139,7 +135,7 @@ const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean
  * the panel is as tall as the largest sampled state needs.
  */
 const layoutOf = memoizeLast((exercise: Exercise, replay: Replay, width: number, maxRows: number) => {
-  const all = solutionMachines(exercise)
+  const all = machinesRunningLearnerCode(exercise)
   const snapshots = [...new Set(replay.clusterStates.map(({ machineStates }) => machineStates))]
   const samples = snapshots.filter(
     (_, index) => (snapshots.length - 1 - index) % Math.ceil(snapshots.length / LAYOUT_SAMPLES) === 0,
@@ -170,7 +166,7 @@ const fittedPicture = memoizeLast(
     before: States,
   ) => {
     const { isSideBySide, height } = layoutOf(exercise, replay, width, maxRows)
-    const machines = isSideBySide ? solutionMachines(exercise) : [activeMachine]
+    const machines = isSideBySide ? machinesRunningLearnerCode(exercise) : [activeMachine]
     const content = { exercise, machines, activeMachine, problem: replay.inspectProblem }
     const rows = rowsFor(content, now, before)
     const pictures = VALUE_ROW_LIMITS.map(valueRows => pictureOf(content, rows, width, valueRows))
@@ -179,10 +175,7 @@ const fittedPicture = memoizeLast(
   (last, args) => last.flat().every((arg, index) => arg === args.flat()[index]),
 )
 
-/**
- * Whether the panel of variables and disks has anything to show at any step: a variable, a disk key, or a problem with
- * the `machine.inspect` callback.
- */
+/** Whether the replay ever has a variable, a disk key or a problem with `machine.inspect` to show. */
 export const hasStateToShow = memoizeLast(
   ({ clusterStates, inspectProblem }: Replay): boolean =>
     inspectProblem !== null ||
@@ -197,7 +190,7 @@ export const hasStateToShow = memoizeLast(
  */
 export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxRows: number): Panel => {
   const { replay } = cursor
-  const all = solutionMachines(exercise)
+  const all = machinesRunningLearnerCode(exercise)
   const activeMachine = latestVisibleStep(cursor, ({ machine }) => machine !== null)?.machine ?? all[0] ?? ''
   return {
     heightRange: width => {

@@ -10,11 +10,11 @@ export interface MachineStateCell {
   readonly placeholder?: string | undefined
   /** Whether it has changed since the previous step, which highlights it. */
   readonly isChanged: boolean
-  /** An annotation such as "not synced" or "lost", optionally with the value that it refers to. */
+  /** An annotation. Its `value` is what a crash destroyed or, for an unsynced write, what is still durable. */
   readonly remark?: (Label & { readonly value?: unknown }) | undefined
 }
 
-/** A variable or a disk key. `cells` has one entry per machine, undefined where the machine does not have it. */
+/** A table row for a variable or a disk key. `cells` has an entry per machine, undefined if the machine lacks it. */
 export interface MachineStateRow {
   readonly name: string
   readonly cells: readonly (MachineStateCell | undefined)[]
@@ -25,8 +25,8 @@ type Cells = ReadonlyMap<string, MachineStateCell>
 const MAX_FIELDS = 4
 const MAX_FIELD_NAME = 12
 
-/** Whether a value is a flat object with a few short keys, which is easier to compare field by field. */
-const isSmallRecord = (value: unknown): value is Readonly<Record<string, unknown>> => {
+/** Whether a value has only a few scalar fields with short names, and so is easier to compare field by field. */
+const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unknown>> => {
   if (!isSnapshotContainer(value) || containerKindOf(value) !== 'object') return false
   const fields = Object.entries(value)
   const isSimple = ([name, fieldValue]: [string, unknown]): boolean =>
@@ -37,7 +37,7 @@ const isSmallRecord = (value: unknown): value is Readonly<Record<string, unknown
 const valuesOf = ({ variables }: MachineState, isNarrow: boolean): ReadonlyMap<string, unknown> =>
   new Map(
     Object.entries(variables).flatMap(([name, value]): [string, unknown][] =>
-      isNarrow && isSmallRecord(value)
+      isNarrow && isSmallFlatObject(value)
         ? Object.entries(value).map(([field, fieldValue]) => [`${name}.${field}`, fieldValue])
         : [[name, value]],
     ),
@@ -81,9 +81,8 @@ const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState
 type States = Readonly<Record<string, MachineState>>
 
 /**
- * The rows for some machines: first their variables, then their disk keys. A value that differs from `before` is marked
- * as changed. With `isNarrow`, each field of a small record gets its own row, and remarks such as "not synced" leave
- * out the previous value.
+ * The table rows for some machines: their variables, then their disk keys. Values that differ from `before` are marked.
+ * `isNarrow` gives each field of a small object its own row, and omits the durable value of unsynced keys.
  */
 export const machineStateRows = (
   machines: readonly string[],

@@ -10,7 +10,7 @@ import { memoizeLast } from '../memoize-last.ts'
 import { labelSpan } from '../stage/shapes/label.ts'
 import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
-import { currentAndPreviousStates, machineDisplayName, solutionMachines } from './state-panel.ts'
+import { currentAndPreviousStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
@@ -30,7 +30,7 @@ const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): L
 }
 
 const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
-  const machines = solutionMachines(exercise)
+  const machines = machinesRunningLearnerCode(exercise)
   const rows = machineStateRows(machines, ...currentAndPreviousStates(cursor), false)
   const hint = 'To see your variables at each step, add machine.inspect(() => ({ a, b })).'
   if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'dim'), columns, columns)
@@ -46,10 +46,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
   ])
 }
 
-/**
- * The full details of the step at the cursor, which the stage abbreviates: the body of its message, and every variable
- * and disk key.
- */
+/** The details of the replay's current event, which the stage abbreviates: its message, variables and disk keys. */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
   const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.foldedText) || step.text })

@@ -8,22 +8,19 @@ import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { currentExerciseTips, type ExerciseState, hasEnoughRuns } from './exercise-state.ts'
-import { inlineCodeSpans } from './reading.ts'
+import { inlineCodeSpans } from './text-views.ts'
 
 interface Props {
   readonly state: ExerciseState
 }
 
 const BAR_COLUMNS = 16
-/**
- * If the paragraph below the rules has more characters than this, a small screen makes room for it by listing only the
- * rule that the current replay breaks.
- */
+/** If the text from `remarkOf` is longer, a small screen lists only the rule that the current replay breaks. */
 const MAX_SHORT_REMARK_LENGTH = 110
 
 /**
- * If an exercise has more rules than this, a small screen lists only the first two broken ones, and the one that the
- * current replay breaks.
+ * The most rules (the exercise's invariants) that a small screen lists in full. Beyond that, it lists only the first
+ * two broken rules, and the rule that the current replay breaks.
  */
 const MAX_LISTED_RULES = 5
 
@@ -44,18 +41,18 @@ const Tip = ({ style, children }: { readonly style: Style; readonly children: st
   </WrappedText>
 )
 
-const Status = ({ state: { assignment, attempt } }: Props): ReactNode => {
+const Status = ({ state: { judgingSetup, attempt } }: Props): ReactNode => {
   const { glyph, screenReader } = useTheme()
   const { status, runs } = attempt.verdict
   if (status === 'passed')
     return <StyledText style={['ok', 'strong']}>{`Passed in ${formatCount(runs, 'run')}`}</StyledText>
-  if (status !== 'judging') return <Paragraph>{`Edit ${basename(assignment.file)} and save.`}</Paragraph>
-  const filled = Math.round((BAR_COLUMNS * runs) / assignment.runs)
+  if (status !== 'judging') return <Paragraph>{`Edit ${basename(judgingSetup.file)} and save.`}</Paragraph>
+  const filled = Math.round((BAR_COLUMNS * runs) / judgingSetup.runs)
   const bar = glyph.block.repeat(filled) + glyph.shade.repeat(BAR_COLUMNS - filled)
   return <StyledText style="accent">{screenReader ? 'Judging' : `Judging ${bar} ${runs}`}</StyledText>
 }
 
-const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: string }): ReactNode => {
+const Rule = ({ state: { judgingSetup, attempt }, id }: Props & { readonly id: string }): ReactNode => {
   const { glyph } = useTheme()
   const { status, runs, broken, codeError } = attempt.verdict
   const mark = broken[id] ? 'bad' : status === 'judging' || codeError !== null ? 'unknown' : 'ok'
@@ -65,7 +62,7 @@ const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: str
         <StyledText style={mark}>{glyph[mark]}</StyledText>
       </Box>
       <Box flexDirection="column" flexGrow={1} flexBasis={0}>
-        <Paragraph>{assignment.exercise.rules[id] ?? id}</Paragraph>
+        <Paragraph>{judgingSetup.exercise.rules[id] ?? id}</Paragraph>
         {broken[id] ? (
           <StyledText style="dim">{`broken in ${broken[id]} of ${formatCount(runs, 'run')}`}</StyledText>
         ) : null}
@@ -74,12 +71,9 @@ const Rule = ({ state: { assignment, attempt }, id }: Props & { readonly id: str
   )
 }
 
-/**
- * The style and text of the paragraph below the rules. It is a tip, an error in the learner's code, how the replay
- * broke a rule, or a caveat on a passing verdict.
- */
+/** The style and text of the pane's last paragraph: a tip, a code error, how the run failed, or a caveat on a pass. */
 const remarkOf = (state: ExerciseState): readonly [Style, string] => {
-  const { assignment, playback } = state
+  const { judgingSetup, playback } = state
   const [{ verdict }, tips] = [state.attempt, currentExerciseTips(state)]
   const tip = Math.min(state.tip, tips.length)
   if (tip > 0) return ['unknown', `Tip ${tip} of ${tips.length}: ${tips[tip - 1]}`]
@@ -87,18 +81,18 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   if (codeError !== null) return ['bad', formatCodeError({ ...codeError, file: basename(codeError.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
   if (verdict.status !== 'passed') return ['plain', '']
-  if (!hasEnoughRuns(assignment)) return ['unknown', 'That is too few to count. Open the exercise without --runs.']
+  if (!hasEnoughRuns(judgingSetup)) return ['unknown', 'That is too few to count. Open the exercise without --runs.']
   return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
 }
 
 /**
- * The prose pane of an exercise: the judge's progress, the rules, and a tip or what went wrong. Unless the terminal is
- * large (`isRoomy`, see `Layout.wide`), it may list only some of the rules.
+ * The prose pane of an exercise: the judge's progress, the rules that it checks, and a tip or what went wrong. Unless
+ * the terminal is large (`isRoomy`), it may list only some of the rules.
  */
 export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boolean }): ReactNode => {
   const [style, remark] = remarkOf(state)
   const { status, broken } = state.attempt.verdict
-  const allRules = Object.keys(state.assignment.exercise.rules)
+  const allRules = Object.keys(state.judgingSetup.exercise.rules)
   const hasRoom = isRoomy || remark.length <= MAX_SHORT_REMARK_LENGTH
   const listsAll = isRoomy || (hasRoom && allRules.length <= MAX_LISTED_RULES)
   const brokenRules = hasRoom ? allRules.filter(id => broken[id]).slice(0, 2) : []

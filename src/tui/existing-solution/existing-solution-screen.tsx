@@ -6,19 +6,14 @@ import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ExistingSolutionState } from './existing-solution.ts'
 
-/**
- * Draws a numbered option with its file's path below it. The path may use the screen's full width, so that it rarely
- * wraps.
- */
+/** Draws a numbered option above its file's path, which may use the full width so that it rarely wraps. */
 const optionLines = (digit: number, label: string, file: string, columns: number): readonly Line[] => [
   blankLine,
   [{ text: `${digit} `, style: 'key' }, { text: label }],
   ...wrapText(line(sanitizeLine(file), 'accent'), columns - 2, columns).map(row => [{ text: '  ' }, ...row]),
 ]
 
-/**
- * Asks whether to continue with a solution that the learner started in another folder, or to start again in this one.
- */
+/** Asks whether to continue a solution that the learner started in another folder, or to start again here. */
 export const ExistingSolutionScreen = ({ context, state }: ViewProps<ExistingSolutionState>): ReactNode => {
   const columns = context.size.columns - 2
   return (
@@ -31,7 +26,7 @@ export const ExistingSolutionScreen = ({ context, state }: ViewProps<ExistingSol
         ...optionLines(2, 'Start again here, and leave that file as it is', state.freshPath, columns),
       ]}
       keys={[{ key: '1 2', label: 'choose' }]}
-      fixedKeys={[
+      commonKeyHints={[
         { key: 'esc', label: 'back' },
         { key: '?', label: 'more' },
       ]}

@@ -13,9 +13,7 @@ export interface ExistingSolutionState {
   readonly freshPath: string
 }
 
-/**
- * `1` continues with the existing solution, and `2` starts afresh. Either closes this screen and opens the exercise.
- */
+/** `1` opens the exercise with the existing solution, and `2` starts it afresh. */
 export const onExistingSolutionKey = (
   state: ExistingSolutionState,
   { id }: PressedKey,

@@ -1,4 +1,4 @@
-import { findingDetectors } from '../../check/findings/detectors.ts'
+import { allDetectors } from '../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 
 /** A term and its definition (`says`), as the glossary lists them. */
@@ -10,7 +10,7 @@ export type GlossaryRow = Pick<GlossaryEntry, 'id' | 'term' | 'says'>
  */
 export const glossaryRows = (entries: readonly GlossaryEntry[]): readonly GlossaryRow[] => [
   ...entries,
-  ...findingDetectors
+  ...allDetectors
     .filter(({ name }) => entries.every(({ id }) => id !== name))
     .map(({ name, definition }) => ({ id: name, term: name, says: definition })),
 ]

@@ -25,7 +25,7 @@ export const exerciseEntries = ({ course, progress, theme }: ScreenContext): Men
 export const nextExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
-/** The home screen entry that leads to the exercises, if the course has any. */
+/** A list with the home screen's entry for the exercises, which is empty if the course has none. */
 export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries => {
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
@@ -35,21 +35,20 @@ export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenC
 }
 
 /**
- * A home screen entry for each project (a series of exercises on one file), which opens its first exercise that has not
- * been passed, or else its last.
+ * A home screen entry for each project (a series of exercises on one file). The entry opens the project's first
+ * exercise that has not been passed, or else its last.
  */
 export const projectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries =>
   exercises.flatMap(({ project, continues }) => {
     if (project === undefined || continues !== undefined) return []
-    const projectStages = exercises.filter(projectStage => projectStage.project === project)
+    const projectExercises = exercises.filter(exercise => exercise.project === project)
     const statusOf = ({ id }: ExerciseSummary): string => exerciseStatus(progress.exercises.get(id))
-    const next = projectStages.find(projectStage => statusOf(projectStage) !== 'passed') ?? projectStages.at(-1)!
+    const next = projectExercises.find(exercise => statusOf(exercise) !== 'passed') ?? projectExercises.at(-1)!
     const about = [
-      `${formatCount(projectStages.length, 'exercise')} on one file that grows, in your own editor.`,
+      `${formatCount(projectExercises.length, 'exercise')} on one file that grows, in your own editor.`,
       '',
-      ...projectStages.map(
-        projectStage =>
-          `${projectStage.title} (${statusOf(projectStage) === 'passed' ? 'passed' : `${projectStage.minutes} min`})`,
+      ...projectExercises.map(
+        exercise => `${exercise.title} (${statusOf(exercise) === 'passed' ? 'passed' : `${exercise.minutes} min`})`,
       ),
     ]
     return { value: `exercise ${next.id}`, label: sanitizeLine(project), about: about.map(sanitizeLine).join('\n') }

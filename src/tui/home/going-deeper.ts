@@ -6,7 +6,7 @@ import type { MenuEntries } from '../screen/menu.tsx'
 import { nextPlannedExercise } from '../workshop/plan-order.ts'
 import { followingLesson } from './next-lesson.ts'
 
-/** The value of the menu entry that skips the optional pages. */
+/** The value of the menu entry that skips a lesson's optional pages and goes on to whatever follows the lesson. */
 export const MOVE_ON_ENTRY = 'move-on'
 
 /**
@@ -29,7 +29,7 @@ export const nextStepLabel = (context: ScreenContext, lesson: string, finishedEx
   return trackEndedBy(context, lesson) ? TRACK_RECAP_TITLE : (followingLesson(context, lesson)?.title ?? null)
 }
 
-/** The menu at the end of a lesson: "Move on", and then its optional pages. */
+/** The menu at the end of a lesson, titled "Going deeper": "Move on", and then the lesson's optional pages. */
 export const goingDeeperEntries = (context: ScreenContext, lesson: string): MenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const next = nextStepLabel(context, lesson) ?? 'all lessons'

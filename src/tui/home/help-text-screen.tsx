@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Block } from '../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { drawPageStage } from '../lesson/lesson-stage.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
@@ -34,10 +34,7 @@ const scrollWindowOf = (
   return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolled)
 }
 
-/**
- * The scroll offset, after a key press, of the text that was opened from the help menu. It is 0 if no text is open, as
- * is always the case outside a lesson.
- */
+/** The scroll offset, after a key press, of a page's "More" text or its lesson's sources. 0 if neither is open. */
 export const helpTextScrollAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
@@ -68,7 +65,7 @@ export const HelpTextScreen = ({
       proseColumns={columns}
       stage={hasStage(state) ? drawPageStage({ ...state, view: 'page' }, pageWithMore, layoutOf(size), theme) : []}
       keys={keys}
-      fixedKeys={[{ key: 'esc', label: 'back' }]}
+      commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />
   )
 }

@@ -30,9 +30,8 @@ const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): 
   label.length <= layoutOf(size).proseColumns - 2 ? label : fallback
 
 /**
- * The "Continue" entry for the learner's route or lesson, or no entry if there is nothing to continue. A lesson's label
- * is "Continue" or "Next:" and its title without the subtitle. If that overflows the row, a progress glyph replaces the
- * prefix, and the title is not shortened.
+ * The entry that resumes the learner's route or lesson, if there is one. It reads "Continue <title>", or "Next:
+ * <title>" for a lesson not yet begun. A lesson's label that is too long falls back to its label in the track.
  */
 const continueEntries = (context: ScreenContext): MenuEntries => {
   const { course, progress, theme } = context
@@ -58,8 +57,8 @@ const QUIZ_ENTRY: MenuEntries[number] = {
   about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
 }
 
-/** The last entries of the home menu, which lead to features other than lessons. */
-const FEATURE_ENTRIES: MenuEntries = [
+/** The last entries of the home menu. */
+const FIXED_ACTIVITY_ENTRIES: MenuEntries = [
   {
     value: 'sandbox',
     label: 'Sandbox',
@@ -78,8 +77,8 @@ const FEATURE_ENTRIES: MenuEntries = [
 const DURATION_COLUMNS = '120 min'.length
 
 /**
- * A track's entry, with its duration and a progress glyph for each lesson. If there is no room for both, a new track
- * shows only the duration, and a started track only the glyphs.
+ * A track's entry, with its duration and a progress glyph for each lesson. If there is no room for both, it shows the
+ * duration until the learner starts the track, and the glyphs from then on.
  */
 const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): MenuEntries[number] => {
   const { id, title, about, lessons } = track
@@ -123,16 +122,12 @@ const joinGroups = (...groups: readonly MenuEntries[]): MenuEntries =>
     })),
   )
 
-/**
- * The id of the "More" entry, which holds the features that have no room in the home menu. It expands like a track, so
- * it needs an id that no real track can have.
- */
+/** The "More" entry expands like a track, so it needs an id that no real track can have. */
 const OVERFLOW_GROUP_ID = '+'
 
 /**
- * The home menu: what to do next, the routes, the tracks, and other features such as the quiz and the sandbox. Features
- * that do not fit on the screen go under "More". `expandedId` is the id of the track that is expanded, or
- * `OVERFLOW_GROUP_ID` if "More" is.
+ * The home menu: what to do next, the routes, the tracks, and other activities such as the quiz and the sandbox.
+ * Activities that do not fit go under "More". `expandedId` is the expanded track's id, or `OVERFLOW_GROUP_ID`.
  */
 export const homeEntries = (context: ScreenContext, expandedId: string | null): MenuEntries => {
   const { tracks, gallery } = context.course
@@ -143,37 +138,37 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
       ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...trackRecapEntries(context, track)]
       : []),
   ]
-  const features = [
+  const activities = [
     QUIZ_ENTRY,
     ...exerciseHomeEntries(context),
     ...projectHomeEntries(context),
     todayEntry(context),
-    ...FEATURE_ENTRIES,
+    ...FIXED_ACTIVITY_ENTRIES,
   ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
   const next = [...continueEntries(context), ...reviewEntries(context), ...puzzleHomeEntries(context)]
   const top = [next, routeEntries(context)].filter(group => group.length > 0)
-  const menuWithFeatures = (visible: MenuEntries): MenuEntries => joinGroups(...top, tracks.flatMap(entriesOf), visible)
+  const menuWithActivities = (visible: MenuEntries): MenuEntries =>
+    joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0
   const freeRows = rows + 1 - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Measure the room for the longest track, so that all tracks expand in the same way. If there is too little, the
-    // entries above the expanded track and the other tracks are hidden.
-    const longest = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
-    if (longest + features.length <= freeRows) return menuWithFeatures(features)
-    return isSideBySide ? joinGroups(entriesOf(expanded), features) : entriesOf(expanded)
+    // Test whether the longest track (its lessons plus its recap) would fit, so that all tracks expand in the same way.
+    // If not, show only the expanded track and, unless the screen is small, the activities.
+    const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
+    if (longestTrackRows + activities.length <= freeRows) return menuWithActivities(activities)
+    return isSideBySide ? joinGroups(entriesOf(expanded), activities) : entriesOf(expanded)
   }
-  if (features.length <= freeRows) return menuWithFeatures(features)
-  const overflow = features.slice(Math.max(0, freeRows - 1))
+  if (activities.length <= freeRows) return menuWithActivities(activities)
+  const overflow = activities.slice(Math.max(0, freeRows - 1))
   const more = {
     value: `track ${OVERFLOW_GROUP_ID}`,
     label: 'More',
     about: overflow.map(({ label }) => label).join('\n'),
   }
   if (expandedId === OVERFLOW_GROUP_ID) return [more, ...overflow]
-  // Lessons refer the learner to entries "on the home screen", so the "More" entry names the first feature that it
-  // hides.
+  // Lessons send the learner to entries "on the home screen". As a clue, name a hidden one: "Quiz and more".
   const label = labelIfFits(`${overflow[0]?.label} and more`, more.label, context)
-  return menuWithFeatures([...features.slice(0, -overflow.length), { ...more, label }])
+  return menuWithActivities([...activities.slice(0, -overflow.length), { ...more, label }])
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { mainPath } from '../../course/lesson/main-path.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
-import { readingMinutes } from '../../course/workshop/page-times.ts'
+import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { drawPageStage } from '../lesson/lesson-stage.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
@@ -23,7 +23,6 @@ import { progressLegend } from './progress-marks.ts'
 
 interface MenuScreenProps extends ViewProps<MenuState> {
   readonly underlying: UnderlyingScreen
-  /** The lesson where the learner left off. */
   readonly lastLesson: LessonState | null
   readonly send: (message: MenuMessage) => void
 }
@@ -33,7 +32,7 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
   const route = findRoute(course, lastLesson.lesson.route)
   if (route !== undefined) return formatRoutePosition(route, { lesson: id, page: currentPageOf(lastLesson).id })
   const position = displayedPageNumber(lastLesson.lesson, currentPageOf(lastLesson))
-  if (position === 1) return `about ${formatCount(readingMinutes(lastLesson.lesson), 'minute')}`
+  if (position === 1) return `about ${formatCount(selfStudyMinutes(lastLesson.lesson), 'minute')}`
   return currentPageOf(lastLesson).optional
     ? 'going deeper'
     : `page ${position} of ${mainPath(numberedPages(lastLesson.lesson)).length}`
@@ -53,7 +52,7 @@ const drawMenuPreview = (
   // first system.
   const first = state.kind === 'systems' ? menu.entries[0] : undefined
   const entry = menu.entries.find(({ value }) => value === state.highlighted) ?? first
-  // This line tells a screen reader where the cursor is.
+  // A screen reader cannot see the highlight, so the preview starts by naming the highlighted entry.
   const cursor = theme.screenReader && entry !== undefined ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []
   if (state.kind === 'home' && state.highlighted === 'continue' && lastLesson !== null) {
     const position = describePosition(lastLesson, context)
@@ -111,14 +110,14 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
           {menu.entries.length === 0 ? <StyledText style="dim">Nothing found.</StyledText> : null}
           <Menu
             entries={menu.entries}
-            at={state.highlighted}
+            highlightedValue={state.highlighted}
             rows={Math.max(1, rows - (isSearch ? 1 : 0))}
             send={send}
           />
         </Box>
       )}
       stage={drawMenuPreview(props, menu)}
-      fixedKeys={[
+      commonKeyHints={[
         { key: 'enter', label: state.kind === 'home' && state.highlighted === 'continue' ? 'go on' : 'open' },
         { key: '↑ ↓', label: 'choose' },
         ...(state.kind === 'home' && state.expandedTrack === null ? [] : [{ key: 'esc', label: 'back' }]),

@@ -17,8 +17,8 @@ import { puzzleEntries } from './puzzles.ts'
 import { createSearchIndex, findSearchHits, type SearchHit } from './search.ts'
 
 /**
- * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. The `labs` menu leads to
- * the sandbox, `topics` to a quiz, and `systems` to the atlas.
+ * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. A menu is named after what
+ * it lists: `labs` for the sandbox, quiz `topics`, the atlas's `systems`, or the `gallery` of notable runs.
  */
 export type MenuState =
   | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
@@ -29,16 +29,16 @@ export type MenuState =
   | CompareWithMenu
   /** The optional pages of a lesson, offered at its end. */
   | { readonly kind: 'optional-pages'; readonly lesson: string; readonly highlighted: string }
-  /** Where to go from the end of a route. */
+  /** The menu of what to do after finishing a route. */
   | { readonly kind: 'route-end'; readonly route: string; readonly highlighted: string }
   | { readonly kind: 'search'; readonly query: string; readonly highlighted: string }
   /** The help menu (`?`), with everything that can be done on the underlying screen. */
   | {
       readonly kind: 'help'
       readonly highlighted: string
-      /** The text that was opened from the menu, if any: more about the current page, or the lesson's sources. */
+      /** The text that is shown in place of the menu, if any: the page's "More" section, or the lesson's sources. */
       readonly openText: 'about' | 'sources' | null
-      /** The first visible row of the open text. */
+      /** How many rows `openText` is scrolled down. */
       readonly scrolled?: number
     }
 
@@ -46,7 +46,7 @@ export type MenuState =
 export interface UnderlyingScreen {
   readonly lesson: LessonState | null
   readonly lab: Lab | undefined
-  /** The groups of key bindings that are active on that screen. */
+  /** The groups of key bindings that are active on the screen. */
   readonly scopes: readonly KeyScope[]
 }
 
@@ -55,10 +55,7 @@ export interface MenuView {
   readonly entries: MenuEntries
 }
 
-/**
- * The search results for a query. The terms and systems that the current page links to come first when the query is
- * empty.
- */
+/** The search results. For an empty query, the terms and systems that the current page links to come first. */
 const searchResultsOf = (context: ScreenContext, query: string, { lesson }: UnderlyingScreen): readonly SearchHit[] => {
   const blocks = lesson === null ? [] : currentPageOf(lesson).blocks
   const linkedIds = [...linkTargetsOf(blocks), ...linkTargetsOf(blocks, 'system')]
@@ -70,15 +67,14 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
 }
 
 /**
- * The help menu for the underlying screen: the page's "More" text, the systems that it links to, the lab's other keys,
- * the sources and the glossary.
+ * The help menu for the screen from which `?` was pressed: the page's "More" text, the systems that it links to, the
+ * lab's key bindings that the page does not show, the sources and the glossary.
  */
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScreen): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)
   const offered = page?.keys ?? []
-  // Offer the lab's key bindings that the page does not show. Offer none during a quiz or a prediction, where the
-  // learner must answer before acting on the run. Offer none in a puzzle either, which must be solved with the keys on
-  // its page.
+  // Offer no lab keys during a quiz or a prediction, where the learner must answer before acting on the run, nor in a
+  // puzzle, which must be solved with the keys on its page.
   const isAsking = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
   const letters = [
     ...(lab?.keys ?? []),
@@ -113,8 +109,7 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScr
         ? []
         : [{ value: 'sources', label: 'Sources', about: 'Where the facts of this lesson come from.' }]),
       { value: 'glossary', label: 'Glossary', about: 'The terms of the field, each in a sentence or two.' },
-      // The list of general key bindings normally appears beside the menu. A small screen has no room there, so they
-      // become entries.
+      // A small screen has no room for the general key bindings beside the menu, so list them in the menu itself.
       ...(layoutOf(context.size).isSideBySide
         ? []
         : keyHelpRows(scopes).map(({ keys, description }) => ({
@@ -140,6 +135,7 @@ export const keyHelpRows = (
   return [...rows].map(([description, keys]) => ({ keys: keys.join(' '), description }))
 }
 
+/** The title and entries of a menu. Help and search depend on `underlying`, the screen that they were opened from. */
 export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying: UnderlyingScreen): MenuView => {
   switch (screen.kind) {
     case 'home':

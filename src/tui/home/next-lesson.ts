@@ -35,16 +35,14 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
 
 /**
  * The lesson that comes after this one, or undefined if the home screen comes next. A learner on their own skips
- * finished lessons. In a workshop, or when following a workshop's plan, none is skipped, so that the group stays
- * together.
+ * finished lessons. In a workshop or a workshop's plan none is skipped, so that the class stays together.
  */
 export const followingLesson = (
   { course, progress, workshop }: ScreenContext,
   id: string,
 ): LessonSummary | undefined => {
   const lessons = allLessons(course)
-  // A newcomer starts straight in the first lesson and has not seen the home screen yet. Returning undefined after that
-  // lesson leads there.
+  // A newcomer starts straight in the first lesson, so it is followed by the home screen, which they have not seen.
   if (workshop.role === 'alone' && !course.isWorkshopSelection)
     return id === lessons[0]?.id ? undefined : nextUnfinishedLesson(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]

@@ -8,13 +8,10 @@ import type { Theme } from '../theme.ts'
  */
 type ProgressGlyphs = Record<LessonStatus | 'solved' | 'solvedAfterWatching', string>
 
-/** The glyphs for a theme without Unicode, whose usual ASCII stand-ins are not all distinct. */
+/** The glyphs for an ASCII theme. */
 const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', solvedAfterWatching: '+' }
 
-/**
- * The glyph for each state of progress in a lesson. An ASCII theme draws the half-filled circle (`half`) and the empty
- * one (`open`) alike, so it gets its own set.
- */
+/** The glyph for each state of a lesson. ASCII needs a separate set, because its `half` and `open` look alike. */
 export const progressGlyphsOf = ({ glyph }: Theme): ProgressGlyphs =>
   glyph.half === glyph.open
     ? ASCII_GLYPHS
@@ -35,8 +32,8 @@ export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, t
 }
 
 /**
- * The legend of the progress glyphs, in which "shown" means that the puzzle was solved after watching its solution. It
- * fits beside the title in the smallest terminal.
+ * The legend of the progress glyphs, where "shown" means solved after watching the solution. The labels are terse
+ * because the legend must fit beside the title in the smallest terminal.
  */
 export const progressLegend = (theme: Theme): string => {
   const glyphs = progressGlyphsOf(theme)

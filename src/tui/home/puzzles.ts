@@ -14,10 +14,7 @@ const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
     .filter(({ lesson, status, puzzleMoves }) => lesson.hasPuzzle && (status === 'finished' || puzzleMoves !== null))
     .toSorted((a, b) => Number(a.puzzleMoves !== null) - Number(b.puzzleMoves !== null))
 
-/**
- * The entries of the menu of puzzles: those that the learner has solved or whose lesson they have finished, unsolved
- * ones first.
- */
+/** The menu of the puzzles that the learner has unlocked, unsolved ones first. */
 export const puzzleEntries = (context: ScreenContext): MenuEntries =>
   unlockedPuzzles(context).map(({ lesson, puzzleMoves, solvedUnaided }) => ({
     value: lesson.id,

@@ -4,16 +4,13 @@ import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKey, keymap } from '../keymap.ts'
 
 /**
- * A search result: a lesson, a glossary `entry`, a real `system` from the atlas, one of a lesson's optional pages, or a
- * `key` on the keyboard.
+ * Something that the search can find. An `entry` is in the glossary, a `system` is in the atlas, and a `key` is a
+ * keyboard shortcut.
  */
 export type SearchHit =
   | { readonly kind: 'lesson'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'entry' | 'system'; readonly id: string; readonly title: string; readonly description: string }
-  /**
-   * A page from a lesson's "Going deeper" section. `id` is the lesson's id, a space, and the page's position counting
-   * from 1.
-   */
+  /** An optional page. `id` is the lesson's id, a space, and the page's 1-based number among all its pages. */
   | { readonly kind: 'page'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'key'; readonly title: string; readonly description: string }
 
@@ -64,11 +61,11 @@ const rankOf = (hit: SearchHit, words: readonly string[]): number => {
 }
 
 /**
- * The hits that contain every word of the query in their title, id or description, matches in the title first. An empty
- * query gives the hits in `preferredIds`, then the lessons.
+ * The items of the index that contain every word of the query in their title, id or description, title matches first.
+ * An empty query gives the items in `preferredIds`, then the lessons.
  */
 export const findSearchHits = (
-  hits: readonly SearchHit[],
+  searchIndex: readonly SearchHit[],
   query: string,
   preferredIds: readonly string[] = [],
 ): readonly SearchHit[] => {
@@ -78,10 +75,10 @@ export const findSearchHits = (
     .filter(word => word !== '')
   if (words.length === 0)
     return [
-      ...preferredIds.flatMap(id => hits.filter(hit => 'id' in hit && hit.id === id)),
-      ...hits.filter(hit => hit.kind === 'lesson'),
+      ...preferredIds.flatMap(id => searchIndex.filter(hit => 'id' in hit && hit.id === id)),
+      ...searchIndex.filter(hit => hit.kind === 'lesson'),
     ]
-  return hits
+  return searchIndex
     .map((hit, index) => ({ hit, index, rank: rankOf(hit, words) }))
     .filter(entry => Number.isFinite(entry.rank))
     .sort((a, b) => a.rank - b.rank || a.index - b.index)

@@ -2,10 +2,10 @@ import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { incidentHints } from '../../course/incidents/incident.ts'
 import {
+  actionForRemedy,
   applyMitigation,
   applyOrUndoRemedy,
   availableMitigations,
-  changeForRemedy,
   hasRecovered,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
@@ -27,18 +27,18 @@ import {
 type IncidentTransition = Transition<IncidentState>
 
 /**
- * Shows the outage after the learner has changed something and more of it has been simulated. `guesses` is appended to
- * the causes that they have named: one for a remedy, and none for a mitigation, which needs no diagnosis.
+ * Shows the simulation after the learner has applied a remedy or a mitigation. `guesses` has the cause that they named
+ * for a remedy. It is empty for a mitigation, which needs no diagnosis.
  */
-const showNextRound = (
+const showEffectOfAction = (
   before: IncidentState,
-  outage: IncidentSimulation,
+  simulation: IncidentSimulation,
   guesses: readonly IncidentCause[],
 ): IncidentTransition => {
   const state: IncidentState = {
     ...before,
-    outage,
-    outageForEvidence: hasRecovered(outage) ? before.outageForEvidence : outage,
+    simulation,
+    simulationForEvidence: hasRecovered(simulation) ? before.simulationForEvidence : simulation,
     step: { kind: 'evidence' },
     evidenceIndex: -1,
     guessedCauses: [...before.guessedCauses, ...guesses],
@@ -46,21 +46,21 @@ const showNextRound = (
   const solved = {
     kind: 'incident-solved',
     lesson: INCIDENTS_LESSON_ID,
-    incident: outage.incident.id,
+    incident: simulation.incident.id,
     result: formatIncidentResult(state),
   } as const
-  return { state, focus: 'stage', events: isFullyRecovered(outage) ? [solved] : [] }
+  return { state, focus: 'stage', events: isFullyRecovered(simulation) ? [solved] : [] }
 }
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
-  showNextRound(state, applyOrUndoRemedy(state.outage, remedy, db), [guess])
+  showEffectOfAction(state, applyOrUndoRemedy(state.simulation, remedy, db), [guess])
 
 const toStep = (state: IncidentState, step: IncidentStep): IncidentTransition => ({
   state: { ...state, step },
   focus: 'prose',
 })
 
-/** Puts one source of evidence on the stage, or the dashboard for -1. */
+/** Puts one of the `EVIDENCE_SOURCES`, such as logs or traces, on the stage, or the dashboard for -1. */
 const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTransition => {
   if (evidenceIndex >= EVIDENCE_SOURCES.length) return { state }
   const seenEvidence =
@@ -78,15 +78,15 @@ const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTran
   }
 }
 
-/** Handles the choice of a numbered option, counting from 0. What the options are depends on the step. */
+/** Chooses the option with this index from the list on display: of evidence, mitigations, causes, remedies or dbs. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
   const { step } = state
-  const { candidateCauses, dbs } = state.outage.incident
+  const { candidateCauses, dbs } = state.simulation.incident
   const [guess, remedy, db] = [candidateCauses[index], REMEDY_NAMES[index], dbs[index]]
-  const aid = availableMitigations(state.outage)[index]
-  if (step.kind === 'first-aid' && aid !== undefined)
-    return showNextRound(state, applyMitigation(state.outage, aid), [])
-  if (step.kind === 'evidence' && index === EVIDENCE_SOURCES.length + 1) return toStep(state, { kind: 'first-aid' })
+  const mitigation = availableMitigations(state.simulation)[index]
+  if (step.kind === 'mitigation' && mitigation !== undefined)
+    return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
+  if (step.kind === 'evidence' && index === EVIDENCE_SOURCES.length + 1) return toStep(state, { kind: 'mitigation' })
   if (step.kind === 'evidence') return showEvidence(state, index - 1)
   if (step.kind === 'cause' && guess !== undefined) return toStep(state, { kind: 'remedy', guess })
   if (step.kind === 'db' && db !== undefined) return tryRemedy(state, step.guess, step.remedy, db)
@@ -94,7 +94,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   return remedyNeedsDb(remedy) ? toStep(state, { ...step, kind: 'db', remedy }) : tryRemedy(state, step.guess, remedy)
 }
 
-/** How many times faster than real time the dashboard is drawn. */
+/** How many times faster than real time the dashboard plays back the simulation. */
 const PLAYBACK_SPEEDUP = 5
 
 /**
@@ -102,14 +102,14 @@ const PLAYBACK_SPEEDUP = 5
  * with the simulation, the prose gets the focus.
  */
 export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentTransition => {
-  const { nowMs } = state.outage
+  const { nowMs } = state.simulation
   const shownMs = Math.min(nowMs, state.shownMs + elapsedMs * PLAYBACK_SPEEDUP)
   return { state: { ...state, shownMs }, ...(shownMs >= nowMs && { focus: 'prose' }) }
 }
 
 const copyResult = (state: IncidentState, progress: Progress): IncidentTransition => {
   const text =
-    savedIncidentResult(progress, state.outage.incident.id) ??
+    savedIncidentResult(progress, state.simulation.incident.id) ??
     (isIncidentSolved(state) ? formatIncidentResult(state) : null)
   if (text === null) return { state, notice: 'There is a result to copy once the shop has recovered.' }
   return { state, effects: [{ type: 'copy', text }] }
@@ -133,20 +133,20 @@ export const onIncidentKey = (
   key: PressedKey,
   { progress }: ScreenContext,
 ): IncidentTransition => {
-  const { outage, step } = state
+  const { simulation, step } = state
   const { id, action } = key
-  if (state.shownMs < outage.nowMs) return action === 'next' ? tickIncident(state, outage.nowMs) : { state }
+  if (state.shownMs < simulation.nowMs) return action === 'next' ? tickIncident(state, simulation.nowMs) : { state }
   if (action === 'copy') return copyResult(state, progress)
   if (isIncidentSolved(state)) return onDebriefKey(state, key)
   if (/^[1-9]$/.test(id)) return choose(state, Number(id) - 1)
   if (action === 'next' && step.kind === 'evidence') return toStep(state, { kind: 'cause' })
   if (action === 'back' || action === 'previous') return toStep(state, { kind: 'evidence' })
   if (action !== 'tip') return { state }
-  const hints = incidentHints(outage.incident)
+  const hints = incidentHints(simulation.incident)
   const tipsShown = Math.min(state.tipsShown + 1, hints.length)
   const wrongRemedies =
-    tipsShown < hints.length ? [] : outage.activeRemedies.filter(name => name !== outage.incident.cause.remedy)
-  const wrongRemedyText = wrongRemedies.map(name => ` ${changeForRemedy(outage, name).description}.`).join('')
+    tipsShown < hints.length ? [] : simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
+  const wrongRemedyText = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
   const notice = `Tip ${tipsShown} of ${hints.length}: ${hints[tipsShown - 1]}${wrongRemedyText}`
   return { state: { ...state, tipsShown }, notice }
 }

@@ -5,8 +5,8 @@ import { describeLastingDamage, explainWrongCause, failedButCharged } from '../.
 import { describeAlert, EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { isIncidentDate } from '../../course/incidents/incident.ts'
 import {
+  actionForRemedy,
   availableMitigations,
-  changeForRemedy,
   hasRecovered,
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
@@ -37,8 +37,8 @@ interface IncidentProse {
 
 const TIP_KEY = { key: 't', label: 'tip' }
 
-const debriefProse = ({ course }: ScreenContext, { outage, guessedCauses, step }: IncidentState): IncidentProse => {
-  const { cause, affectedDb, falseLeads } = outage.incident
+const debriefProse = ({ course }: ScreenContext, { simulation, guessedCauses, step }: IncidentState): IncidentProse => {
+  const { cause, affectedDb, falseLeads } = simulation.incident
   const keys = [
     { key: 'enter', label: step.kind === 'follow-up' ? 'done' : 'next' },
     { key: 'y', label: 'copy the result' },
@@ -54,7 +54,7 @@ const debriefProse = ({ course }: ScreenContext, { outage, guessedCauses, step }
     const lead = cause.lesson.startsWith('fallacies/') ? 'the lesson on the fallacy' : 'the lesson'
     const lessons = allLessons(course).filter(({ id }) => id === cause.lesson)
     const paragraphs = [
-      `Still to repair: ${describeLastingDamage(outage)}`,
+      `Still to repair: ${describeLastingDamage(simulation)}`,
       `To prevent it: ${cause.prevent}`,
       ...lessons.map(({ title }) => `There is more in ${lead} "${title}".`),
     ]
@@ -68,14 +68,14 @@ const debriefProse = ({ course }: ScreenContext, { outage, guessedCauses, step }
   }
 }
 
-const describeOutage = (outage: IncidentSimulation): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
-  const { nowMs, drainedDb, requests, activeRemedies } = outage
+const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
+  const { nowMs, drainedDb, requests, activeRemedies } = simulation
   if (nowMs === INCIDENT_ROUND_MS)
     return {
       heading: 'The pager goes off',
-      paragraphs: [describeAlert(outage), 'You are on call. Limit the harm, then find the cause.'],
+      paragraphs: [describeAlert(simulation), 'You are on call. Limit the harm, then find the cause.'],
     }
-  if (hasRecovered(outage))
+  if (hasRecovered(simulation))
     return {
       heading: 'Customers are fine for now',
       paragraphs: [
@@ -87,32 +87,35 @@ const describeOutage = (outage: IncidentSimulation): Pick<IncidentProse, 'headin
   const news = charged > 0 ? `The bank still charged ${charged} of the failed ones.` : 'There is new evidence.'
   const changeNote =
     activeRemedies.length > 0 ? 'Retries stay off until you undo that.' : 'Your change stays. It may be half the cure.'
-  return { heading: '✗ The shop is still in trouble', paragraphs: [`${describeAlert(outage)} ${news} ${changeNote}`] }
+  return {
+    heading: '✗ The shop is still in trouble',
+    paragraphs: [`${describeAlert(simulation)} ${news} ${changeNote}`],
+  }
 }
 
 const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse => {
-  const { outage, step } = state
-  const { candidateCauses, dbs } = outage.incident
-  if (state.shownMs < outage.nowMs)
+  const { simulation, step } = state
+  const { candidateCauses, dbs } = simulation.incident
+  if (state.shownMs < simulation.nowMs)
     return {
       heading: 'Does it help?',
-      paragraphs: [outage.changeLog.at(-1)?.description ?? ''],
+      paragraphs: [simulation.changeLog.at(-1)?.description ?? ''],
       keys: [{ key: 'enter', label: 'to the end' }],
     }
   if (isIncidentSolved(state)) return debriefProse(context, state)
   const keys = [{ key: 'esc', label: 'back to the evidence' }, TIP_KEY]
   switch (step.kind) {
-    case 'first-aid':
+    case 'mitigation':
       return {
         heading: 'First aid',
         paragraphs: ['These work without knowing the cause. The shop can spare one db at a time.'],
-        options: availableMitigations(outage).map(({ description }) => description),
+        options: availableMitigations(simulation).map(({ description }) => description),
         keys,
       }
     case 'cause':
       return { heading: 'What is the cause?', paragraphs: [], options: candidateCauses.map(({ label }) => label), keys }
     case 'remedy': {
-      const options = REMEDY_NAMES.map(name => substituteDb(changeForRemedy(outage, name).description, 'a db'))
+      const options = REMEDY_NAMES.map(name => substituteDb(actionForRemedy(simulation, name).description, 'a db'))
       return { heading: 'What do you do?', paragraphs: [`You say: ${step.guess.label}.`], options, keys }
     }
     case 'db':
@@ -124,7 +127,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       }
     default:
       return {
-        ...describeOutage(outage),
+        ...describeSituation(simulation),
         options: ['Dashboard', ...EVIDENCE_SOURCES.map(({ label }) => label), 'Give first aid'],
         keys: [{ key: 'enter', label: 'name the cause' }, TIP_KEY, { key: 'esc', label: 'leave' }],
       }
@@ -132,28 +135,27 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
 }
 
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
-  const { outage, evidenceIndex, repeatCount, shownMs } = state
+  const { simulation, evidenceIndex, repeatCount, shownMs } = state
   const layout = layoutOf(size)
-  const dashboard = rowsPanel(drawDashboard(outage, shownMs, theme))
+  const dashboard = rowsPanel(drawDashboard(simulation, shownMs, theme))
   if (isIncidentSolved(state)) {
-    const result = savedIncidentResult(progress, outage.incident.id) ?? formatIncidentResult(state)
+    const result = savedIncidentResult(progress, simulation.incident.id) ?? formatIncidentResult(state)
     const title = result === formatIncidentResult(state) ? 'Your result, to share' : 'Your first result, to share'
     return [
       dashboard,
       rowsPanel([line(title, 'title'), ...result.split('\n', 3).map(row => line(sanitizeLine(row), 'accent'))]),
     ]
   }
-  const overview = [dashboard, rowsPanel(drawShopArchitecture(outage.incident.dbs))]
-  const evidence = EVIDENCE_SOURCES[evidenceIndex]?.build(state.outageForEvidence, repeatCount)
+  const overview = [dashboard, rowsPanel(drawShopArchitecture(simulation.incident.dbs))]
+  const evidence = EVIDENCE_SOURCES[evidenceIndex]?.build(state.simulationForEvidence, repeatCount)
   if (evidence === undefined) return overview
   const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
 
-/** The incident screen: the choices on the left, the evidence on the right. */
 export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
-  const { id } = state.outage.incident
+  const { id } = state.simulation.incident
   const saved = savedIncidentResult(context.progress, id)
   const { stageColumns, rows } = layoutOf(context.size)
   const isViewingEvidence = state.step.kind === 'evidence'
@@ -183,7 +185,7 @@ export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): Re
       }
       stage={drawStack(panelsOf(context, state), stageColumns, rows, context.theme)}
       keys={options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose' }]}
-      fixedKeys={[...keys, { key: '?', label: 'more' }]}
+      commonKeyHints={[...keys, { key: '?', label: 'more' }]}
     />
   )
 }

@@ -12,8 +12,8 @@ const LABEL_COLUMNS = 16
 const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
 
 /**
- * Draws the symptoms that customers see, second by second up to `shownMs`, for this round and the one before it. A
- * round is `INCIDENT_ROUND_MS` of simulated time, and each change that the learner makes to the system starts another.
+ * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. It covers the last
+ * two rounds. Time advances only when the learner changes the system, by one round of `INCIDENT_ROUND_MS`.
  */
 export const drawDashboard = (
   { requests, nowMs }: IncidentSimulation,
@@ -22,8 +22,8 @@ export const drawDashboard = (
 ): readonly Line[] => {
   const firstS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
   const isFirst = nowMs === INCIDENT_ROUND_MS
-  // A double charge is counted at the time of the later charge, which may be after the customer has left. That way, a
-  // column that is already drawn never changes.
+  // A double charge is counted when the second charge happens, which may be after the request has ended. That way, a
+  // second that is already on the chart never changes.
   const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
     symptoms.map(symptom => ({
       symptom,

@@ -10,75 +10,66 @@ import type { RemedyName } from '../../course/incidents/shop.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 
 /**
- * Where the learner is in an incident. They look at the `evidence`, name a `cause`, and pick a `remedy`. Some remedies
- * also need the database (`db`) to apply them to. `first-aid` offers mitigations, which need no diagnosis. `review` and
- * `follow-up` are the last two pages of the debrief.
+ * Where the learner is in an incident. They look at the `evidence`, name a `cause`, and pick a `remedy` and perhaps the
+ * `db` to apply it to. A `mitigation` needs no diagnosis. `review` and `follow-up` end the debrief.
  */
 export type IncidentStep =
-  | { readonly kind: 'evidence' | 'first-aid' | 'cause' | 'review' | 'follow-up' }
+  | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'review' | 'follow-up' }
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
 export interface IncidentState {
-  readonly outage: IncidentSimulation
+  readonly simulation: IncidentSimulation
+  /** The simulation as it last was while customers were affected, because a mitigation can hide the clues. */
+  readonly simulationForEvidence: IncidentSimulation
   /**
-   * The latest snapshot of the outage in which customers were still affected. The evidence comes from this snapshot,
-   * because a mitigation can hide the clues.
-   */
-  readonly outageForEvidence: IncidentSimulation
-  /**
-   * The simulated time up to which the dashboard is drawn. The effect of a change is simulated all at once, and this
-   * time then catches up to animate it.
+   * The simulated time up to which the dashboard is drawn. The effect of a remedy or a mitigation is simulated all at
+   * once, and this time then catches up to animate it.
    */
   readonly shownMs: number
   readonly step: IncidentStep
   /** The index into `EVIDENCE_SOURCES` of the evidence on the stage, or -1 for the dashboard. */
   readonly evidenceIndex: number
-  /**
-   * How many times in a row the learner has asked again for the evidence on the stage. If the evidence is request
-   * traces, this selects which request is shown.
-   */
+  /** How many times in a row the current evidence's key was pressed again. Traces show another request each time. */
   readonly repeatCount: number
   /** The indexes into `EVIDENCE_SOURCES` of the evidence that the learner has looked at. */
   readonly seenEvidence: readonly number[]
   readonly tipsShown: number
-  /** The cause that the learner named for each remedy that they tried. */
+  /** The learner must name a cause before each remedy that they try. These are those causes, in order. */
   readonly guessedCauses: readonly IncidentCause[]
 }
 
-/** The pseudo-lesson under which progress records all incidents, wherever they were opened. */
+/** The lesson id under which every solved incident is saved, wherever it was opened. No such lesson exists. */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
 /** The shareable summary (see `formatIncidentResult`) that was saved when the learner first solved this incident. */
 export const savedIncidentResult = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_LESSON_ID).incidents.get(id)
 
-/**
- * Whether the simulated online shop has recovered from its outage with every database taking requests. A recovery that
- * relies on keeping a database out of rotation does not count.
- */
-export const isFullyRecovered = (outage: IncidentSimulation): boolean =>
-  outage.drainedDb === null && hasRecovered(outage)
+/** Whether the shop has recovered without relying on a database being kept out of rotation. */
+export const isFullyRecovered = (simulation: IncidentSimulation): boolean =>
+  simulation.drainedDb === null && hasRecovered(simulation)
 
-/** Whether the outage is fully over, and the dashboard has been drawn far enough to show it. */
-export const isIncidentSolved = ({ outage, shownMs }: IncidentState): boolean =>
-  shownMs >= outage.nowMs && isFullyRecovered(outage)
+/** Whether the shop has fully recovered, and the dashboard's animation has caught up with the simulation. */
+export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
+  shownMs >= simulation.nowMs && isFullyRecovered(simulation)
 
-/**
- * The state at the moment when the pager goes off, with the first `INCIDENT_ROUND_MS` of the outage already simulated.
- */
-export const startIncident = (id: string): IncidentState => {
-  const outage = startIncidentSimulation(incidentOf(id))
+/** The screen's state when the pager goes off, after `INCIDENT_ROUND_MS` of simulated time. */
+export const initialIncidentState = (id: string): IncidentState => {
+  const simulation = startIncidentSimulation(incidentOf(id))
   const initial = { evidenceIndex: -1, repeatCount: 0, seenEvidence: [], tipsShown: 0, guessedCauses: [] }
-  return { outage, outageForEvidence: outage, shownMs: outage.nowMs, step: { kind: 'evidence' }, ...initial }
+  return {
+    simulation,
+    simulationForEvidence: simulation,
+    shownMs: simulation.nowMs,
+    step: { kind: 'evidence' },
+    ...initial,
+  }
 }
 
-/**
- * A three-line result to share. It says how much evidence and how many tips and tries were used, but not which, so it
- * gives nothing away.
- */
+/** A three-line result to share. It counts the evidence, tips and remedies used, but gives none of them away. */
 export const formatIncidentResult = ({
-  outage: { incident },
+  simulation: { incident },
   seenEvidence,
   tipsShown,
   guessedCauses,

@@ -1,10 +1,10 @@
-import { labViewNames } from '../../course/lesson/lab-view.ts'
+import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { linkTargetsOf } from '../../course/lesson/prose.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
-import { drawStage, stageSlots } from '../stage/stage.ts'
+import { drawStage, layOutStage } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 import { goalSolutionRun } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
@@ -17,9 +17,8 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
   withSession(running, running.session.advanceTo(untilUs))
 
 /**
- * The runs that a page can end with: the solutions of its goals or its puzzle, the run of its prediction, or else its
- * own run played for up to `MAX_PLAYED_US`. A page that reveals a prediction's answer adds none, because it already
- * opens on the finished run.
+ * The runs on which a page can end: one for each goal or puzzle scenario, or else a single run. The list is empty for a
+ * page that reveals a prediction's answer, because that page opens on the finished run.
  */
 const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
   const fresh = { ...running, story: [] }
@@ -37,17 +36,14 @@ const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] =
   )
 }
 
-/**
- * How much simulated time to play before checking that the stage of a page without a task still fits. Such a page has
- * no end of its own, and its lab may run for hours.
- */
+/** How much simulated time to play on a page with no goal, prediction or puzzle to end it. A lab may run for hours. */
 const MAX_PLAYED_US = 30_000_000
 
 const fitError = (running: RunningLab, { views }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
-  const slots = stageSlots(running, layout, { views })
-  const all = stageSlots(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { views })
-  const names = labViewNames(views, 'panel').map(name => `panel=${name}`)
+  const slots = layOutStage(running, layout, { views })
+  const all = layOutStage(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { views })
+  const names = shownNames(views, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.kind === 'panel' ? names.shift() : panel.kind,
     min: panel.heightRange(width).min,
@@ -68,8 +64,8 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
 }
 
 /**
- * Whether a `stage:` link to this name has something to highlight. The name must be defined by the lab, appear in the
- * text on the stage, or belong to something that a panel draws. Panels reveal those names by looking up their colours.
+ * Whether a `[words](stage:NAME)` link has something to highlight: a name that the lab defines, text on the stage, or
+ * something in a panel. A panel asks `colourOf` about each name that it draws, so a spy collects those names.
  */
 const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
   const { session, fromUs: setupEndUs } = running
@@ -79,7 +75,7 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
     ...names.clients,
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
-  for (const panel of labViewNames(views, 'panel'))
+  for (const panel of shownNames(views, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
@@ -89,15 +85,13 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
 }
 
 /**
- * The problems with a page's stage at 80x24, when the page opens or after its run:
- * - A panel does not fit.
- * - A `[words](stage:NAME)` link has nothing called NAME to highlight on the stage.
- *
- * `line` is the line of the lesson's file to report.
+ * The problems with a page's stage, both when the page opens and once its run has been played: a panel that does not
+ * fit at 80x24, for which pages are written, or a `[words](stage:NAME)` link with nothing to highlight. `line` is the
+ * line of the lesson's file to report.
  */
 export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = labViewNames(page.views, 'panel').length > 0
+  const hasPanel = shownNames(page.views, 'panel').length > 0
   const stageLinks = linkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.running, ...finalRuns(state)]
@@ -108,7 +102,7 @@ export const pageStageErrors = (state: LessonState): readonly { readonly problem
       : `${index === 0 ? 'when this page opens' : 'after the run of this page'} at 80x24, ${error}`
   })
   return [
-    ...fitErrors.slice(0, 1).map(problem => ({ problem, line: page.showSettingLine ?? page.line })),
+    ...fitErrors.slice(0, 1).map(problem => ({ problem, line: page.lineOfShowSetting ?? page.line })),
     ...stageLinks
       .filter(name => !runs.some(running => isStageLinkTarget(name, running, page)))
       .map(name => ({

@@ -13,13 +13,13 @@ import { inheritsRun, openPage } from './lesson-state.ts'
 export const goalSolutionRun = (lab: Lab, goal: Goal): Session => {
   const { settings, seed, commands, untilUs } = goal.solution
   return commands
-    .reduce((session, command) => session.command(command), Session.create(lab, { settings, seed }))
+    .reduce((session, command) => session.issueCommand(command), Session.create(lab, { settings, seed }))
     .advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
 }
 
 /**
- * The run that a learner who jumps to the page with this index would have arrived with, had they reached the earlier
- * goals. Null if the page starts its own run.
+ * The run that the page with this index inherits once the earlier pages' goals have been solved. Null if the page
+ * starts its own run.
  */
 export const runAfterEarlierGoals = (lesson: Lesson, lab: Lab, page: number): RunningLab | null => {
   if (!inheritsRun(lesson, page)) return null

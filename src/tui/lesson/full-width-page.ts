@@ -1,5 +1,5 @@
 import type { Page } from '../../course/lesson/page.ts'
-import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { KeyAction, PressedKey } from '../keymap.ts'
 import type { Line } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
@@ -12,7 +12,7 @@ import type { Transition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
-/** The columns and rows that a page without a stage has for its prose in a terminal of 80x24. */
+/** The columns and rows for the prose of a page without a stage at 80x24, the size for which pages are written. */
 const FULL_WIDTH_COLUMNS = 78
 const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
 

@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { blockTexts } from '../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { isQuestionUntouched } from '../quiz/question.ts'
@@ -9,10 +9,10 @@ import { wronglyAnsweredItems } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
+import { showsRun } from '../stage/requested-panels.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
-import { showsRun } from '../stage/wanted-panels.ts'
 import { shortNextLabel } from '../workshop/plan-order.ts'
-import { currentPageOf, isFirstPage, isLastPage, type LessonState } from './lesson-state.ts'
+import { currentPageOf, isFirstPage, isLastPageOfSection, type LessonState } from './lesson-state.ts'
 import type { PuzzleTask } from './puzzle-state.ts'
 
 /** The hints for the lab keys and knobs that have these letters, with each knob's current value. */
@@ -30,10 +30,7 @@ export const labKeyHints = (
     return [{ key: letter, label: knob.label, current, values: knob.values.map(({ label }) => label) }]
   })
 
-/**
- * The footer hints for the key presses that are specific to this page. Depending on its task, they answer a question,
- * open an incident, or act on the lab.
- */
+/** The footer hints for this page's own keys, which answer a question, open an incident or act on the lab. */
 export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[] => {
   const { task, running } = state
   if (task.kind === 'questions') {
@@ -48,8 +45,8 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   return labKeyHints(running.session.lab, page.keys, running.session.settings)
 }
 
-/** The view and pane that the next press of `tab` leads to. Null if the page has no other view of the run. */
-export const nextLessonTabStop = (state: LessonState, context: ScreenContext): TabDestination | null =>
+/** Where `tab` leads next: to another way to draw the run, or to the other pane. Null if it leads nowhere. */
+export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
     : nextTabDestination(state.view, currentPageOf(state).views, state.running.session.lab, context)
@@ -94,30 +91,36 @@ const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPl
 }
 
 /**
- * The footer hints for the keys that mean the same in every lesson, such as enter and space, as far as they apply to
- * this page. `following` names what comes after the lesson's last page, and is null if that is the home screen.
+ * The footer hints for the general lesson keys, such as enter and space, that work on this page. `labelAfterLesson`
+ * names what follows the lesson's last page, and is null for the home screen.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
-  following: string | null,
+  labelAfterLesson: string | null,
 ): readonly KeyHint[] => {
   const { task, running, view } = state
   const page = currentPageOf(state)
   const after = state.lesson.pages[state.page + 1]
   const nextPage = after?.task.kind === 'puzzle' && !after.skipped ? 'your turn: a puzzle' : 'next'
   const isAsking = task.kind === 'questions' && task.quiz !== null
-  const next = isLastPage(state) && !isAsking ? (following === null ? HOME_LABEL : `next: ${following}`) : nextPage
-  const short = next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, following ?? '')
-  // A page invites the learner to play its run if it offers lab keys, opens a new run at its start, or names `space` in
-  // bold.
+  const next =
+    isLastPageOfSection(state) && !isAsking
+      ? labelAfterLesson === null
+        ? HOME_LABEL
+        : `next: ${labelAfterLesson}`
+      : nextPage
+  const short =
+    next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, labelAfterLesson ?? '')
+  // Offer to play the run if the page has lab keys, has a new run that is still at its start, or tells the learner to
+  // press **space**.
   const invitesPlaying =
     page.keys.length > 0 || (page.at === null && (page.start !== null || state.page === 0)) || mentionsSpace(page)
   const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.views, state.lab))
   const canRestart = plays && running.session.commands.length > 0
-  // The longer label of `?` fits only if the footer shows neither the restart key nor a goal's tip key.
+  // "more about this" fits in the footer only if `! again` and `t tip` are absent.
   const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
-  const tab = tabHints(nextLessonTabStop(state, context), view, layoutOf(context.size).isSideBySide)
+  const tab = tabHints(nextLessonTabDestination(state, context), view, layoutOf(context.size).isSideBySide)
   const more: KeyHint = {
     key: '?',
     short: 'more',

@@ -23,16 +23,13 @@ import {
 } from '../stage/running-lab.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTask } from './lesson-state.ts'
-import { onPuzzleAction, pressPuzzleLetter, tickPuzzle } from './puzzle-keys.ts'
-import { goalTipText, stuckNotice } from './tips.ts'
+import { onPuzzleAction, pressPuzzleKey, tickPuzzle } from './puzzle-keys.ts'
+import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTransition, turnPage } from './turn-page.ts'
 
-/**
- * The result of a key or a tick in a lesson. Besides turning the page, it can change the workshop's state or open an
- * incident.
- */
+/** What a lesson returns for a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface LessonTransition extends PageTransition {
-  /** The fields of the workshop's state to change. */
+  /** A patch to apply to the workshop's state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident to open. */
   readonly incident?: string
@@ -46,9 +43,9 @@ export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
 const refreshTip = (state: LessonState): LessonState => {
   const { task, running } = state
   const goal = firstOpenGoal(state)
-  if (task.kind !== 'goal' || task.tipLevel === 0 || goal === undefined) return state
+  if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined) return state
   return withTask(state, task, {
-    tipText: goalTipText(goal, task.tipLevel, running.session, currentPageOf(state).keys, state.openingSettings),
+    tipText: goalTipText(goal, task.tipsShown, running.session, currentPageOf(state).keys, state.openingSettings),
   })
 }
 
@@ -83,35 +80,33 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
   )
     return {
       state: refreshTip({ ...next, running: stopLabIfPlaying(running) }),
-      notice: stuckNotice(goal, session, currentPageOf(state).keys),
+      notice: unreachedGoalNotice(goal, session, currentPageOf(state).keys),
     }
   if (newlyReached.length === 0)
     return { state: isSameRun(running, state.running) ? next : refreshTip(next), ...noticeField }
   const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
   return {
-    // If a reached goal has an explanation (`reason`), clear the notice, which would otherwise be shown in its place.
+    // A goal's explanation (`reason`) shares its row with the notice, which would hide it. So drop any notice.
     notice: newlyReached.some(({ reason }) => reason !== null) ? null : (noticeField.notice ?? null),
-    state: withTask({ ...next, running: stopLabIfPlaying(running) }, task, { reached, tipLevel: 0, tipText: null }),
+    state: withTask({ ...next, running: stopLabIfPlaying(running) }, task, { reached, tipsShown: 0, tipText: null }),
     events: newlyReached.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
       goal: id,
-      code: session.code(),
+      code: session.runCode(),
     })),
   }
 }
 
-/**
- * Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the answer page.
- */
+/** Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, it turns to the answer page. */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const wereUnreachable = areGoalsUnreachable(state, state.running.session)
   const running = tickLab(state.running, elapsedMs, run => !wereUnreachable && areGoalsUnreachable(state, run))
   const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !running.playing
   if (isOver) return turnPage({ ...state, running }, 1, progress)
-  // Skipping an unfinished task takes two presses of enter, and a change in the run forgets the first. A tick must not
-  // forget it, or the learner could never skip a page while its run is playing.
+  // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter, and
+  // while the run plays there would always be a tick between them.
   const transition = editState(onRunChanged(state, running), draft => {
     draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
@@ -120,7 +115,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   return {
     ...transition,
     state: refreshTip(transition.state),
-    notice: stuckNotice(goal, running.session, currentPageOf(state).keys),
+    notice: unreachedGoalNotice(goal, running.session, currentPageOf(state).keys),
   }
 }
 
@@ -144,8 +139,8 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // An answer that is still being saved is about to start the run, so ignore enter. A vote on a prediction in a
-  // workshop does not start the run, so there enter can still skip the page.
+  // The learner has answered but the run has not started, so the answer is still being saved: ignore enter. A workshop
+  // vote is different. It never starts the run, so enter can still skip the page.
   if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
   if (
     task.kind === 'incidents' &&
@@ -165,9 +160,8 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 }
 
 /**
- * Answers the page's prediction with the option that is displayed with this digit, unless it is already answered. The
- * learner is not asked how sure they are, so the answer counts as `CERTAINTY_FAIRLY_SURE`. The run starts only once the
- * answer is saved: see `onLessonEventsRecorded`.
+ * Answers the page's prediction with the option that has this digit, unless it is already answered. The stored event
+ * needs a certainty, so it gets the default. The run starts once the answer is saved, in `onLessonEventsRecorded`.
  */
 export const answerPrediction = (state: LessonState, digit: number): LessonTransition => {
   const { task, lesson } = state
@@ -228,7 +222,7 @@ const showNextTip = (state: LessonState): LessonTransition => {
   if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }
   const goal = firstOpenGoal(state)
   if (goal === undefined) return { state, notice: 'The goal is reached. Press enter to go on.' }
-  const level = task.tipLevel + 1
+  const level = task.tipsShown + 1
   const tipUsed: NewProgressEvent = {
     kind: 'tip-used',
     lesson: lesson.id,
@@ -236,7 +230,7 @@ const showNextTip = (state: LessonState): LessonTransition => {
     level: Math.min(level, goal.tips.length + 1),
   }
   if (level <= goal.tips.length)
-    return { state: refreshTip(withTask(state, task, { tipLevel: level })), events: [tipUsed] }
+    return { state: refreshTip(withTask(state, task, { tipsShown: level })), events: [tipUsed] }
   const { settings, seed, commands } = goal.solution
   const running = createRunningLab(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
   return { state: { ...state, running: playLab(running) }, events: [tipUsed] }
@@ -261,14 +255,13 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
-  if (action === 'copy') return { state, runCodeToShare: state.running.session.code() }
+  if (action === 'copy') return { state, runCodeToShare: state.running.session.runCode() }
   if (action !== undefined) return applyLabTransition(state, onRunControlKey(state.running, action))
-  // Match the page's keys in either case, because caps lock may be on.
+  // Ignore upper and lower case if there is no exact match, because caps lock may be on.
   const letter =
     currentPageOf(state).keys.find(pageKey => pageKey === key.id) ??
     currentPageOf(state).keys.find(pageKey => isSameLetter(pageKey, key.id))
-  if (task.kind === 'puzzle')
-    return pressPuzzleLetter({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
+  if (task.kind === 'puzzle') return pressPuzzleKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLetter(state, letter)
 }
 
@@ -279,7 +272,7 @@ export const pressLessonLetter = (state: LessonState, letter: string): LessonTra
   applyLabTransition(state, onLabKey(state.running, letter))
 
 /**
- * Starts playing the run that the page's prediction is about. Call it once the answer has been saved, or when a
+ * Plays the run that the page's prediction is about. Call it once the learner's choice has been saved, or when a
  * workshop's voting is over. Does nothing on other pages.
  */
 export const startPredictionRun = (state: LessonState): LessonState => {
@@ -290,8 +283,8 @@ export const startPredictionRun = (state: LessonState): LessonState => {
 }
 
 /**
- * Reacts once progress events have been saved to disk. Only then does an incident count as solved, an answer get its
- * feedback, or a prediction's run start. A workshop's vote does not start the run.
+ * Reacts once progress events have been saved. Only then does an incident count as solved, an answer get its feedback,
+ * or a prediction's run start. In a workshop, a prediction is put to a vote, and its run starts later.
  */
 export const onLessonEventsRecorded = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state

@@ -5,10 +5,10 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { pagePosition } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
-import { readingMinutes } from '../../course/workshop/page-times.ts'
+import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { goingDeeperPages, nextStepLabel } from '../home/going-deeper.ts'
 import type { Line } from '../line.ts'
@@ -18,7 +18,7 @@ import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { drawQuestionStage, QuestionProse, questionColumns } from '../quiz/question-screen.tsx'
 import { drawLessonQuizResult } from '../quiz/result.tsx'
-import { labelAfterRoute } from '../route/route-entries.ts'
+import { enterLabelAfterRoutePages } from '../route/route-entries.ts'
 import { hasRouteSummary } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenContext, ViewProps } from '../screen/context.ts'
@@ -31,7 +31,7 @@ import type { Theme } from '../theme.ts'
 import { instructorHint, optionExplanationHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
-import { exerciseOffers } from './exercise-offer.ts'
+import { exerciseKeyHints } from './exercise-offer.ts'
 import { describeRightAnswer, explainOutcome } from './explanation.ts'
 import { fullWidthPageView } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
@@ -39,13 +39,12 @@ import { drawPageStage } from './lesson-stage.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageFitsInto } from './page-fit.ts'
 import { PageGlossaryTerms } from './page-terms.tsx'
-import { PuzzleReasons } from './puzzle-reasons.tsx'
+import { PuzzleExplanationProse } from './puzzle-explanation-prose.tsx'
 import { PredictionVerdict, TaskBox } from './task.tsx'
 
 /**
- * The progress indicator, with one dot per page. A learner on their own also sees any changed speed or, on the first
- * page, the lesson's duration. A workshop participant sees a reminder of `#`, the key that signals "done" or "help" to
- * the instructor.
+ * The progress indicator, with one dot per page. A learner on their own also sees the playback speed, unless it is 1x,
+ * or the lesson's duration on its first page. A workshop participant is reminded that `#` signals the instructor.
  */
 const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -58,7 +57,7 @@ const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): Re
   const { position, count } = pagePosition(numberedPages(lesson), index)
   const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
   const prefix = {
-    alone: index === 0 ? `${formatCount(readingMinutes(lesson), 'minute')}  ` : '',
+    alone: index === 0 ? `${formatCount(selfStudyMinutes(lesson), 'minute')}  ` : '',
     participant: '# done/help  ',
     instructor: '',
   }[role]
@@ -72,9 +71,7 @@ const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): Re
   )
 }
 
-/**
- * Draws the stage of a lesson page: its run or, on a page of questions, the current question's figure or the results.
- */
+/** Draws a lesson page's stage: its run or, on a page of questions, the question's figure or the results. */
 export const drawLessonStage = (
   state: LessonState,
   page: Page,
@@ -91,13 +88,13 @@ export const drawLessonStage = (
   return drawPageStage(state, page, layout, theme)
 }
 
-/** Returns the same mutable slot for as long as its arguments stay the same, and an empty one when they change. */
-const stageCacheSlot = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
+/** A one-entry cache, emptied when any argument changes. The arguments are only its key, not the inputs to draw. */
+const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
 
 /** Caches the stage, because it is the most expensive part of a frame and many keys and ticks do not change it. */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
   const { session, story, playing, showsBackgroundTraffic, fromUs } = state.running
-  const slot = stageCacheSlot(
+  const entry = stageCacheEntry(
     session,
     story,
     playing,
@@ -110,8 +107,8 @@ const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, r
     theme,
     rows,
   )
-  slot.lines ??= drawLessonStage(state, page, size, theme, rows)
-  return slot.lines
+  entry.lines ??= drawLessonStage(state, page, size, theme, rows)
+  return entry.lines
 }
 
 const titleOf = (page: Page, task: LessonState['task']): string =>
@@ -129,8 +126,8 @@ export const PageProse = ({
 }): ReactNode => {
   const { task } = state
   const page = currentPageOf(state)
-  if (task.kind === 'puzzle' && task.isExplained && task.puzzle.why !== null)
-    return <PuzzleReasons why={task.puzzle.why} isSideBySide={isSideBySide} />
+  if (task.kind === 'puzzle' && task.isShowingExplanation && task.puzzle.why !== null)
+    return <PuzzleExplanationProse why={task.puzzle.why} isSideBySide={isSideBySide} />
   return (
     <Box flexDirection="column" rowGap={1} flexShrink={0}>
       <WrappedText>
@@ -158,7 +155,7 @@ const labelAfterLesson = (
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
-    return next?.title ?? (hasRouteSummary(route) ? 'a summary' : labelAfterRoute(route, context))
+    return next?.title ?? (hasRouteSummary(route) ? 'a summary' : enterLabelAfterRoutePages(route, context))
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return 'the main lesson'
   return !optional && goingDeeperPages(context, id).length > 0 ? 'going deeper' : nextStepLabel(context, id)
@@ -182,10 +179,10 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   const indicator = <LessonProgressIndicator context={context} state={state} />
   const vote = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
   const [rightAnswer, explanation] = [describeRightAnswer(state), explainOutcome(state)]
-  // On a tall screen the right answer and the explanation go below the prose. Their usual place in the footer is too
-  // far from the text to be noticed.
+  // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
+  // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
-  const offer = exerciseOffers(state, context)
+  const exerciseHints = exerciseKeyHints(state, context)
   const common = {
     context,
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
@@ -197,12 +194,12 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       vote?.instruction ??
       (layout.isTall ? null : explanation),
     aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : rightAnswer,
-    keys: vote?.keys ?? pageKeyHints(state, page).concat(offer),
-    fixedKeys: lessonCommonKeyHints(state, context, following),
+    keys: vote?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
+    commonKeyHints: lessonCommonKeyHints(state, context, following),
   }
   if (takesWholeWidth(page)) {
     const { fullWidth, keys } = fullWidthPageView(state, context)
-    return <Screen {...common} fullWidth={fullWidth} keys={keys.concat(offer)} />
+    return <Screen {...common} fullWidth={fullWidth} keys={keys.concat(exerciseHints)} />
   }
   if (state.view === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
     const rows = drawTimeline(storyViewOf(running), lanesOfRun(running), size.columns - 2, layout.rows, theme)

@@ -1,4 +1,4 @@
-import { labViewNames } from '../../course/lesson/lab-view.ts'
+import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { linkTargetsOf } from '../../course/lesson/prose.ts'
 import { previewStoryLines } from '../../lab/story/narrate-run.ts'
@@ -12,7 +12,7 @@ import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
 
 /**
  * Draws a page's run in the views that the page asks for, or in those selected with `tab`. `title` is the story's
- * heading. While the story only previews a prediction's run, it has a heading such as "what will happen" instead.
+ * heading, except before a prediction, when the story lists upcoming requests under a heading of its own.
  */
 export const drawPageStage = (
   state: LessonState,
@@ -29,10 +29,9 @@ export const drawPageStage = (
     const story = storyForViews(views, storyViewOf(running, title), running.session, theme)
     return drawStage(running, layout, theme, { story, views, highlightedNames: highlighted })
   }
-  // Until the prediction is answered, the story says what the clients will do, but not how it ends. Pages with the
-  // `logs` view never get here, because their predictions ask about a run that has already happened.
+  // Until the prediction is answered, the story says what the clients will do, but not how it ends.
   const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
-  const keepsViews = lines.length === 0 || views.includes('lanes') || labViewNames(views, 'panel').length > 0
+  const canUseRequestedViews = lines.length === 0 || views.includes('lanes') || shownNames(views, 'panel').length > 0
   const story = {
     ...storyViewOf(running, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
@@ -40,7 +39,7 @@ export const drawPageStage = (
   }
   return drawStage(running, layout, theme, {
     story,
-    views: keepsViews ? views : viewsInStageMode('map', views),
+    views: canUseRequestedViews ? views : viewsInStageMode('map', views),
     highlightedNames: highlighted,
   })
 }

@@ -32,29 +32,23 @@ export type TaskState =
    * open the incident.
    */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
-  /**
-   * `reached` has the goals reached in this run or an earlier one; they stay reached. `tipLevel` counts the tips shown
-   * so far, and `tipText` is the current one.
-   */
+  /** A goal stays `reached` for good, even on a later visit. `tipText` is the latest tip shown. */
   | {
       readonly kind: 'goal'
       readonly goals: readonly Goal[]
       readonly reached: readonly string[]
-      readonly tipLevel: number
+      readonly tipsShown: number
       readonly tipText: string | null
     }
-  /**
-   * A prediction to make. The learner's answer is saved to their progress before the run that reveals the outcome
-   * starts.
-   */
+  /** A prediction to make. The learner's answer is saved before the run that reveals the outcome starts. */
   | {
       readonly kind: 'predict'
       readonly prediction: Prediction
-      /** A description of the knob settings in the prediction's run; null if none of them matters. */
+      /** The knob settings that the learner needs to know to predict (see `describeRelevantKnobs`), or null. */
       readonly knobSummary: string | null
       /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
-      /** The index into the prediction's options of the learner's answer. */
+      /** An index into `prediction.options`, not into `order`. */
       readonly chosen: number | null
       readonly hasRunStarted: boolean
       /**
@@ -87,17 +81,15 @@ export interface LessonState {
   readonly lab: Lab
   readonly page: number
   readonly task: TaskState
-  /** The page's run, with its story and its playback state. */
+  /** The page's run, playing or paused, with its story. */
   readonly running: RunningLab
   /** The knob settings at the time when the page opened, which a goal's tips take into account. */
   readonly openingSettings: KnobSettings
-  /** The view selected with `tab`. */
+  /** Whether the stage shows the page's own views, or others that the learner has selected with `tab`. */
   readonly view: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolled?: number
-  /**
-   * Whether the learner has been warned that the page's task is unfinished. Pressing enter again then skips the task.
-   */
+  /** Whether the learner has been told that the task is unfinished. Pressing enter again then skips it. */
   readonly hasWarnedAboutSkipping: boolean
   /** The state of the questions, kept while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
@@ -113,10 +105,10 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
   })
 
 /**
- * Whether this page ends its section of the lesson: the required pages, or the optional ones after them. Pages that a
- * workshop or a route leaves out (`skipped`) do not count.
+ * Whether this is the last of the required pages, or the last of the optional ones after them. Pages that a workshop or
+ * a route leaves out (`skipped`) do not count.
  */
-export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
+export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
 /** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
@@ -158,7 +150,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
         kind: 'goal',
         goals,
         reached: goals.flatMap(({ id }) => (reachedBefore.has(id) ? [id] : [])),
-        tipLevel: 0,
+        tipsShown: 0,
         tipText: null,
       }
     }
@@ -183,8 +175,8 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
 }
 
 /**
- * The commands of a prediction's run that the learner has yet to see. Commands in the lab's warm-up (before
- * `openingUs`) are left out, because the stage already shows their result.
+ * The commands of a prediction's run that the learner has yet to see. A lab runs its set-up before it is first shown
+ * (at `openingUs`), so the stage already shows the result of earlier commands.
  */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= openingUs(lab))
@@ -197,7 +189,7 @@ export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgrou
     showsBackgroundTraffic,
   )
 
-/** How many events `seekToCondition` simulates at most. It has no time limit, and the condition may never hold. */
+/** Bounds `seekToCondition`, which sets no limit on simulated time, in case its condition never holds. */
 const MAX_SEEK_EVENTS = 200_000
 
 /** Seeks to the moment when the condition first holds. Returns the session unchanged if it never does. */
@@ -214,8 +206,8 @@ const seekToCondition = (session: Session, condition: string | null): Session =>
 }
 
 /**
- * Whether the page's script consists only of writes at time 0, of which some are still pending. They just set up the
- * initial data, so the learner need not see them.
+ * Whether the run is still writing its initial data, which the learner need not see. This is assumed if the script has
+ * nothing but writes at time 0, and some operation is still pending.
  */
 const isWritingInitialData = ({ script, session }: RunningLab): boolean =>
   script.length > 0 &&
@@ -231,9 +223,8 @@ const initialDataWrittenAtUs = ({ session }: RunningLab): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events that the learner has to predict: play only the lab's warm-up, and any faults that the rest
-  // of the script begins with. A page with the `logs` view asks what has already happened, so it gets the finished run
-  // instead.
+  // Stop short of the events to predict: play only the lab's set-up, and any faults that the script begins with. A page
+  // that shows the machines' `logs` asks the learner to read them, so it gets the finished run instead.
   if (task.kind === 'predict' && !page.views.includes('logs')) {
     const { run } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
@@ -276,20 +267,20 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   )
 }
 
-/** The run that a page inherits when the lesson is opened directly on it: the one that the previous page opens with. */
+/** The run for a page that is opened directly. Nothing was played before, so it is the previous page's opening run. */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null =>
   inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).running : null
 
 /**
- * Creates the lesson's state for the page with this index, which is clamped to the lesson. `before` is the run that the
- * page may continue; if it is null, the page continues the run that the previous page would open with.
+ * Creates the state for the page with this index, which is clamped to the lesson. Only a page that `inheritsRun`
+ * continues `previousRun`. If that is null, such a page takes the run with which the previous page opens.
  */
 export const openPage = (
   lesson: Lesson,
   lab: Lab,
   page: number,
   progress: Progress,
-  before: RunningLab | null,
+  previousRun: RunningLab | null,
 ): LessonState => {
   const index = Math.max(0, Math.min(page, lesson.pages.length - 1))
   const target = currentPageOf({ lesson, page: index })
@@ -298,7 +289,7 @@ export const openPage = (
     target,
     task,
     lab,
-    followsPuzzle(lesson, index) ? null : (before ?? inheritedRun(lesson, lab, index, progress)),
+    followsPuzzle(lesson, index) ? null : (previousRun ?? inheritedRun(lesson, lab, index, progress)),
   )
   return {
     lesson,
@@ -314,10 +305,9 @@ export const openPage = (
 }
 
 /**
- * The index of the page at which to resume a lesson. That is where the learner left off, which is saved separately for
- * a shortened version of the lesson. The lesson starts from its beginning instead if:
- * - the saved page no longer exists or is left out, or
- * - the full lesson is finished, and the learner is not midway through an optional page.
+ * The index of the page where the learner left off. A lesson that a route or a workshop has shortened has its own saved
+ * position. The lesson starts again if that page is gone or skipped, or if the full lesson is finished and the learner
+ * is not midway through an optional page.
  */
 export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
@@ -340,9 +330,8 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
 export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /**
- * Updates the state after the lesson's files have changed, staying on the page with the same id or else at the same
- * position. If the lab, the puzzle, the quiz and this page's task and run are unchanged, the run and the answers are
- * kept.
+ * Updates the state after the lesson's files have changed, staying on the page with the same id or else position. The
+ * run and the answers are kept if the lab, puzzle, quiz and this page's task and set-up are unchanged.
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)

@@ -2,14 +2,14 @@ import type { Goal } from '../../lab/definition/lab.ts'
 import { maxProseRows } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import type { Layout } from '../screen/layout.ts'
-import { stageSlots } from '../stage/stage.ts'
+import { layOutStage } from '../stage/stage.ts'
 import { viewsInStageMode } from '../stage/tab-cycle.ts'
 import { wrapText } from '../wrap-text.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
 /**
- * An upper bound on the rows of prose on a page that sets a goal or reveals a prediction's answer. Infinity for other
- * pages, which are not measured.
+ * An upper bound on the rows of a page's prose. Only pages that set a goal or reveal a prediction's answer are
+ * measured. The others give Infinity, so that they are never assumed to fit.
  */
 const maxPageProseRows = (state: LessonState, columns: number): number => {
   const { task } = state
@@ -34,14 +34,13 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
 }
 
 /**
- * Whether a page's prose and panels are sure to fit into this many rows. On a tall screen the prose is assumed to fit,
- * because it is written for 80x24. On other screens, a page whose prose `maxPageProseRows` cannot measure counts as not
- * fitting.
+ * Whether a page's prose and panels are sure to fit into `rows`, which is about the layout's full height. Prose is
+ * written to fit 24 terminal rows, so on a tall screen (28 or more) it has rows to spare and is not measured.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
   const options = { views: viewsInStageMode(state.view, currentPageOf(state).views) }
-  const slots = stageSlots(state.running, { ...layout, rows }, options)
+  const slots = layOutStage(state.running, { ...layout, rows }, options)
   const allSlotsFit = slots.every(({ top, height }) => top + height <= rows)
-  return allSlotsFit && slots.length === stageSlots(state.running, layout, options).length
+  return allSlotsFit && slots.length === layOutStage(state.running, layout, options).length
 }

@@ -2,7 +2,7 @@ import { renderToString } from 'ink'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { takesWholeWidth } from '../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { ProseColumnsContext } from '../prose/prose.tsx'
 import { ThemeContext } from '../prose/styled-text.tsx'
@@ -18,10 +18,7 @@ import { type LessonState, openPage } from './lesson-state.ts'
 import { isSolvableByHand } from './play-solution.ts'
 import { createPuzzleRun, type PuzzleTask, simulateAllScenarios } from './puzzle-state.ts'
 
-/**
- * A problem with a lesson's page that its author has to fix, such as text that does not fit. `problem` says what is
- * wrong and how to fix it.
- */
+/** A problem with a page, such as text that does not fit. `problem` tells the lesson's author how to fix it. */
 export interface PageProblem {
   readonly page: Page
   readonly problem: string
@@ -34,9 +31,9 @@ const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /**
- * Checks a lesson's pages as they would appear in a terminal of 80x24. It reports content that would be cut off,
- * `stage:` links that point at nothing, and puzzles whose solution is too fast for a person. A card that overflows is
- * reported only once in a lesson.
+ * Checks a lesson's pages at 80x24. It reports content that would be cut off, `[words](stage:NAME)` links with nothing
+ * to highlight, and puzzle solutions that need faster reactions than a person has. Text that overflows a server's card
+ * on the map is reported only once per lesson.
  */
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
   const progress = progressWithLongestAnswers(lesson, lab)
@@ -67,7 +64,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
 const explanationFitErrors = (state: LessonState): readonly string[] => {
   const { task } = state
   if (task.kind !== 'puzzle' || task.puzzle.why === null) return []
-  const rows = countProseRows({ ...state, task: { ...task, isExplained: true } })
+  const rows = countProseRows({ ...state, task: { ...task, isShowingExplanation: true } })
   if (rows <= layout.rows) return []
   return [
     `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
@@ -81,10 +78,7 @@ const paceErrors = (state: LessonState): readonly string[] =>
       ]
     : []
 
-/**
- * The cards (the servers' boxes on the map) whose text does not fit. A page of questions has none, because it shows no
- * map.
- */
+/** The servers' cards on the map whose text does not fit. A page of questions shows no map, so it is not checked. */
 const overfullCards = ({ running, task }: LessonState, { views }: Page): ReturnType<typeof cardsWithOverlongText> =>
   task.kind === 'questions' ? [] : cardsWithOverlongText(running, layout, views)
 
@@ -102,8 +96,8 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
   )
 
 /**
- * The page once its puzzle is solved, when it has more to show. A "break it" puzzle adds the learner's best score, for
- * which any number will do here. A "make it hold" puzzle adds the values measured in a scenario.
+ * A made-up state of the page with its puzzle solved, for checking that it still fits. A solved "break it" puzzle also
+ * shows a best score (any number will do), and a "make it hold" puzzle shows a scenario's measurements.
  */
 const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
   if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
@@ -114,7 +108,7 @@ const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
   return { ...state, task: testedTask, running: { ...start, session } }
 }
 
-/** The states of a page to measure: the page itself, a puzzle before and after solving, or each question. */
+/** The states in which a page must fit: the page itself, a puzzle before and after solving, or each question. */
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind === 'puzzle') return [state, afterSolving(state, task)]

@@ -15,13 +15,11 @@ interface Props {
   readonly page: Page
   readonly glossary: readonly GlossaryEntry[]
   readonly size: Size
-  /** The rows that other text takes between the page's task and the glossary entries. */
+  /** The rows taken by feedback, such as a prediction's right answer, between the page's task and the glossary. */
   readonly takenRows: number
 }
 
-/**
- * A page's prose and the box with its goal or puzzle must fit at 80x24, so together they take at most this many rows.
- */
+/** A page must fit at 80x24, so this bounds the height of a page whose task box is not measured here. */
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 /**

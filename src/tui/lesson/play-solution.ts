@@ -1,11 +1,11 @@
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { playLab, stopLab } from '../stage/running-lab.ts'
 import type { LessonState } from './lesson-state.ts'
-import { pressPuzzleLetter, tickPuzzle } from './puzzle-keys.ts'
+import { pressPuzzleKey, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
 
 const TICK_MS = 100
-/** How late a person presses a key, in real time. */
+/** How long after the solution's own timing a person presses a key, in real time. */
 const REACTION_MS = 500
 /** The longest that a person watches a run without pressing a key. */
 const MAX_WATCH_MS = 60_000
@@ -32,7 +32,7 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTask): bo
       watch(MAX_WATCH_MS, state.running.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
-    state = pressPuzzleLetter({ ...state, running: stopLab(state.running) }, key).state
+    state = pressPuzzleKey({ ...state, running: stopLab(state.running) }, key).state
     lastUs = atUs
   }
   state = { ...state, running: playLab(state.running) }

@@ -10,9 +10,8 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 const FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults that a script begins with, and their time: those scheduled for the same moment as its earliest command.
- * Null if there are none, or if the first command has no fixed time. The stage can show these faults before a
- * prediction is answered, because the run stops at that moment, before they have any effect.
+ * The faults that are scheduled for the script's earliest moment, `atUs`. A page can pause its run at that moment, and
+ * show the faults without giving away their effect. Null if there are none, or if the first command is untimed.
  */
 export const initialFaults = (
   lab: Lab,
@@ -30,19 +29,17 @@ export const initialFaults = (
   return first.length === 0 ? null : { commands: first, atUs }
 }
 
-/** The value of this knob in the solution of the latest earlier goal that sets it. */
-const solvedValue = (lab: Lab, { name }: Knob, earlier: readonly Page[]): string | undefined =>
+/** The value that the solutions of the `earlier` pages' goals last gave this knob. */
+const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Page[]): string | undefined =>
   earlier
     .flatMap(({ task }) => (task.kind === 'goal' ? task.goals : []))
     .flatMap(id => lab.goals.find(goal => goal.id === id)?.solution.settings[name] ?? [])
     .at(-1)
 
 /**
- * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none. A
- * knob is listed if the learner can change it with a key press, it affects this run, and one of these holds:
- * - The run does not use its default value.
- * - A goal on the `earlier` pages had the learner change it. They may assume that the change still applies, and it
- *   would alter the answer.
+ * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
+ * Of the knobs that have a key and affect this run, it lists those that are not at their default. It also lists a knob
+ * that a goal on the `earlier` pages changed, if assuming that change would lead to a different answer.
  */
 export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier: readonly Page[]): string | null => {
   const { run } = prediction
@@ -51,7 +48,7 @@ export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier:
   const hasEffect = (knob: Knob): boolean =>
     knob.values.some(({ name }) => !isDeepStrictEqual(spec, buildSimSpec(lab, withValue(knob, name), run.seed)))
   const changesAnswer = (knob: Knob): boolean => {
-    const value = solvedValue(lab, knob, earlier) ?? knob.initial
+    const value = valueInEarlierSolutions(lab, knob, earlier) ?? knob.initial
     if (value === knob.initial) return false
     const variant = { ...prediction, run: { ...run, settings: withValue(knob, value) } }
     return trueOptionIndex(lab, variant) !== trueOptionIndex(lab, prediction)

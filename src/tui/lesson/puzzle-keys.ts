@@ -25,7 +25,7 @@ import {
   type PuzzleTask,
   simulateAllScenarios,
 } from './puzzle-state.ts'
-import { explainMissingPause } from './tips.ts'
+import { explainMissingWait } from './tips.ts'
 
 type PuzzleState = LessonState & { readonly task: PuzzleTask }
 type PuzzleTransition = Transition<PuzzleState>
@@ -43,10 +43,7 @@ const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
       .map(({ name, initial }) => [name, state.running.session.initialSettings[name] ?? initial]),
   )
 
-/**
- * The learner's moves in the current attempt: their knob settings and, in a puzzle that is solved by pressing keys
- * (kind `break`), the commands that they have issued.
- */
+/** The learner's moves in this attempt: their knob settings and, if the aim is to break the system, their commands. */
 export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
   commands: state.task.puzzle.kind === 'break' ? state.running.session.commands : [],
@@ -78,25 +75,22 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
         kind: 'puzzle-solved',
         lesson: lesson.id,
         moves,
-        code: running.session.code(),
+        code: running.session.runCode(),
         ...(task.hasSeenSolution && { watched: true }),
       },
     ],
   }
 }
 
-/**
- * After the learner has solved a puzzle by breaking the system, shows why that worked, and seeks to the decisive moment
- * of the run.
- */
+/** Shows why the learner's way of breaking the system worked, and seeks to the moment that the author picked. */
 const showExplanation = (state: PuzzleState): PuzzleState => {
   const { task, running } = state
   const { why } = task.puzzle
-  if (why === null || task.isExplained) return state
+  if (why === null || task.isShowingExplanation) return state
   const { session } = running
   const moment =
     why.decisiveMoment && replayUntilCondition(session, why.decisiveMoment, session.nowUs + task.lab.untilUs)
-  return { ...state, task: { ...task, isExplained: true }, running: withSession(running, moment ?? session) }
+  return { ...state, task: { ...task, isShowingExplanation: true }, running: withSession(running, moment ?? session) }
 }
 
 const isAtDecisiveMoment = ({ stopCondition }: PuzzleTask, run: RunView): boolean =>
@@ -105,16 +99,14 @@ const isAtDecisiveMoment = ({ stopCondition }: PuzzleTask, run: RunView): boolea
 const isAttemptOver = ({ puzzle }: PuzzleTask, run: RunView): boolean =>
   run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
 
-/**
- * Checks the learner's attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable.
- */
+/** Checks an attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable. */
 const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
   const mistake =
-    explainMissingPause(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
+    explainMissingWait(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
   if (!isAttemptOver(task, session)) {
-    if (!isAutoStopped(running) || task.isExplained) return { state }
+    if (!isAutoStopped(running) || task.isShowingExplanation) return { state }
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
   }
@@ -129,10 +121,7 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/**
- * Checks on the test scenario that is being played. At its end, or at the decisive moment that the puzzle's explanation
- * refers to, it stops playback and reports the result.
- */
+/** Stops playback and reports the result once the test scenario ends, or reaches the explanation's stop condition. */
 const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
   if (!isScenarioOver(task, running) && !isAtDecisiveMoment(task, running.session)) return { state }
@@ -157,22 +146,21 @@ const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition):
 })
 
 /**
- * Plays one of the scenarios that test the learner's knob settings. All scenarios are simulated first, unless their
- * results are known, so the puzzle can count as solved before playback starts. If the settings pass, the author's
- * explanation appears, and its scenario is played. Otherwise `requestedIndex` chooses the scenario, and defaults to the
- * selected one.
+ * Plays one of the scenarios that test the learner's knob settings: `requestedIndex`, or else the selected one. All
+ * scenarios are simulated first, so the puzzle can count as solved before playback starts. Settings that pass bring up
+ * the author's explanation, and the scenario that illustrates it is played instead.
  */
 const playScenario = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
-  const simulated = state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
-  const passesAll = simulated.scenarioResults.every(({ isReached }) => isReached)
-  // If the results were already known and the learner asks for a particular scenario, that scenario is shown without
-  // the author's explanation.
+  const taskWithResults =
+    state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
+  const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
+  // Once these settings have been tested, a request for a particular scenario wins over the explanation.
   const explanation =
-    passesAll && (requestedIndex === undefined || simulated !== state.task) ? simulated.puzzle.why : null
+    passesAll && (requestedIndex === undefined || taskWithResults !== state.task) ? taskWithResults.puzzle.why : null
   const task = {
-    ...simulated,
-    scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? simulated.scenarioIndex,
-    isExplained: explanation !== null,
+    ...taskWithResults,
+    scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? taskWithResults.scenarioIndex,
+    isShowingExplanation: explanation !== null,
     stopCondition: explanation?.decisiveMoment ?? null,
   }
   const next = {
@@ -214,7 +202,7 @@ const showNextTip = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Handles the keys that are the same in every lab, such as run, undo or tip, in a puzzle. */
+/** Handles a general key, such as run, undo or tip, on a puzzle's page. */
 export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
@@ -231,7 +219,7 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
     return {
       state: {
         ...state,
-        task: { ...task, isExplained: false },
+        task: { ...task, isShowingExplanation: false },
         running: stopLab(withSession(running, session.undo().seek({ us }))),
       },
     }
@@ -240,47 +228,49 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
 }
 
 /**
- * Handles a letter or digit in a puzzle. A key that the page offers makes a move or changes a knob. Otherwise the digit
- * n plays the puzzle's n-th test scenario.
+ * Handles a key that is specific to the puzzle. A key that the page offers acts on the run or changes a knob. Otherwise
+ * the digit n plays the n-th of the scenarios that test the knob settings.
  */
-export const pressPuzzleLetter = (state: PuzzleState, letter: string): PuzzleTransition => {
+export const pressPuzzleKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
   const { task, running } = state
-  const scenarioIndex = Number(letter) - 1
-  if (!currentPageOf(state).keys.includes(letter))
+  const scenarioIndex = Number(keyId) - 1
+  if (!currentPageOf(state).keys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
       ? playScenario(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
-  if (task.isShowingSolution || task.isExplained) return pressPuzzleLetter(restartAttempt(state), letter)
-  if (task.lab.knobs.some(({ key }) => key === letter))
-    return { state: restartAttempt({ ...state, running: onLabKey(running, letter).running }) }
+  if (task.isShowingSolution || task.isShowingExplanation) return pressPuzzleKey(restartAttempt(state), keyId)
+  if (task.lab.knobs.some(({ key }) => key === keyId))
+    return { state: restartAttempt({ ...state, running: onLabKey(running, keyId).running }) }
   return isAttemptOver(task, running.session)
     ? checkBreakAttempt(state)
-    : checkPuzzleRun(state, onLabKey(running, letter))
+    : checkPuzzleRun(state, onLabKey(running, keyId))
 }
 
 /**
  * Advances playback by `elapsedMs` of real time, and checks the result. Playback stops early once the outcome is known,
- * or at the decisive moment that the puzzle's explanation refers to.
+ * or at the moment that the author picked to illustrate the puzzle's explanation.
  */
 export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransition => {
   const { task } = state
   if (!state.running.playing) return { state }
-  const end = task.scenarioResults[task.scenarioIndex]?.run
+  const finishedScenarioRun = task.scenarioResults[task.scenarioIndex]?.run
   const isOver = (run: RunView): boolean =>
-    end === undefined
+    finishedScenarioRun === undefined
       ? isAttemptOver(task, run)
-      : isAtDecisiveMoment(task, run) || (!end.ended && run.index >= end.index)
+      : isAtDecisiveMoment(task, run) || (!finishedScenarioRun.ended && run.index >= finishedScenarioRun.index)
   const running = tickLab(state.running, elapsedMs, isOver)
   if (
-    end === undefined ||
+    finishedScenarioRun === undefined ||
     !isAutoStopped(running) ||
     isScenarioOver(task, running) ||
     isAtDecisiveMoment(task, running.session)
   )
     return checkPuzzleRun(state, { running })
-  // Playback has stopped by itself before the test scenario's end. Skip the uneventful rest, so that the learner need
-  // not wait.
+  // Playback found nothing more to show and stopped before the scenario's end, so jump ahead to the result.
   return checkPuzzleRun(state, {
-    running: withSession(running, running.session.advanceTo(end.nowUs, { isAt: (_, run) => isOver(run) })),
+    running: withSession(
+      running,
+      running.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, run) => isOver(run) }),
+    ),
   })
 }

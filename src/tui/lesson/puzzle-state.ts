@@ -7,55 +7,49 @@ import { createRunningLab, type RunningLab } from '../stage/running-lab.ts'
 
 /**
  * The state of a puzzle page. In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a
- * `hold` puzzle, they look for knob settings that pass several test scenarios, which the screen calls days.
+ * `hold` puzzle, they look for knob settings that pass several test scenarios: scripted runs, each with a goal.
  */
 export interface PuzzleTask {
   readonly kind: 'puzzle'
   readonly lab: Lab
   readonly puzzle: Puzzle
-  /** The fewest moves in which the learner has solved it; null while it is unsolved. */
+  /** The learner's best score, in moves (commands and changed knobs); null while the puzzle is unsolved. */
   readonly best: number | null
   /** Which of the puzzle's tips is shown, counting from 1; 0 for none. */
   readonly tip: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
   readonly isShowingSolution: boolean
-  /** Whether the learner has ever asked for the solution, on this visit or an earlier one. */
-  readonly hasSeenSolution: boolean
-  /** Whether the prose pane shows the puzzle's explanation instead of its task. */
-  readonly isExplained: boolean
   /**
-   * Where the playback of a test scenario stops: the decisive moment that the puzzle's explanation refers to. Null if
-   * there is no such stop.
+   * Whether the learner has ever had the solution shown, according to their saved progress or since the page opened.
    */
+  readonly hasSeenSolution: boolean
+  readonly isShowingExplanation: boolean
+  /** In a `hold` puzzle, pauses playback at the decisive moment that the explanation refers to; null for no pause. */
   readonly stopCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttempt[]
-  /** Which of the puzzle's test scenarios is shown. */
+  /** Which of a `hold` puzzle's test scenarios is on the stage. */
   readonly scenarioIndex: number
 }
 
+/** The fields of a `PuzzleTask` that are reset whenever the learner starts a new attempt. */
 export const FRESH_PUZZLE_ATTEMPT = {
   isShowingSolution: false,
-  isExplained: false,
+  isShowingExplanation: false,
   stopCondition: null,
   scenarioResults: [],
   scenarioIndex: 0,
 } as const
 
-/**
- * The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. The saved
- * progress counts the tips that were requested. Asking for one more than there are shows the solution.
- */
+/** The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. */
 export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTask => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
+  // A request for the solution is saved as a request for one tip beyond the last.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
   return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tip: 0, ...FRESH_PUZZLE_ATTEMPT }
 }
 
-/**
- * Creates the run to show, positioned at its start: the selected test scenario or, in a puzzle without scenarios, a new
- * attempt.
- */
+/** Creates the run for the stage, at its start: a `hold` puzzle's current test scenario, or else a new attempt. */
 export const createPuzzleRun = (
   { lab, puzzle, scenarioIndex }: PuzzleTask,
   settings: KnobSettings,
@@ -70,8 +64,8 @@ export const createPuzzleRun = (
 }
 
 /**
- * Simulates all of a puzzle's test scenarios with these knob settings, and selects one to show. That is the first that
- * fails. If all pass, it is the one that the puzzle's explanation refers to, or else the last.
+ * Simulates all of a `hold` puzzle's test scenarios with these knob settings, and puts the first that fails on the
+ * stage. If all pass, it shows the scenario that the puzzle's explanation refers to, or else the last.
  */
 export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
@@ -86,7 +80,7 @@ export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): 
 }
 
 /**
- * Whether playback has reached the point at which the selected test scenario passed or failed. False until
+ * Whether playback has reached the point at which a `hold` puzzle's current test scenario passed or failed. False until
  * `simulateAllScenarios` has found that point.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: RunningLab): boolean => {

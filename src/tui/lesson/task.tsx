@@ -3,21 +3,20 @@ import type { ReactNode } from 'react'
 import type { Goal } from '../../lab/definition/lab.ts'
 import { goalStepStates } from '../../lab/tasks/goal-steps.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
-import { isOutOfReach } from '../../lab/tasks/unreachable-goal.ts'
+import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
 import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { QuizScore } from '../quiz/result.tsx'
-import { HoldPuzzleBox, OutcomeMark } from './hold-puzzle-box.tsx'
+import { MakeItHoldPuzzleBox, OutcomeMark } from './hold-puzzle-box.tsx'
 import type { LessonState, TaskState } from './lesson-state.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
 
 type Task<Kind extends TaskState['kind']> = Extract<TaskState, { readonly kind: Kind }>
 
 /**
- * A goal and the checklist of its conditions (`steps`). A condition is ticked while it holds, and crossed once it can
- * no longer hold in this run. The goal is ticked once it has been reached.
+ * A goal and its checklist. A condition is ticked while it holds, and crossed once it can no longer hold in this run.
  */
 const GoalBox = ({
   goal,
@@ -30,7 +29,7 @@ const GoalBox = ({
 }): ReactNode => {
   const { glyph } = useTheme()
   const steps = goalStepStates(goal, state.running.session)
-  const isStepUnreachable = goal.steps.map(({ when }) => !isReached && isOutOfReach(when, state.running.session))
+  const isStepUnreachable = goal.steps.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
   const symbol = isReached ? glyph.ok : steps.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
@@ -62,9 +61,7 @@ const Goals = ({ task, state }: { readonly task: Task<'goal'>; readonly state: L
   </Box>
 )
 
-/**
- * The task box of a puzzle in which the learner has to make the system fail: the goal, and the number of moves so far.
- */
+/** The goal and the move count of a puzzle in which the learner has to make the system fail. */
 const BreakPuzzleBox = ({ task, state }: { readonly task: Task<'puzzle'>; readonly state: LessonState }): ReactNode => {
   const { lab, puzzle, best, isShowingSolution } = task
   const moves = `Moves: ${countPuzzleMoves(lab, currentPuzzleMoves({ ...state, task }))}`
@@ -96,10 +93,7 @@ const Incidents = ({ task }: { readonly task: Task<'incidents'> }): ReactNode =>
   </Box>
 )
 
-/**
- * The page's task, shown below its prose: its goals, puzzle, incidents, prediction options or quiz score. Without
- * `isSideBySide` (on a small screen), the options have no blank rows between them.
- */
+/** The page's task, shown below its prose: its goals, puzzle, incidents, prediction options or quiz score. */
 export const TaskBox = ({
   state,
   isSideBySide,
@@ -112,7 +106,7 @@ export const TaskBox = ({
   if (task.kind === 'questions' && task.results.length > 0) return <QuizScore results={task.results} />
   if (task.kind === 'puzzle')
     return task.puzzle.kind === 'hold' ? (
-      <HoldPuzzleBox task={task} running={state.running} />
+      <MakeItHoldPuzzleBox task={task} running={state.running} />
     ) : (
       <BreakPuzzleBox task={task} state={state} />
     )

@@ -7,7 +7,7 @@ import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
- * Whether a text mentions a key, as in `Press p, then w.` The article "a" and the s in "n1's" or "2 s" do not count.
+ * Whether a text mentions a keyboard key, as in `Press p.` The article "a" and the s in "n1's" or "2 s" do not count.
  */
 const mentionsKey = (text: string, key: string): boolean =>
   new RegExp(
@@ -15,10 +15,10 @@ const mentionsKey = (text: string, key: string): boolean =>
   ).test(text)
 
 /**
- * Whether the learner has done something that a tip mentions: pressed one of its lab keys, or changed one of its knobs
- * to the solution's value.
+ * Whether the learner has acted on a keyboard key that the tip mentions: they have pressed the key or, if it changes a
+ * knob, set that knob to the solution's value.
  */
-const isAlreadyFollowed = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
+const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
   const wanted = completeKnobSettings(lab, goal.solution.settings)
   return (
     lab.knobs.some(
@@ -58,56 +58,54 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
  */
 const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
   const { lab, initialSettings: settings, commands } = session
-  const [listedAttempt, ...others] = goal.wrongAttempts.filter(attempt => {
+  const [knownMistake, ...others] = goal.wrongAttempts.filter(attempt => {
     const attemptSettings = completeKnobSettings(lab, attempt.settings)
     return (
       serialiseCommands(attempt.commands) === serialiseCommands(commands) &&
       lab.knobs.every(({ name }) => attemptSettings[name] === settings[name])
     )
   })
-  if (listedAttempt === undefined || others.length > 0) return null
-  // The same keys at other times can end differently. If the listed attempt makes the goal unreachable but the
-  // learner's run has not, the explanation does not apply.
+  if (knownMistake === undefined || others.length > 0) return null
+  // The same keys at other times can end differently. The author's explanation does not apply if their version of the
+  // mistake makes the goal unreachable, while the learner can still reach the goal.
   const endsDifferently =
     commands.length > 1 &&
     whyGoalIsUnreachable(goal, session) === null &&
-    whyGoalIsUnreachable(goal, attemptGoal(lab, goal, listedAttempt).run) !== null
-  return endsDifferently ? null : listedAttempt.because
+    whyGoalIsUnreachable(goal, attemptGoal(lab, goal, knownMistake).run) !== null
+  return endsDifferently ? null : knownMistake.because
 }
 
 /**
- * Key presses within this time count as simultaneous. Keys that are pressed while the run is paused are a microsecond
- * apart.
+ * Key presses within this simulated time count as simultaneous. Presses during a pause are a microsecond apart each.
  */
 const SAME_MOMENT_US = 100
 
 /**
- * The hint for a learner who has the solution's knob settings and has just pressed its keys in the right order, but
- * pressed two at the same moment where the solution lets time pass. Null otherwise.
+ * The hint for a learner who has the right knob settings and has just pressed the solution's keys in the right order,
+ * but without letting time pass between two of them where the solution does. Null otherwise.
  */
-export const explainMissingPause = ({ solution }: Goal, { commands, settings }: Session): string | null => {
+export const explainMissingWait = ({ solution }: Goal, { commands, settings }: Session): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
   const wanted = keyPressesIn(solution.commands)
   const pressed = keyPressesIn(commands).slice(-wanted.length)
   if (wanted.length < 2 || wanted.some(({ key }, index) => pressed[index]?.key !== key)) return null
-  const pausesBefore = (keys: typeof wanted, index: number): boolean =>
+  const waitsBefore = (keys: typeof wanted, index: number): boolean =>
     (keys[index]?.atUs ?? 0) - (keys[index - 1]?.atUs ?? Number.POSITIVE_INFINITY) > SAME_MOMENT_US
-  return wanted.some((_, index) => pausesBefore(wanted, index) && !pausesBefore(pressed, index))
+  return wanted.some((_, index) => waitsBefore(wanted, index) && !waitsBefore(pressed, index))
     ? 'Those are the right moves, but they came at the same moment. Let time run (space) between them.'
     : null
 }
 
 /**
- * The notice for a goal that is still open when playback stops by itself, or that has just become unreachable.
- * `offeredKeys` are the lab keys that the learner can press on this page.
+ * The notice for when playback stops by itself before the goal is reached, or the goal has just become unreachable.
+ * `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
-export const stuckNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
+export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
-  const reason = explainWrongAttempt(goal, session) ?? explainMissingPause(goal, session) ?? whyUnreachable
+  const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   const hasTried = reason !== null || session.commands.length > 0 || keyPressesIn(goal.solution.commands).length === 0
-  // Some knobs cannot change during a run. Changing one restarts the run anyway, so the notice does not suggest a
-  // restart.
+  // Changing this knob restarts the run by itself, so the notice need not suggest a restart.
   if (
     hasTried &&
     advice?.do === 'set-knob' &&
@@ -122,9 +120,9 @@ export const stuckNotice = (goal: Goal, session: Session, offeredKeys: readonly 
 }
 
 /**
- * The text of the goal's n-th tip, counting from 1. A tip that the learner has already followed is replaced by advice
- * on the next step. `offeredKeys` are the lab keys that the learner can press on this page, and `openingSettings` are
- * the knob settings with which the page opened.
+ * The text of the goal's n-th tip, counting from 1. If the learner has already done what the tip says, they are told
+ * the next step of the goal's solution instead. `offeredKeys` are the lab's keyboard keys that work on this page, and
+ * `openingSettings` are the knob settings with which the page opened.
  */
 export const goalTipText = (
   goal: Goal,
@@ -134,20 +132,21 @@ export const goalTipText = (
   openingSettings: KnobSettings,
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
-  if (isAlreadyFollowed(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
-  // An early tip may hint at the knobs without naming a key, which `isAlreadyFollowed` cannot detect. So every tip but
-  // the last also counts as followed once all the knobs that needed changing have the solution's values.
+  if (hasUsedKeyFromTip(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
+  // A tip before the last may hint at a knob without naming its keyboard key. Once the knobs have the solution's
+  // values, such a tip has nothing to add, so the next step is shown in its place.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
-  const needed = session.lab.knobs.filter(
+  const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
   )
-  const areSet = needed.length > 0 && needed.every(({ name }) => session.settings[name] === wanted[name])
-  return areSet && tipNumber < goal.tips.length ? (describeNextStep(goal, session, offeredKeys) ?? tip) : tip
+  const areKnobsSet =
+    knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
+  return areKnobsSet && tipNumber < goal.tips.length ? (describeNextStep(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**
- * Describes the next step from the run's current state towards the goal, such as "Press p twice." Null if the goal's
- * solution gives no usable advice. `offeredKeys` are the lab keys that the learner can press on this page.
+ * Describes the next step towards the goal, such as "Press p twice." Null if the goal's solution gives no usable
+ * advice. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
 export const describeNextStep = (goal: Goal, session: Session, offeredKeys: readonly string[]): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)

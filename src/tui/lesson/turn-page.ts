@@ -3,32 +3,31 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { Transition } from '../screen/transition.ts'
 import { runAfterEarlierGoals } from './expected-run.ts'
-import { currentPageOf, isLastPage, type LessonState, openPage } from './lesson-state.ts'
+import { currentPageOf, isLastPageOfSection, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTransition extends Transition<LessonState> {
-  /** Whether the learner moves forward from the last page. */
-  readonly finishes?: boolean
-  /** On a route, this leads to the previous lesson. */
+  readonly goesForwardFromLastPage?: boolean
+  /** If this is set and the learner is following a route, the app opens the route's previous lesson. */
   readonly goesBackFromFirstPage?: boolean
 }
 
 /**
- * The progress event that saves which option of a prediction came true, unless that is saved already. With it, the
- * spaced-repetition review can spot a wrong prediction without simulating its run.
+ * The progress event that saves which option of a prediction came true (`truth`), unless that is saved already. The
+ * spaced-repetition review can then spot a wrong prediction without simulating its run.
  */
 const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
   const truth = options[task.correctIndex]?.id ?? ''
+  // `option` is what the learner says happened in the run. They are not asked, so it is set to the true option.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 /**
- * Where to go when the learner turns the page out of a group of optional pages, in either direction. Returns the index
- * of the first unread required page, or of the last required page if all are read. Null for an ordinary page turn:
- * outside such a group, within it, or in a finished lesson.
+ * The index of the page to jump to when the learner turns out of a group of optional pages, forwards or backwards. They
+ * rejoin the required pages at the first unread one, or else at the last. Null for an ordinary page turn.
  */
 const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
@@ -40,8 +39,7 @@ const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress:
   return unread < 0 ? main.length - 1 : unread
 }
 
-/** The progress event that saves the learner's current page. */
-export const bookmarkEventOf = (state: LessonState): NewProgressEvent => ({
+export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
   page: currentPageOf(state).id,
@@ -51,22 +49,21 @@ export const bookmarkEventOf = (state: LessonState): NewProgressEvent => ({
 
 /**
  * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
- * workshop, are passed over. At either end of the lesson the page stays, and the transition says `finishes` or
- * `goesBackFromFirstPage`.
+ * workshop, are passed over. At either end of the lesson the page stays, and a flag of the transition is set.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = pageAfterOptionalGroup(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isShortened ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
-  if (direction === 1 && jumpTarget === null && isLastPage(state))
-    return { state, events: [read, ...finish], finishes: true }
+  if (direction === 1 && jumpTarget === null && isLastPageOfSection(state))
+    return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // The new page may continue a run. After a jump over pages, that is the run as it would be had the learner reached
-  // the earlier goals. After a step forward, it is the current run. After a step back there is none, so that the page
-  // does not show what a later page did.
+  // The new page may continue the previous page's run. If pages were passed over, that run is rebuilt from the
+  // solutions of their goals. After a step back there is no run to continue, so the page cannot show what a later page
+  // did.
   const runToContinue =
     jumpTarget !== null || lesson.pages[to - 1]?.skipped
       ? runAfterEarlierGoals(lesson, lab, to)
@@ -83,8 +80,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
         ? savedQuestions
         : turned.task,
   }
-  // The lesson counts as finished as soon as no required work remains. Reading the new page is not counted as work, and
-  // the puzzle is voluntary.
+  // The lesson is finished once no required work remains. Neither the puzzle nor a text-only page that has just opened
+  // counts as work.
   const remaining = mainPath(lesson.pages).slice(next.task.kind === 'read' ? to + 1 : to)
   const isOver =
     direction === 1 &&
@@ -93,7 +90,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
     remaining.every(({ skipped, task }) => skipped || task.kind === 'puzzle')
   const events = [
     ...(direction === 1 ? [read] : []),
-    bookmarkEventOf(next),
+    currentPositionEvent(next),
     ...predictionOutcomeEvents(next, progress),
     ...(isOver ? finish : []),
   ]

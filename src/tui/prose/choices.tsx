@@ -16,10 +16,7 @@ interface ChoicesProps {
   readonly omitted?: readonly number[]
 }
 
-/**
- * Lists the options that the learner chose. They are not numbered, because after the choice the digit keys no longer
- * select them.
- */
+/** Lists the options that the learner chose, without numbers, because the digit keys no longer select them. */
 export const ChosenOptions = ({ options }: Pick<ChoicesProps, 'options'>): ReactNode => {
   const { glyph } = useTheme()
   return (

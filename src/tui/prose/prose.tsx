@@ -13,9 +13,7 @@ import { StyledText, useTheme } from './styled-text.tsx'
 // biome-ignore lint/suspicious/noControlCharactersInRegex: styles are escape sequences
 const LEADING_BLANK = /^((?:\x1b\[[0-9;]*m)*) /
 
-/**
- * Removes the space that Ink leaves at the start of a wrapped line, and turns no-break spaces back into ordinary ones.
- */
+/** Removes the space that Ink leaves at the start of a wrapped line, and turns no-break spaces into ordinary ones. */
 const tidyLine = (line: string): string => line.replace(LEADING_BLANK, '$1').replaceAll('\u00a0', ' ')
 
 /** Wrapping text, without the space that Ink's own wrapping leaves at the start of a line. */
@@ -25,10 +23,7 @@ export const WrappedText = ({ children }: { readonly children: ReactNode }): Rea
   </Transform>
 )
 
-/**
- * Splits a highlighted span into words, because Ink does not carry a highlight over a line break. Other spans stay
- * whole.
- */
+/** Splits a highlighted span into words, because Ink does not carry a highlight over a line break. */
 const splitHighlight = (span: Span): readonly Span[] =>
   tonesOf(span.style ?? 'plain').includes('highlight')
     ? span.text.split(/( )/).map(text => (text === ' ' ? { text } : { ...span, text }))
@@ -47,7 +42,7 @@ const Inlines = ({ text }: { readonly text: readonly Inline[] }): ReactNode => (
   </>
 )
 
-/** Text with a hanging indent after a marker, such as `1 Both. Each side serves its own guest.` */
+/** Text that follows a marker, such as a bullet or a number. Wrapped lines are indented by the marker's width. */
 export const HangingIndent = ({
   marker,
   children,
@@ -125,10 +120,7 @@ export const maxProseRows = (blocks: readonly Block[], columns: number): number 
   return rows.reduce((sum, count) => sum + count, blocks.length - 1)
 }
 
-/**
- * The text of a page, with a blank row between blocks. Memoized, so that it does not render again while only the stage
- * changes.
- */
+/** The text of a page. Memoised, so that it does not render again while only the stage changes. */
 export const Prose = memo(
   ({ blocks }: { readonly blocks: readonly Block[] }): ReactNode => (
     <Box flexDirection="column" rowGap={1}>

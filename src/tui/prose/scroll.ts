@@ -9,8 +9,8 @@ export interface ScrollWindow {
   /** The hints for the keys that scroll to the rest of the text. */
   readonly keys: KeyHint[]
   /**
-   * The index of the first visible line after this key is pressed: `up` and `down` scroll by a screenful, and other
-   * keys not at all. It may be past the end, which `scrollWindow` corrects.
+   * The index of the first visible line after this key is pressed. The up and down arrows scroll by a whole screenful.
+   * The result may be past the end, which `scrollWindow` corrects.
    */
   topAfter(key: string): number
 }

@@ -26,14 +26,14 @@ const COLOURS: { readonly [tone: string]: string } = {
 }
 const BOLD_TONES = ['title', 'strong', 'fresh', 'highlight']
 
-const inkTextPropsOf = (style: Style, colour: boolean): InkTextProps => {
+const inkTextPropsOf = (style: Style, isColourEnabled: boolean): InkTextProps => {
   const tones = tonesOf(style)
   const color = tones.map(tone => COLOURS[tone]).findLast(candidate => candidate !== undefined)
   // Without colour, text that would be coloured is bold, so that it still stands out.
-  const bold = tones.some(tone => BOLD_TONES.includes(tone)) || (!colour && color !== undefined)
+  const bold = tones.some(tone => BOLD_TONES.includes(tone)) || (!isColourEnabled && color !== undefined)
   return {
-    ...(colour && color !== undefined ? { color } : {}),
-    ...(!colour && tones.includes('highlight') ? { underline: true } : {}),
+    ...(isColourEnabled && color !== undefined ? { color } : {}),
+    ...(!isColourEnabled && tones.includes('highlight') ? { underline: true } : {}),
     ...(bold ? { bold } : {}),
     ...(tones.includes('dim') ? { dimColor: true } : {}),
   }

@@ -8,8 +8,8 @@ import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
 import { currentQuizItem, type QuizState } from './quiz-state.ts'
 
 /**
- * The mark before an option of an answered question: a tick if it is right, a cross if it is wrong and was chosen, and
- * otherwise a blank. In a multiple-answer question, a right option that was not chosen gets a circle instead of a tick.
+ * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
+ * multiple-answer question, a right option that was left out gets a circle.
  */
 export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: QuizState, { glyph }: Theme): Span =>
   right && !chosen && question.form === 'multiple'
@@ -25,15 +25,15 @@ interface GradedOption extends OptionFeedback {
 }
 
 /**
- * The graded options in display order. The steps of an ordering question come in their right order, and there `chosen`
- * means that the learner put the step in its place. Only the first misplaced step is explained, or the last step if
- * none is misplaced.
+ * The graded options in display order. A question that asks to put steps in order shows them in the right order, and
+ * explains only one: the first misplaced step, or else the last.
  */
 const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] => {
   const { form, displayOrder, picked } = quiz.question
   const options = quiz.feedback?.grade.options ?? []
   const displayed =
     form === 'order' || form === 'number' ? options : displayOrder.flatMap(index => options[index] ?? [])
+  // In the grade of an ordering question, `chosen` means that the learner put the step in its right place.
   const stepToExplain = options.find(({ chosen }) => !chosen) ?? options.at(-1)
   return displayed.map((option, position) => {
     const yours = ` (yours: ${picked.indexOf(position) + 1})`
@@ -51,14 +51,14 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
  * An option's explanation. For a wrong or missed option it starts with a phrase such as "Not quite.", because a ✗
  * directly before the explanation would seem to mark the explanation as false.
  */
-const reasonOf = ({ right, chosen, why }: GradedOption, { question }: QuizState): Line => {
+const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : question.form === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
 
 /**
- * Tells a learner who was sure but wrong that the question comes back early in the review. Generated questions never
- * come back. Only they have a `figure` (a diagram), which is how they are recognised here.
+ * Tells a learner who was sure but wrong that the question comes back early in the spaced-repetition review. Generated
+ * questions never come back. They are recognised by their `figure` (a diagram), which no other question has.
  */
 const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE &&
@@ -70,29 +70,25 @@ const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
 /**
  * One block for each explained option: its number, its tick or cross, and the explanation. Wrong choices come first.
  */
-const reasonBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
+const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
   gradedOptionsOf(quiz, theme)
     .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
-    .map(option => wrapHanging(option.prefix, reasonOf(option, quiz), columns))
+    .map(option => wrapHanging(option.prefix, explanationOf(option, quiz), columns))
 
-/**
- * Draws the explanations for an answered question, without the question or its options. The blank rows between them are
- * dropped if they do not fit.
- */
-export const drawOptionReasons = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
-  const blocks = [...reasonBlocks(quiz, columns, theme), drawReviewNote(quiz, columns)]
+/** Draws only the explanations of an answered question, with blank rows between them if there is room. */
+export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
+  const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNote(quiz, columns)]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
 /**
- * Draws an answered question. `parts` selects what goes below it: the `options`, their explanations (`reasons`), or
- * `both`. If there are too few rows, it drops the blank rows first, then the options without an explanation, and then
- * the question.
+ * Draws an answered question, followed by its options, their explanations or both. If rows are short, the blank rows
+ * are dropped first, then the options without an explanation, and then the question.
  */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
-  parts: 'options' | 'reasons' | 'both',
+  parts: 'options' | 'explanations' | 'both',
   { columns, rows }: Size,
   theme: Theme,
 ): LineBlock => {
@@ -102,12 +98,13 @@ export const drawAnsweredQuestion = (
     const indent = line(' '.repeat(lineWidth(option.prefix)))
     return [
       ...wrapHanging(option.prefix, line(sanitizeLine(option.say), style), columns),
-      ...(parts === 'both' && option.showsExplanation ? wrapHanging(indent, reasonOf(option, quiz), columns) : []),
+      ...(parts === 'both' && option.showsExplanation ? wrapHanging(indent, explanationOf(option, quiz), columns) : []),
     ]
   }
   const graded = gradedOptionsOf(quiz, theme)
-  const all = parts === 'reasons' ? reasonBlocks(quiz, columns, theme) : graded.map(blockOf)
-  const explained = parts === 'reasons' ? all : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
+  const all = parts === 'explanations' ? explanationBlocks(quiz, columns, theme) : graded.map(blockOf)
+  const explained =
+    parts === 'explanations' ? all : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
   const reviewNote = parts === 'options' ? [] : drawReviewNote(quiz, columns)
   const layouts = [
     joinWithBlankRows([stem, ...all, reviewNote]),

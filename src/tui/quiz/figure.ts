@@ -1,5 +1,5 @@
 import { describeOperation, toDisplayName } from '../../check/format.ts'
-import type { QuestionFigure } from '../../course/generated/generated-item.ts'
+import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { SpanBar } from '../../lab/panels/shapes/spans.ts'
 import { type Line, line } from '../line.ts'
@@ -33,7 +33,7 @@ const historyPanel = (history: History): Panel => {
     label: { text: toDisplayName(client) },
     bars: history.filter(op => op.client === client).map(barOf),
   }))
-  // The answer depends on every overlap, so a screen reader gets the exact times.
+  // The question turns on which operations overlap in time, so a screen reader gets the exact times.
   return {
     ...spansPanel({ kind: 'spans', axis: { kind: 'order', text: 'time' }, rows }),
     describe: () => history.map(describeTimedOperation),
@@ -41,8 +41,8 @@ const historyPanel = (history: History): Panel => {
 }
 
 /**
- * Draws lines of text. If any is too wide, the lines are split at gaps of four or more spaces, and the right-hand parts
- * go below.
+ * Draws lines of text, which may form two columns with four or more spaces between them. If any line is too wide, the
+ * right-hand column moves below the left-hand one.
  */
 const drawLines = (lines: readonly string[], width: number): readonly Line[] => {
   if (lines.every(text => stringWidth(text) <= width)) return lines.map(text => line(text))
@@ -55,8 +55,7 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
 }
 
 /**
- * The panel with a question's figure: a history of operations, a space-time diagram, or lines of text. Only the text
- * uses `width`.
+ * The panel with a question's figure: a history of operations, a space-time diagram, or lines of text to fit `width`.
  */
 export const figurePanel = (figure: QuestionFigure, width: number): Panel => {
   if (figure.kind === 'history') return historyPanel(figure.history)

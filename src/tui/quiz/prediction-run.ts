@@ -21,8 +21,8 @@ export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
 }
 
 /**
- * Advances the prediction's run. When playback stops by itself, the run jumps to its end, where the prediction is
- * judged.
+ * Advances the prediction's run. Playback may stop by itself before the run's end. The run then jumps to the end,
+ * because the prediction is about the final state.
  */
 export const tickQuizRun = (state: TopicQuiz, elapsedMs: number): TopicQuiz => {
   const { predictionPage } = state

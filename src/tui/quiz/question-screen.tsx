@@ -13,7 +13,7 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawStack } from '../stage/stack.ts'
 import { Rows } from '../terminal/rows.tsx'
 import type { Theme } from '../theme.ts'
-import { drawAnsweredQuestion, drawOptionReasons, optionMarkOf } from './feedback.ts'
+import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import { figurePanel } from './figure.ts'
 import { CERTAINTY_KEYS } from './question.ts'
 import { currentQuizItem, type QuizState } from './quiz-state.ts'
@@ -27,9 +27,7 @@ const INSTRUCTIONS = {
   line: 'choose a line',
 } as const
 
-/**
- * The hints for the keys that answer the current question and mark how sure the answer is. Empty once it is answered.
- */
+/** The hints for the keys that answer the question and mark how sure the learner is. Empty once it is answered. */
 export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   const { question, feedback } = quiz
   if (feedback !== null) return []
@@ -43,14 +41,11 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   return [answerHint, ...marks]
 }
 
-/**
- * The hint for enter, in a question that waits for it: one with several answers or a typed number. Empty for the
- * others.
- */
+/** The hint for enter, if the question needs it to submit several answers or a typed number. */
 export const submitKeyHints = ({ question: { form } }: QuizState): readonly KeyHint[] =>
   form === 'multiple' || form === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
-/** The number being typed, which an estimate shows instead of a list of options. */
+/** The number being typed, in a question that asks for an estimate instead of offering options. */
 const TypedNumber = ({
   quiz,
   item,
@@ -105,7 +100,7 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
 interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
-  /** Whether the stage is showing a prediction's run. The explanations are held back as long as it does. */
+  /** Whether the stage is playing a prediction's run. The explanations are hidden until the learner leaves the run. */
   readonly isRunOnStage?: boolean
   /**
    * The rows available. The default is what the smallest terminal for the layout leaves below a lesson's heading: 17
@@ -115,11 +110,9 @@ interface QuestionProseProps {
 }
 
 /**
- * A question and its options. Once it is answered, each option has its explanation below it, with these exceptions:
- *
- * - While a prediction's run is on the stage, the explanations are held back.
- * - If a figure or code is beside the prose, `drawQuestionStage` draws the explanations.
- * - A "choose a line" question has its options on the stage, so only the explanations appear here.
+ * A question and its options. Once it is answered, each explanation appears below its option, unless a figure or code
+ * is beside the prose: `drawQuestionStage` then draws the explanations. A "choose a line" question has its options on
+ * the stage, so only the explanations appear here.
  */
 export const QuestionProse = ({
   quiz,
@@ -140,7 +133,7 @@ export const QuestionProse = ({
       </Box>
     )
   const parts =
-    item.kind === 'line' ? 'reasons' : isRunOnStage || (isSideBySide && needsStage(item)) ? 'options' : 'both'
+    item.kind === 'line' ? 'explanations' : isRunOnStage || (isSideBySide && needsStage(item)) ? 'options' : 'both'
   const lines = drawAnsweredQuestion(quiz, parts, { columns, rows }, theme)
   return <Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
 }
@@ -175,8 +168,8 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
   const figure = item.figure === undefined ? [] : [figurePanel(item.figure, layout.stageColumns)]
   const subject = [...figure, ...panelOf(codeOf(item).map(text => line(sanitizeLine(text))))]
   const room = { columns: layout.stageColumns, rows: layout.rows }
-  const reasons = layout.isSideBySide && needsStage(item) ? drawOptionReasons(quiz, room, theme) : []
-  return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(reasons)]
+  const explanations = layout.isSideBySide && needsStage(item) ? drawOptionExplanations(quiz, room, theme) : []
+  return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(explanations)]
 }
 
 /**

@@ -7,15 +7,15 @@ export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
 /** The learner's input for one question. No option is preselected. */
 export interface QuestionState {
   readonly form: QuestionForm
-  /** The options in display order, as indexes into the item's options. */
+  /** The options in display order, as indexes into the question's options. */
   readonly displayOrder: readonly number[]
-  /** The options chosen so far, as indexes into the item's options, in the order in which they were chosen. */
+  /** The options chosen so far, as indexes into the question's options, in the order in which they were chosen. */
   readonly picked: readonly number[]
   /** The text typed so far, in a question that asks for a number. */
   readonly typed: string
   /** `CERTAINTY_FAIRLY_SURE`, unless the learner marks the answer as sure or as a guess before submitting it. */
   readonly certainty: Certainty
-  /** A submitted answer can no longer be changed, though it may not be on disk yet. */
+  /** `answer` while the learner is still answering. Once `submitted`, the answer can no longer be changed. */
   readonly phase: 'answer' | 'submitted'
 }
 
@@ -73,8 +73,8 @@ const pickOption = (question: QuestionState, digit: number): QuestionUpdate => {
 }
 
 /**
- * Handles a key press in a question. A single choice is submitted at once, and so is an ordering question when its last
- * step is placed. The other forms wait for enter.
+ * Handles a key press in a question. A single choice is submitted at once, and an ordering question as soon as every
+ * option has been picked. The other forms wait for enter.
  */
 export const onQuestionKey = (question: QuestionState, key: string): QuestionUpdate => {
   const { phase, form } = question

@@ -13,15 +13,15 @@ import {
   lessonIdForAnswer,
   mistakesOf,
   requestQuestion,
-  resumeQuizRound,
   retryMistakes,
+  startOrResumeQuizRound,
   stopTopicQuiz,
   type TopicQuiz,
 } from './topic-quiz.ts'
 import { paginateWeakLessons } from './topic-result.ts'
 
 /**
- * Handles a key in the current item. Returns the next state and, once the item is answered, the event to record, under
+ * Handles a key press in the current question. Once the question is answered, returns the progress event to save under
  * the lesson id `lesson`. Keys are ignored while an answer is being saved.
  */
 export const onQuizItemKey = (
@@ -30,9 +30,9 @@ export const onQuizItemKey = (
   lesson: string,
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
-  if (quiz.saving !== null) return { quiz, events: [] }
+  if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
   const { question, answered } = onQuestionKey(quiz.question, key)
-  const next = { ...quiz, question, saving: answered }
+  const next = { ...quiz, question, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const item = currentQuizItem(quiz)
   const right = showFeedback(next).feedback?.grade.right ?? false
@@ -45,7 +45,7 @@ export const onQuizItemKey = (
   }
 }
 
-/** The key that starts or resumes a quiz round, which asks only `QUESTIONS_PER_ROUND` questions. */
+/** The key that starts or resumes a round: `QUESTIONS_PER_ROUND` questions of a large topic, instead of all of them. */
 export const QUIZ_ROUND_KEY = 'r'
 /** The key that asks the wrongly answered questions again, on the result screen. */
 export const QUIZ_RETRY_KEY = '!'
@@ -63,15 +63,15 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
   return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position }] : [] }
 }
 
-/** Handles a key in a quiz outside the lessons. */
+/** Handles a key press in a stand-alone quiz, such as `netsplit quiz` or the spaced-repetition review. */
 export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   const { id, action } = key
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
-    return withQuestionRequest(resumeQuizRound(state.topic, course, progress))
+    return withQuestionRequest(startOrResumeQuizRound(state.topic, course, progress))
   if (state.source === null) return onResultKey(state, key, context)
   if (action === 'back') {
-    // Leaving a quiz first shows the score, if anything has been answered.
+    // If anything has been answered, the learner sees their score before they leave.
     const stopped = stopTopicQuiz(state, progress)
     return firstTryResults(stopped).length > 0 ? { state: stopped } : { state, leaves: 'back' }
   }
@@ -86,11 +86,8 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   return withQuestionRequest(advanceToNextQuestion(state, progress))
 }
 
-/**
- * Handles events that have been saved to disk. Once the answer is among them, the quiz shows its feedback and, for a
- * prediction, plays the run.
- */
-export const onQuizEventsRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
+/** Reacts to saved progress events. Once the answer is among them, shows its feedback and plays a prediction's run. */
+export const onQuizProgressRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
   state.quiz !== null && isAnswerRecorded(state.quiz, events)
     ? playQuizRun({ ...state, quiz: showFeedback(state.quiz) })
     : state

@@ -22,18 +22,13 @@ import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuiz } from './topic-quiz.ts'
 import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
 
-/**
- * The screen's title. A lesson's title often gives away the answers, so a quiz on a single lesson is called just "Quiz"
- * while it has a current question (`source`).
- */
-const titleOf = ({ topic, source, firstTry }: TopicQuiz): string => {
-  if (source !== null && firstTry !== undefined) return 'Your mistakes again'
+/** A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the result screen. */
+const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
+  if (source !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
   return source !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
 }
 
-/**
- * Names the lesson that teaches the current question. Null until the question is answered, and if no page teaches it.
- */
+/** Names the lesson that teaches the current question, if any. Its title is withheld until the question is answered. */
 const describeTeachingLesson = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
   if (source === null || !quiz?.feedback) return null
   const { title, page } = teachingLessonOf(course, source)
@@ -50,7 +45,7 @@ const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyH
   ]
 }
 
-const fixedKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
+const commonKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
   const { quiz, source, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (source === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
@@ -66,7 +61,7 @@ const roundLabel = (state: TopicQuiz): string => {
   return firstTryResults(state).length < QUESTIONS_PER_ROUND ? 'continue the round' : 'another round'
 }
 
-/** The screen of a quiz outside the lessons, including the review: the current question or, at the end, the result. */
+/** The screen of a stand-alone quiz or of the spaced-repetition review: the current question or the final result. */
 export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
   const { quiz, source, sources, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
@@ -76,7 +71,7 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
     context,
     title: titleOf(state),
     indicator: source === null ? null : <StyledText style="dim">{position}</StyledText>,
-    fixedKeys: fixedKeyHintsOf(state),
+    commonKeyHints: commonKeyHintsOf(state),
   }
   if (source === null)
     return (

@@ -8,24 +8,23 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { createQuestionState, type QuestionState } from './question.ts'
 import type { ResolvedQuizItem } from './resolved-items.ts'
 
-/** A quiz in progress. It shows one item at a time, with immediate feedback. */
+/** A quiz in progress. It asks its questions (`items`) one at a time, with immediate feedback. */
 export interface QuizState {
   readonly items: readonly ResolvedQuizItem[]
   readonly itemIndex: number
   /**
-   * How many times each item was asked before; a missing entry counts as 0. The count seeds the shuffle of the item's
-   * options, so that a repeated question looks different. Null until the counts have been read from the learner's
-   * progress.
+   * How many times each question was asked before (0 if missing), or null until that has been read from the learner's
+   * progress. The count seeds the shuffle of the options, so that a repeated question looks different.
    */
   readonly timesAsked: readonly number[] | null
   /**
-   * The quiz id that is saved with each answer: `review`, `retry`, a topic's id, or the id of a round (a short quiz
-   * drawn from a topic). Absent on the first pass through a lesson's own questions.
+   * Saved with each answer, to tell in which quiz it was given: a topic's id, `review`, or `retry` for a second try at
+   * the mistakes. Round 2 of a large topic is `topic#2`. Absent for a lesson's own questions, except in a retry.
    */
   readonly id?: string
   readonly question: QuestionState
-  /** The answer while it is being saved; feedback waits until it is on disk. */
-  readonly saving: { readonly answer: Answer; readonly certainty: Certainty } | null
+  /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
+  readonly answerBeingSaved: { readonly answer: Answer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
   readonly results: readonly ItemResult[]
 }
@@ -44,11 +43,9 @@ const formOf = (item: ResolvedQuizItem): QuestionState['form'] => {
 }
 
 /**
- * Shuffles an item's options for display, and returns their indexes. The order depends only on the item and on
- * `timesAsked`, so it is the same for everybody. Lines of code are not shuffled.
- *
- * Where possible, the shuffle avoids the order that the learner saw last, and an order that gives away most of the
- * answer to an ordering question.
+ * Shuffles a question's options for display, and returns their indexes. The order depends only on the question and on
+ * `timesAsked`, so it is the same for everybody. Where possible, it differs from the order that the learner saw last,
+ * and does not give away most of an ordering question's answer. Lines of code are not shuffled.
  */
 export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly number[] => {
   const count = optionTexts(item).length
@@ -59,7 +56,7 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
       ? shuffledOrder(count, item.sourcePrediction.id)
       : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(item, timesAsked - 1)
-  // Whether more than half of the steps already follow their predecessor.
+  // In an ordering question: whether more than half of the neighbouring pairs are as in the right answer.
   const isNearlySolved = (order: readonly number[]): boolean =>
     item.kind === 'order' && 2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
   const shuffled = shuffledOrder(count, timesAsked === 0 ? item.id : `${timesAsked} ${item.id}`)
@@ -68,19 +65,16 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
-/**
- * Starts a quiz or, given the state `from`, continues it at `from.itemIndex`, with that item unanswered. Undefined if
- * there is no such item.
- */
+/** Starts a quiz at the question `from.itemIndex` (default: the first). Undefined if there is no such question. */
 export const startQuiz = (items: readonly ResolvedQuizItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
   const { itemIndex = 0, timesAsked = null, results = [] } = from
   const item = items[itemIndex]
   if (item === undefined) return undefined
   const question = createQuestionState(formOf(item), optionOrderOf(item, timesAsked?.[itemIndex]))
-  return { ...from, items, itemIndex, timesAsked, results, question, saving: null, feedback: null }
+  return { ...from, items, itemIndex, timesAsked, results, question, answerBeingSaved: null, feedback: null }
 }
 
-/** How many times the learner has answered this item of the lesson with the id `lesson`. */
+/** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countItemAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuizItem): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
@@ -90,23 +84,24 @@ export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
   return item
 }
 
-/** Whether these events include the answer that the quiz is saving. */
+/** Whether these progress events include the answer that the quiz is saving. */
 export const isAnswerRecorded = (quiz: QuizState, events: readonly NewProgressEvent[]): boolean =>
-  quiz.saving !== null && events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
+  quiz.answerBeingSaved !== null &&
+  events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
-/** Grades the submitted answer and shows the feedback. Call it once the answer is on disk. */
+/** Grades the submitted answer and shows the feedback. The screens call it only once the answer has been saved. */
 export const showFeedback = (quiz: QuizState): QuizState => {
-  if (!quiz.saving) return quiz
-  const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.saving.answer)
-  const { certainty } = quiz.saving
+  if (!quiz.answerBeingSaved) return quiz
+  const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.answerBeingSaved.answer)
+  const { certainty } = quiz.answerBeingSaved
   return {
     ...quiz,
-    saving: null,
+    answerBeingSaved: null,
     feedback: { grade: itemGrade, certainty },
     results: [...quiz.results, { item: currentQuizItem(quiz), right: itemGrade.right, certainty }],
   }
 }
 
-/** Moves to the next item. Undefined after the last one. */
+/** Moves to the next question. Undefined after the last one. */
 export const advanceToNextItem = (quiz: QuizState): QuizState | undefined =>
   startQuiz(quiz.items, { ...quiz, itemIndex: quiz.itemIndex + 1 })

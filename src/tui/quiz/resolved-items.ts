@@ -1,24 +1,24 @@
-import type { QuestionFigure } from '../../course/generated/generated-item.ts'
+import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuizItem } from '../../course/quiz/quiz-item.ts'
 import type { Lab, Prediction } from '../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
 /**
- * A quiz item that is ready to be shown and graded: if it asks about a run, the run has been simulated to find the
- * right option.
+ * A quiz question whose right answer is known, so that it can be graded. A question of the kind `run` ("what happens in
+ * this run?") has become a single-choice question, whose right option was found by simulation.
  */
 export type ResolvedQuizItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: QuestionFigure
-  /** The prediction that this item was made from. Both have their options in the same order. */
+  /** The prediction that this question was made from. Both have their options in the same order. */
   readonly sourcePrediction?: Prediction
   /** Whether to show the options without blank rows between them, to save room. */
   readonly isCompact?: boolean
 }
 
 /**
- * Converts a question about a run into a single-choice item, by simulating the run to find the right option. Other
- * items are returned unchanged.
+ * Finds the right option of a question about a run by simulation, and returns it as a single-choice question. Other
+ * questions already state their answers, and are returned unchanged.
  */
 export const resolveQuizItem = (lesson: Lesson, lab: Lab, item: QuizItem): ResolvedQuizItem => {
   if (item.kind !== 'run') return item
@@ -39,6 +39,6 @@ export const resolveQuizItem = (lesson: Lesson, lab: Lab, item: QuizItem): Resol
   }
 }
 
-/** Applies `resolveQuizItem` to `items` (default: the lesson's whole quiz). This may simulate several runs. */
+/** Makes `items` (default: the lesson's whole quiz) ready for grading, by simulating every run that they ask about. */
 export const resolveQuizItems = (lesson: Lesson, lab: Lab, items = lesson.quiz): readonly ResolvedQuizItem[] =>
   items.map(item => resolveQuizItem(lesson, lab, item))

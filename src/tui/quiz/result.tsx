@@ -18,7 +18,6 @@ export const wronglyAnsweredItems = (results: readonly ItemResult[]): readonly R
 export const formatScore = (results: readonly Pick<ItemResult, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
-/** The score for a lesson's questions. */
 export const QuizScore = ({ results }: { readonly results: readonly ItemResult[] }): ReactNode => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (

@@ -7,8 +7,8 @@ import type { ItemResult } from './quiz-state.ts'
 import { countItemAttempts, startQuiz } from './quiz-state.ts'
 
 /**
- * Applies the learner's saved answers to a lesson's quiz, once, when the quiz has just opened. The quiz resumes where
- * they left off, and questions that they have seen get their options reshuffled. A retry starts at its first question,
+ * Applies the learner's saved answers to a lesson's quiz that has just opened. The quiz resumes where they left off,
+ * and questions that they have seen get their options reshuffled. A retry of the mistakes starts at its first question,
  * and so does a fully answered quiz of a finished lesson.
  *
  * In a workshop nothing is reshuffled, so that every screen matches the instructor's notes. The instructor's own screen
@@ -16,13 +16,14 @@ import { countItemAttempts, startQuiz } from './quiz-state.ts'
  */
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
+  // `timesAsked` is null only until this function has run.
   if (task.kind !== 'questions' || task.quiz?.timesAsked !== null) return state
   const { items, id } = task.quiz
   const timesAsked = role === 'alone' ? items.map(item => countItemAttempts(progress, lesson.id, item)) : []
   const set = { id: lesson.id, quizItems: items.map(item => item.id) }
-  const pass = latestQuizPass([set], undefined, progress)
-  const isRedone = pass.length === items.length && lessonProgress(progress, lesson.id).status === 'finished'
-  const earlierAnswers = isRedone || id === 'retry' || role === 'instructor' ? [] : pass
+  const latestAnswers = latestQuizPass([set], undefined, progress)
+  const isRedone = latestAnswers.length === items.length && lessonProgress(progress, lesson.id).status === 'finished'
+  const earlierAnswers = isRedone || id === 'retry' || role === 'instructor' ? [] : latestAnswers
   const results: ItemResult[] = []
   for (const item of items) {
     const answer = earlierAnswers.find(candidate => candidate.item === item.id)

@@ -17,44 +17,38 @@ import { countItemAttempts, currentQuizItem, type QuizState, startQuiz } from '.
 import type { ResolvedQuizItem } from './resolved-items.ts'
 
 /**
- * A quiz question that is ready to be asked. For a prediction, `predictionPage` is the lesson opened at the page that
- * asks it, so that the run can be shown beside the question.
+ * A quiz question with what is needed to show it. For a prediction, `predictionPage` is the lesson opened at the page
+ * that asks it, so that the run can be played beside the question.
  */
 export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: LessonState }
 
-/** The state of a quiz outside the lessons, which loads one question at a time. */
+/** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
 export interface TopicQuiz {
   readonly topic: QuizTopic
   /**
-   * The quiz id that is saved with each answer: the topic's id in a full quiz, the round's id in a round (a short quiz
-   * drawn from the topic), or `retry`.
+   * Saved with each answer, to tell in which quiz it was given: the topic's id if all its questions are asked,
+   * `topic#2` in round 2 of a large topic, or `retry` in a second try at the mistakes.
    */
   readonly id: string
-  /** The questions from lessons, in order. Empty in an endless quiz of generated questions. */
+  /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly sources: readonly QuestionSource[]
   readonly questionIndex: number
-  /** Where the current question comes from; null once the quiz is over. */
+  /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly source: QuestionSource | null
-  /** The current question, as a quiz of one item. Null while it is loading, and once the topic quiz is over. */
+  /** The current question, as a quiz of one question. Null while it is loading, and on the result screen. */
   readonly quiz: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
-  /**
-   * The results of the questions that the learner has moved past. They start afresh when the learner retries the
-   * mistakes.
-   */
-  readonly results: readonly TopicResult[]
-  /** The results of the first try. Set during a retry of the mistakes, and afterwards. */
-  readonly firstTry?: readonly TopicResult[]
-  /** The index of the page of weak lessons that the result screen shows. */
+  /** The results of the questions that the learner has moved past. A retry of the mistakes starts them afresh. */
+  readonly results: readonly QuestionResult[]
+  /** The results from before the learner retried their mistakes. Absent until they start a retry. */
+  readonly resultsBeforeRetry?: readonly QuestionResult[]
+  /** The result screen lists the lessons with a mistake a screenful at a time. This is the screenful shown, from 0. */
   readonly weakLessonsPage: number
 }
 
-/**
- * The result of one question. Results that are rebuilt from saved progress, when a quiz is resumed, have no `item` or
- * `misconceptions`.
- */
-interface TopicResult extends ScoredAnswer {
+/** A result that is rebuilt from saved progress, when a quiz is resumed, has no `item` or `misconceptions`. */
+interface QuestionResult extends ScoredAnswer {
   readonly item?: ResolvedQuizItem
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
   readonly misconceptions?: readonly string[]
@@ -74,8 +68,8 @@ const sourceAt = (
 ): QuestionSource | null => (sources.length > 0 ? sources[index] : generatedQuestionAt(topic, index, progress)) ?? null
 
 /**
- * Starts a quiz of the questions `sources` or, if that is empty, an endless quiz of the topic's generated questions.
- * Its first question still has to be loaded, with `requestQuestion`.
+ * Starts a quiz of the questions that `sources` identifies or, if there are none, an endless quiz of the topic's
+ * generated questions. The first question still has to be loaded, with `requestQuestion`.
  */
 export const startTopicQuiz = (
   topic: QuizTopic,
@@ -103,44 +97,41 @@ const resumeWithAnswers = (
   return { ...startTopicQuiz(topic, progress, remaining), sources, questionIndex: done.length, results }
 }
 
-/** Starts a quiz of all the topic's questions, or resumes it if it was left unfinished. */
-export const resumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
-  const pass = latestQuizPass(topic.handWrittenSets, topic.id, progress)
+/** A quiz of all the topic's questions, as opposed to one round of them. */
+export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
+  const latestAnswers = latestQuizPass(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
     topic,
     progress,
-    pass.map(answer => toScoredAnswer(answer).source),
+    latestAnswers.map(answer => toScoredAnswer(answer).source),
   )
   return remaining.length === 0
     ? startTopicQuiz(topic, progress, remainingTopicQuestions(topic, progress))
-    : resumeWithAnswers(topic, progress, pass, remaining)
+    : resumeWithAnswers(topic, progress, latestAnswers, remaining)
 }
 
-/** Resumes the learner's unfinished short quiz on a topic, or else starts the next one. */
-export const resumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+/** A quiz of one round of a large topic, that is, of `QUESTIONS_PER_ROUND` of its questions. */
+export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const { id, givenAnswers, remainingQuestions } = currentRound(course, topic, progress)
   return { ...resumeWithAnswers(topic, progress, givenAnswers, remainingQuestions), id }
 }
 
 /**
- * Opens a quiz on a topic. A large topic is asked in rounds of a few questions. All questions are asked in one go if
- * the topic is small, or if the learner last stopped partway through such a full quiz.
+ * Asks a large topic in rounds of a few questions, and a small topic all at once. If the learner asked for all of a
+ * large topic's questions and last stopped partway through them, they continue there.
  */
-export const resumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
-  const all = resumeFullQuiz(topic, progress)
+export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+  const fullQuiz = startOrResumeFullQuiz(topic, progress)
   const latest = answersTo(topic.handWrittenSets, progress).findLast(({ quiz }) => quiz?.split('#')[0] === topic.id)
-  return !topic.hasRounds || (all.questionIndex > 0 && latest?.quiz === topic.id)
-    ? all
-    : resumeQuizRound(topic, course, progress)
+  return !topic.hasRounds || (fullQuiz.questionIndex > 0 && latest?.quiz === topic.id)
+    ? fullQuiz
+    : startOrResumeQuizRound(topic, course, progress)
 }
 
-/**
- * Whether to offer a round (a short quiz drawn from a large topic). The offer appears on the result screen, where
- * `source` is null. It also appears in the full quiz, whose id is the topic's, until the learner starts to answer the
- * current question.
- */
+/** Whether to offer a round, which is a few questions of a large topic. */
 export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
+  // Offer it once the quiz is over, or as a way out of the full quiz before the learner starts on the question.
   (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
 
 /** The effect that loads the current question, if there is one. */
@@ -193,19 +184,17 @@ export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz =
   quiz: null,
 })
 
-/**
- * The id of the lesson under which an answer is saved. Generated questions belong to no lesson, and get a made-up id
- * for their kind.
- */
+/** The lesson id under which an answer is saved. A generated question has no lesson, and gets a made-up id. */
 export const lessonIdForAnswer = (source: QuestionSource): string =>
   source.kind === 'hand-written' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
 
-/** The results of the first try, on which the score is based. A retry does not change them. */
-export const firstTryResults = ({ firstTry, results }: TopicQuiz): readonly TopicResult[] => firstTry ?? results
+/** The results from before any retry of the mistakes. The score is based on them. */
+export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuiz): readonly QuestionResult[] =>
+  resultsBeforeRetry ?? results
 
 /** The questions that were answered wrongly and have not been corrected in a retry. */
-export const mistakesOf = ({ firstTry, sources, results }: TopicQuiz): readonly QuestionSource[] =>
-  firstTry === undefined
+export const mistakesOf = ({ resultsBeforeRetry, sources, results }: TopicQuiz): readonly QuestionSource[] =>
+  resultsBeforeRetry === undefined
     ? results.flatMap(({ source, right }) => (right ? [] : source))
     : sources.filter((_, index) => results[index]?.right !== true)
 
@@ -213,12 +202,12 @@ export const mistakesOf = ({ firstTry, sources, results }: TopicQuiz): readonly 
 export const retryMistakes = (state: TopicQuiz, progress: Progress): TopicQuiz => ({
   ...startTopicQuiz(state.topic, progress, mistakesOf(state)),
   id: RETRY_QUIZ_ID,
-  firstTry: firstTryResults(state),
+  resultsBeforeRetry: firstTryResults(state),
 })
 
 /**
- * The misconceptions behind the wrong answers of the first try, the most frequent first, by their names in
- * `misconceptions.yaml`.
+ * The misconceptions that the wrong answers suggest, the most frequent first. A retry of the mistakes is not counted.
+ * Each is given as its name in `misconceptions.yaml`.
  */
 export const rankedMisconceptions = (state: TopicQuiz): readonly string[] => {
   const all = firstTryResults(state).flatMap(({ misconceptions = [] }) => misconceptions)

@@ -35,8 +35,8 @@ export const paginateWeakLessons = (
   return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
 }
 
-/** The score for each level of certainty. Empty if the learner marked no answer as sure or as a guess. */
-const byCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>
+/** A text such as "marked as sure: 3 of 4" for each level of certainty. Empty if the learner marked no answer. */
+const formatScoresByCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>
   answers.every(({ certainty }) => certainty === CERTAINTY_FAIRLY_SURE)
     ? []
     : [...CERTAINTY_KEYS, { certainty: CERTAINTY_FAIRLY_SURE, label: null }].flatMap(({ certainty, label }) => {
@@ -56,10 +56,11 @@ const endsRoute = ({ topic }: TopicQuiz, { course, progress }: ScreenContext): b
 
 const drawScore = (state: TopicQuiz, columns: number): LineBlock => {
   const answers = firstTryResults(state)
-  const retried = state.firstTry && state.results.length > 0 ? [`asked again: ${formatScore(state.results)}`] : []
+  const retried =
+    state.resultsBeforeRetry && state.results.length > 0 ? [`asked again: ${formatScore(state.results)}`] : []
   return wrapHanging(
     line(`${formatScore(answers)} right   `, 'title'),
-    line([...retried, ...byCertainty(answers)].join(', '), 'dim'),
+    line([...retried, ...formatScoresByCertainty(answers)].join(', '), 'dim'),
     columns,
   )
 }
@@ -104,20 +105,20 @@ const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table)
 }
 
 /**
- * Lists the lessons on which every answer was right. Together with the weak lessons, they account for the total score.
- * `skipCandidates` are the lessons that the learner might skip; their scores include answers from earlier quizzes.
+ * Lists the lessons on which every answer was right, and marks those that the learner knows well enough to skip. Only a
+ * lesson in `unstartedLessonScores` can get that mark. Those scores also count answers from earlier quizzes.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonScore[],
-  skipCandidates: readonly LessonScore[],
+  unstartedLessonScores: readonly LessonScore[],
   table: Table,
   { columns, rows }: Size,
 ): LineBlock => {
   const isSafeToSkip = ({ id }: LessonScore): boolean =>
-    skipCandidates.some(skip => skip.id === id && skip.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
+    unstartedLessonScores.some(skip => skip.id === id && skip.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
   const flawless = scores.filter(({ asked, right }) => right === asked)
   const caveat =
-    skipCandidates.length > 0 && !flawless.some(isSafeToSkip)
+    unstartedLessonScores.length > 0 && !flawless.some(isSafeToSkip)
       ? wrapHanging(
           [],
           line('One or two right answers may be luck. Answer more before you skip a lesson.', 'dim'),
@@ -153,12 +154,12 @@ export const drawTopicQuizResult = (state: TopicQuiz, context: ScreenContext): r
   const columns = size.columns - 2
   const answers = firstTryResults(state)
   const scores = lessonScores(course, answers)
-  const skipCandidates = unstartedLessonsWithPerfectScore(course, progress, scores)
+  const unstartedLessonScores = unstartedLessonsWithPerfectScore(course, progress, scores)
   const table = createScoreTable(scores, context)
   const correctItems = answers.flatMap(({ item, right }) => (right ? (item ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [
     () => drawWeakLessons(state, context, table),
-    room => drawFlawlessLessons(scores, skipCandidates, table, room),
+    room => drawFlawlessLessons(scores, unstartedLessonScores, table, room),
     room => drawMisconceptions(state, context, room),
     room => drawCorrectItems(correctItems, room, theme),
   ]

@@ -6,10 +6,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 
-/**
- * The pseudo-topic under which the review runs as a quiz. It lists no lessons, because its questions come from the
- * review schedule.
- */
+/** The topic of the spaced-repetition review. It lists no lessons, because its questions come from the schedule. */
 export const REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
@@ -21,15 +18,13 @@ export const REVIEW_TOPIC: QuizTopic = {
 const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
   questionHistories(questionSets(course.tracks), progress).some(needsReview)
 
-/**
- * The effect that recomputes the review schedule. Empty if the learner has never got an answer wrong or guessed one.
- */
-export const rescheduleReview = (context: ScreenContext): readonly AppEffect[] =>
+/** Recomputes when each question is next due. Empty if the learner has never answered wrongly or marked a guess. */
+export const reviewSchedulingEffects = (context: ScreenContext): readonly AppEffect[] =>
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
 /**
- * The "Review" entry on the home screen, shown from the learner's first mistake or guess on. The spaced-repetition
- * schedule is computed after the first frame. The entry does not wait for it, so that the menu does not shift.
+ * The home screen's "Review" entry, or none until the learner has answered wrongly or marked an answer as a guess. The
+ * entry does not wait for the review schedule, which is computed after the first frame, so the menu never shifts.
  */
 export const reviewEntries = (context: ScreenContext): MenuEntries => {
   const { schedule, nowMs } = context

@@ -43,9 +43,7 @@ const drawMistake = (
   return withBlankRows.length <= rows ? withBlankRows : parts.flat()
 }
 
-/**
- * The recap at the end of a track. It shows the learner's first wrong answers with their corrections, one at a time.
- */
+/** The recap at the end of a track: the questions that the learner got wrong at the first attempt, one at a time. */
 export const TrackRecapScreen = ({ context, state }: ViewProps<TrackRecapState>): ReactNode => {
   const { track, mistakes, mistakeIndex, next } = state
   const layout = layoutOf(context.size)
@@ -77,10 +75,10 @@ export const TrackRecapScreen = ({ context, state }: ViewProps<TrackRecapState>)
         )
       }
       prose={prose}
-      // A small screen has room for only one pane, so the mistake replaces the prose with the score.
+      // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
       {...(layout.isSideBySide || mistake === undefined ? { stage } : { stage: [], fullWidth: stage })}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
-      fixedKeys={[
+      commonKeyHints={[
         { key: 'enter', label: next === null ? 'all lessons' : `next: ${next.title}` },
         { key: 'esc', label: 'back' },
       ]}

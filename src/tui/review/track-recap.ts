@@ -22,8 +22,8 @@ const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
   questionHistories(lessons, progress).length > 0
 
 /**
- * The track whose recap should follow this lesson: the lesson is the track's last, or all its other lessons are
- * finished. Undefined if the learner has answered no question in the track, because there is then nothing to recap.
+ * The track whose recap should follow this lesson, if any. A lesson ends its track if it is the last one, or the only
+ * one not yet finished. A track in which the learner has answered no question has no recap.
  */
 export const trackEndedBy = (context: ScreenContext, lesson: string): Track | undefined =>
   context.course.tracks.find(track => {
@@ -32,10 +32,7 @@ export const trackEndedBy = (context: ScreenContext, lesson: string): Track | un
     return ids.includes(lesson) && (ids.at(-1) === lesson || ids.every(isDone)) && hasAnswers(context, track)
   })
 
-/**
- * The home screen's entry for a track's recap, below the track's lessons. Empty until the learner has answered a
- * question in the track.
- */
+/** The home screen's entry for a track's recap. Empty until the learner has answered a question in the track. */
 export const trackRecapEntries = (context: ScreenContext, track: Track): MenuEntries =>
   hasAnswers(context, track)
     ? [

@@ -28,16 +28,12 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
   ].join('\n\n')
 }
 
-/**
- * The label of the enter key at the end of a route. Enter leads to the route's quiz or, if the route is finished, to
- * the menu of where to go next.
- */
-export const labelAfterRoute = (route: Route, { progress }: ScreenContext): string =>
+/** Names what enter leads to after a route's pages: the route's quiz or, once that is done, the menu of next steps. */
+export const enterLabelAfterRoutePages = (route: Route, { progress }: ScreenContext): string =>
   routeStatus(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)
 
-/** The routes on the home screen. */
 export const routeEntries = (context: ScreenContext): MenuEntries => {
   const { course, progress, theme } = context
   return course.routes.map(route => {
@@ -58,10 +54,7 @@ const KIND_DESCRIPTIONS = {
   exercise: 'a coding exercise',
 }
 
-/**
- * The menu after the route with this `id`: its suggestions for where to go next, its quiz, a fresh start, and the home
- * screen. Empty for an unknown id.
- */
+/** The menu at the end of the route with this `id`: where to go next, its quiz, restarting it, and the home screen. */
 export const routeEndEntries = ({ course, progress }: ScreenContext, id: string): MenuEntries => {
   const route = findRoute(course, id)
   if (route === undefined) return []

@@ -2,12 +2,11 @@ import type { ReactNode } from 'react'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ViewProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
-import { labelAfterRoute } from './route-entries.ts'
+import { enterLabelAfterRoutePages } from './route-entries.ts'
 import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
 
 /**
- * The screen that opens and closes a route. Before the first page it lists the route's lessons. After the last page it
- * sums up the fixes that they teach.
+ * The screen before a route's first page, which lists its lessons, and after its last, which sums up their remedies.
  */
 export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewState>): ReactNode => {
   const { route, part } = state
@@ -16,7 +15,7 @@ export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewS
     part === 'introduction'
       ? [{ key: 'enter', label: 'begin' }]
       : [
-          { key: 'enter', label: `next: ${labelAfterRoute(route, context)}` },
+          { key: 'enter', label: `next: ${enterLabelAfterRoutePages(route, context)}` },
           { key: 'backspace', label: 'previous page', short: 'back' },
         ]
   return (
@@ -25,7 +24,7 @@ export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewS
       title={sanitizeLine(route.title)}
       fullWidth={lines}
       keys={keys}
-      fixedKeys={[...navigationKeys, { key: 'esc', label: 'leave route', short: 'leave' }]}
+      commonKeyHints={[...navigationKeys, { key: 'esc', label: 'leave route', short: 'leave' }]}
     />
   )
 }

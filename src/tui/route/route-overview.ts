@@ -9,8 +9,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { wrapHanging, wrapText } from '../wrap-text.ts'
 
 /**
- * The state of the screen that opens and closes a route. The introduction lists the route's lessons, and the summary
- * lists the fix that each one teaches.
+ * The state of the screens before a route's first page and after its last. The introduction lists the route's lessons.
+ * The summary lists the remedy for the problem that each lesson shows, such as "Give each call a timeout".
  */
 export interface RouteOverviewState {
   readonly route: Route
@@ -21,7 +21,9 @@ export interface RouteOverviewState {
 
 const MAX_COLUMNS = 78
 
-/** Whether the route ends with a summary. It does if any of its lessons names the fix that it teaches (`remedy`). */
+/**
+ * Whether the route ends with a summary. The summary only lists its lessons' `remedy` texts, so it needs at least one.
+ */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 
 export const describeRouteLength = (route: Route): string =>

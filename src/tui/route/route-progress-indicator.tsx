@@ -9,7 +9,7 @@ import { stringWidth } from '../width.ts'
 import { formatRoutePosition } from './route-entries.ts'
 
 const DOT_COUNT = 10
-/** The margins of the top row, plus a gap after the title. */
+/** The columns of the title row that must stay empty: a margin at each end, and two after the lesson's title. */
 const PADDING_COLUMNS = 4
 
 /**

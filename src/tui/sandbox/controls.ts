@@ -66,9 +66,8 @@ const drawKnobs = ({ lab, settings }: Run, columns: number, rows: number, theme:
 const COMMAND_LOG_ROWS = 3
 
 /**
- * Draws the latest commands that fit in `rows`, such as `0.5 s cut n1 n2 | n3 n4 n5`. A press of a lab key is one
- * entry, however many commands it stands for. Knob changes and commands from before the lab's opening time are left
- * out.
+ * Draws the latest commands that fit in `rows`, such as `0.5 s cut n1 n2 | n3 n4 n5`. A key press is one entry, however
+ * many commands it stands for. The log omits all knob changes, and whatever ran before the learner took over.
  */
 const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number): readonly Line[] => {
   const entries = commandLog

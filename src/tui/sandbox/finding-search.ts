@@ -1,6 +1,6 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import type { KnobSettings } from '../../lab/definition/lab.ts'
-import { searchRequestsOf } from '../../lab/explore/requests.ts'
+import { requestsToInterleave } from '../../lab/explore/requests.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
@@ -11,26 +11,23 @@ import { isKnobCommand } from '../stage/lab-keys.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { createSweepMode } from './sweep.ts'
 
-/** A search for a run with a given finding: first in runs like the one on the screen, then in all runs of the lab. */
+/** A search for a run in which the learner's chosen finding, such as a stale read, occurs. */
 export interface FindingSearchTask {
-  /** The commands and settings of the run on the screen, to be repeated with other seeds. */
-  readonly similarRuns: SeedSweep
+  /** The search's first phase: the run on the screen, repeated with other seeds. An exhaustive search follows. */
+  readonly seedSweep: SeedSweep
   /**
-   * Whether the requests in `similarRuns` were generated, because the learner has sent none yet. If so, the commands
-   * that the finding does not need are dropped from the result. A run with the learner's own requests is kept whole.
+   * Whether client requests were made up for `seedSweep`, because the learner has sent none. The run that is found is
+   * then shrunk to the commands without which the finding would not occur.
    */
-  readonly hasGeneratedRequests: boolean
+  readonly usesSyntheticRequests: boolean
   /** The current knob settings. They may have changed since the run on the screen started. */
   readonly settings: KnobSettings
-  /** The clients' requests so far. If there are none, the search uses the requests that the lab keys would send. */
+  /** The learner's client requests. If empty, the search uses each request that the lab binds to a keyboard key. */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
 }
 
-/**
- * A progress report from the search. `status` says what it is doing, `run` is the run that it found, and `why` is the
- * reason if it ended without one.
- */
+/** A report from the search: what it is doing (`status`), the `run` that it found, or `why` it found none. */
 export interface FindingSearchProgress {
   readonly status: string
   readonly run: RunInputs | null
@@ -38,33 +35,32 @@ export interface FindingSearchProgress {
 }
 
 /**
- * The sandbox's mode while the learner chooses a finding from one page of the list (`findings`), or while the search
- * runs (`search`, with its latest progress text in `status`).
+ * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
  */
 export type FindingSearchMode =
   | { readonly kind: 'findings'; readonly page: number }
   | { readonly kind: 'search'; readonly task: FindingSearchTask; readonly status: string }
 
 const FINDING_NAMES = Object.keys(FINDING_SUMMARIES) as readonly FindingName[]
-/** How many other seeds are tried before the exhaustive search starts. */
-const SIMILAR_RUN_COUNT = 300
-/** One for each of the digits 1 to 9; `0` shows the next page. */
+/** How many seeds the search tries on the learner's run, before it searches exhaustively. */
+const SEEDS_TO_TRY = 300
+/** The digits 1 to 9 choose a finding from the menu, and `0` shows its next page. */
 const FINDINGS_PER_PAGE = 9
 const findingsOnPage = (page: number): readonly FindingName[] => {
   const from = (page * FINDINGS_PER_PAGE) % (Math.ceil(FINDING_NAMES.length / FINDINGS_PER_PAGE) * FINDINGS_PER_PAGE)
   return FINDING_NAMES.slice(from, from + FINDINGS_PER_PAGE)
 }
 
-/** The descriptions of the findings on one page of the list. Pages count from 0, and wrap around after the last. */
-export const findingChoices = (page: number): readonly string[] =>
+/** One page of the menu of findings, such as stale reads, to search for. Pages count from 0 and wrap around. */
+export const findingMenuLabels = (page: number): readonly string[] =>
   findingsOnPage(page).map(name => FINDING_SUMMARIES[name])
 
-/** How many events to simulate ahead at most, because the learner is waiting for a response to their key. */
+/** How many events to simulate ahead at most. The screen does not respond in the meantime. */
 const MAX_LOOKAHEAD_EVENTS = 3000
 
 /**
- * Seeks the run on the screen to a finding that has already occurred, or that occurs within `MAX_LOOKAHEAD_EVENTS` and
- * before the lab ends. Null if there is none.
+ * Rewinds or fast-forwards the run on the screen to just after the finding occurs. It looks ahead by at most
+ * `MAX_LOOKAHEAD_EVENTS`, and not past the lab's end. Null if the finding does not occur.
  */
 export const seekToFinding = (running: RunningLab, finding: FindingName): RunningLab | null => {
   const { session } = running
@@ -79,23 +75,20 @@ export const seekToFinding = (running: RunningLab, finding: FindingName): Runnin
 }
 
 /**
- * The time between generated requests. It is short, so that a request is sent before the previous one has reached every
- * node.
+ * The gap between the requests that the search makes up: short, so that one is sent before the last reaches every node.
  */
-const REQUEST_INTERVAL_US = 20_000
+const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Prepares to repeat the run on the screen with other seeds.
- *
- * If the run has no requests yet, they are generated by pressing, once each, the lab keys that send one. In that case
- * the current knob settings also apply from the start.
+ * Prepares to repeat the run on the screen with other seeds. If the run has no client requests, the sweep presses each
+ * of the lab's request keys once, and uses the current knob settings from the start instead of replaying their changes.
  */
-const similarRunsOf = (session: Session): Pick<FindingSearchTask, 'similarRuns' | 'hasGeneratedRequests'> => {
+const prepareSeedSweep = (session: Session): Pick<FindingSearchTask, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
-  const similarRuns = { ...createSweepMode(session).task, count: SIMILAR_RUN_COUNT }
+  const seedSweep = { ...createSweepMode(session).task, count: SEEDS_TO_TRY }
   const sendsRequest = (command: Command): boolean =>
-    searchRequestsOf(lab, [{ do: command, when: { type: 'soon' } }]) !== null
-  if (commands.some(({ do: command }) => sendsRequest(command))) return { similarRuns, hasGeneratedRequests: false }
+    requestsToInterleave(lab, [{ do: command, when: { type: 'soon' } }]) !== null
+  if (commands.some(({ do: command }) => sendsRequest(command))) return { seedSweep, usesSyntheticRequests: false }
   const requestKeys = lab.keys
     .filter(key => isLabKeyUsable(key, lab, [...servers, ...clients]))
     .map(({ letter }): Command => ({ verb: 'key', key: letter }))
@@ -103,21 +96,18 @@ const similarRunsOf = (session: Session): Pick<FindingSearchTask, 'similarRuns' 
     .map(
       (command, index): ScheduledCommand => ({
         do: command,
-        when: { type: 'at', atUs: nowUs + 1 + index * REQUEST_INTERVAL_US },
+        when: { type: 'at', atUs: nowUs + 1 + index * SYNTHETIC_REQUEST_INTERVAL_US },
       }),
     )
   const done = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
   return {
-    similarRuns: { ...similarRuns, inputs: { ...similarRuns.inputs, settings, commands: [...done, ...requestKeys] } },
-    hasGeneratedRequests: true,
+    seedSweep: { ...seedSweep, inputs: { ...seedSweep.inputs, settings, commands: [...done, ...requestKeys] } },
+    usesSyntheticRequests: true,
   }
 }
 
-/**
- * The sandbox's mode after a digit is pressed in the list of findings. 0 shows the next page of the list. Any other
- * digit starts the search for a run that shows the chosen finding.
- */
-export const modeAfterFindingDigit = (page: number, digit: number, session: Session): FindingSearchMode => {
+/** The sandbox's mode after a digit in the menu of findings: 0 turns the page, and any other starts the search. */
+export const onFindingMenuDigit = (page: number, digit: number, session: Session): FindingSearchMode => {
   if (digit === 0) return { kind: 'findings', page: page + 1 }
   const finding = findingsOnPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'findings', page }
@@ -127,6 +117,6 @@ export const modeAfterFindingDigit = (page: number, digit: number, session: Sess
   return {
     kind: 'search',
     status: '',
-    task: { ...similarRunsOf(session), settings: session.settings, requests, finding },
+    task: { ...prepareSeedSweep(session), settings: session.settings, requests, finding },
   }
 }

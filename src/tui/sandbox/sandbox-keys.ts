@@ -14,15 +14,15 @@ import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys
 import { playLab, type RunningLab, stopLabIfPlaying, withSession } from '../stage/running-lab.ts'
 import { hitTestStage } from '../stage/stage.ts'
 import type { FindingSearchMode } from './finding-search.ts'
-import { modeAfterFindingDigit, seekToFinding } from './finding-search.ts'
+import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
   countPendingKeyCommands,
+  currentCommandMenuPage,
   isSameSelection,
   RUN_MODE,
   type SandboxState,
   selectableItems,
-  selectionChoices,
   selectionsByLetter,
 } from './sandbox-state.ts'
 import { createSweepMode } from './sweep.ts'
@@ -47,7 +47,7 @@ const validSelection = (selection: MapSelection | null, running: RunningLab): Ma
     ? selection
     : null
 
-/** Presses a lab key. A lab key that schedules several commands in sequence also starts playback. */
+/** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
   const transition = onLabKey(state.running, letter)
   const plays = countPendingKeyCommands(transition.running) > countPendingKeyCommands(state.running)
@@ -62,8 +62,8 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   return change(state, { selection: next ?? null, menuPage: 0 })
 }
 
-/** Moves the selection on the map to the next or previous kind of thing: the first machine, message or link. */
-const selectKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
+/** Jumps between the map's machines, messages and links, selecting the first of the next or previous kind. */
+const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
   const all = selectableItems(state.running)
   const kinds = [...new Set(all.map(({ type }) => type))]
   const index = kinds.indexOf(state.selection?.type ?? 'node')
@@ -74,14 +74,14 @@ const selectKind = (state: SandboxState, direction: 1 | -1): SandboxTransition =
 const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
   if (digit === 0) return change(state, { menuPage: state.menuPage + 1 })
   const { running } = state
-  const choice = selectionChoices(state).choices[digit - 1]
+  const choice = currentCommandMenuPage(state).choices[digit - 1]
   if (choice === undefined) return { state }
-  return change(state, { selection: null, running: withSession(running, running.session.command(choice.command)) })
+  return change(state, { selection: null, running: withSession(running, running.session.issueCommand(choice.command)) })
 }
 
 /**
- * The index of the command to leave out first: the latest one that is not a client request, which is usually a fault. A
- * lab key counts as a request if its first command is one. Falls back to the last command, or -1 if there are none.
+ * The learner can replay the run without one of its commands. This is the index of the command that is preselected: the
+ * latest that is not a client request, which is usually a fault. Falls back to the last command, or -1 if none.
  */
 const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
@@ -92,10 +92,7 @@ const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
   return index < 0 ? commands.length - 1 : index
 }
 
-/**
- * Shows the run as it would have gone without the command at this index, usually a fault. The original run is kept, so
- * that it can be restored.
- */
+/** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
   const original = state.leftOut?.original ?? state.running
   const command = original.session.commands[index]
@@ -113,7 +110,8 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
 const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
   if (state.leftOut === null) return null
   const { index, original } = state.leftOut
-  if (action === 'without' || action === 'back') return change(state, { leftOut: null, running: original })
+  if (action === 'leave-out-latest-fault' || action === 'back')
+    return change(state, { leftOut: null, running: original })
   if (action === 'up') return leaveOutCommand(state, Math.max(0, index - 1))
   return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
 }
@@ -122,7 +120,7 @@ const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): Sandbo
   if (state.selection === null) return null
   if (/^[0-9]$/.test(id)) return runChoice(state, Number(id))
   if (action === 'up' || action === 'down') return moveSelection(state, action === 'down' ? 1 : -1)
-  return action === 'left' || action === 'right' ? selectKind(state, action === 'right' ? 1 : -1) : null
+  return action === 'left' || action === 'right' ? selectFirstOfAdjacentKind(state, action === 'right' ? 1 : -1) : null
 }
 
 const onFindingSearchKey = (
@@ -132,7 +130,7 @@ const onFindingSearchKey = (
 ): SandboxTransition => {
   if (action === 'search-for-finding' || action === 'back') return change(state, { mode: RUN_MODE })
   if (search.kind === 'search' || !/^[0-9]$/.test(id)) return { state }
-  const mode = modeAfterFindingDigit(search.page, Number(id), state.running.session)
+  const mode = onFindingMenuDigit(search.page, Number(id), state.running.session)
   const running = mode.kind === 'search' ? seekToFinding(state.running, mode.task.finding) : null
   if (running === null) return change(state, { mode })
   const notice = `It happens in this run, at ${formatUsAsSeconds(running.session.nowUs)} s.`
@@ -143,9 +141,8 @@ const hasMenu = ({ mode, selection }: SandboxState): boolean =>
   mode.kind === 'findings' || (mode.kind === 'run' && selection !== null)
 
 /**
- * Handles a key press in the sandbox. Opening a menu moves the focus to the prose. Labelling the map's items with
- * letters, to pick one, moves it to the stage. While a small screen shows the stage, an open menu is hidden, so its
- * digits are ignored.
+ * Handles a key press in the sandbox. The focus moves to the prose when a menu opens, and to the stage when the learner
+ * selects by letter. Digits are ignored while a small screen shows the stage and so hides the menu.
  */
 export const onSandboxKey = (
   state: SandboxState,
@@ -155,7 +152,7 @@ export const onSandboxKey = (
   const isHidden = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
-  // The timeline would cover the menu, so the stage returns to its default view (`page`).
+  // The timeline would cover the menu, so the stage returns to its default mode, `page`.
   const view = transition.state.view === 'timeline' ? 'page' : transition.state.view
   return hasMenu(transition.state)
     ? { ...transition, state: { ...transition.state, view }, focus: 'prose' }
@@ -198,11 +195,12 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     const replacedRuns = state.replacedRuns.slice(0, -1)
     return change(state, { selection: null, running, replacedRuns }, 'This is your run from before the search.')
   }
-  if (action === 'causes') return change(state, { showsCauses: !state.showsCauses })
-  if (action === 'without') return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
+  if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
+  if (action === 'leave-out-latest-fault')
+    return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
   if (action === 'restart')
     return applyLabTransition({ ...state, leftOut: null }, onRunControlKey(state.running, action))
-  if (action === 'copy') return { state, runCodeToShare: state.running.session.code() }
+  if (action === 'copy') return { state, runCodeToShare: state.running.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
     : applyLabTransition(state, onRunControlKey(state.running, action))
@@ -212,8 +210,8 @@ const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
   selection.type === 'node' ? selection.node : selection.message
 
 /**
- * Handles a click: it pauses the run and selects the machine or message that it hits, or clears the selection if it
- * hits neither. Clicks on the timeline and on the results of a sweep are ignored.
+ * Handles a click: it pauses the run and selects the machine or message that it hits, or else clears the selection.
+ * Clicks are ignored while the stage shows the story's timeline or the charts of a seed sweep.
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
   if (state.view === 'timeline' || state.mode.kind === 'sweep') return state

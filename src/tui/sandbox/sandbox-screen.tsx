@@ -22,9 +22,9 @@ import { tabHints } from '../stage/tab-cycle.ts'
 import { Rows } from '../terminal/rows.tsx'
 import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
-import { type FindingSearchMode, findingChoices } from './finding-search.ts'
-import { sandboxStageOptions, sandboxTabStop } from './sandbox-stage.ts'
-import { CHOICES_PER_PAGE, type SandboxState, selectionChoices } from './sandbox-state.ts'
+import { type FindingSearchMode, findingMenuLabels } from './finding-search.ts'
+import { nextSandboxTabDestination, sandboxStageOptions } from './sandbox-stage.ts'
+import { CHOICES_PER_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
 
 const nameOf = (session: Session, selection: MapSelection): string => {
@@ -40,10 +40,7 @@ const describeNodeState = (session: Session, selection: MapSelection): readonly 
   return [role, ...facts.slice(0, 2).map(({ label, value }) => `${label}: ${value}`)]
 }
 
-/**
- * The rows allowed for what is above the list of commands: the selection's name, up to three rows for a machine's role
- * and state, and a blank row.
- */
+/** The rows above the list of commands: the selection's name, up to three for a machine's state, and a blank row. */
 const ROWS_ABOVE_COMMANDS = 5
 
 const keySequenceOf = (index: number): string =>
@@ -63,11 +60,11 @@ const SelectionMenu = ({
 }): ReactNode => {
   const { glyph } = useTheme()
   const { session } = state.running
-  const { choices, pageCount } = selectionChoices(state)
+  const { choices, pageCount } = currentCommandMenuPage(state)
   const facts = describeNodeState(session, selection).map(sanitizeLine).join(', ')
   const all = possibleCommands(session, selection)
-  // If there is room, all pages of the list are shown at once. Each command is labelled with the keys that reach it: `0
-  // 1` is 0 for the next page, and then 1.
+  // The digits reach one page of commands at a time, and 0 turns the page. If there is room, the menu lists all pages
+  // at once, and labels the second page's commands `0 1`, `0 2` and so on.
   const showsAllPages = pageCount > 1 && state.menuPage === 0 && all.length + ROWS_ABOVE_COMMANDS <= rows
   return (
     <Box flexDirection="column" rowGap={1}>
@@ -101,10 +98,7 @@ const SelectionMenu = ({
   )
 }
 
-/**
- * Filters the story down to the current line, its possible causes and its possible effects, by the happened-before
- * relation.
- */
+/** Keeps the story's current line and its possible causes and effects, by the happened-before relation. */
 const filterByCausality = (story: StoryView, session: Session): StoryView => {
   const line = story.lines[story.current]
   if (line === undefined) return story
@@ -127,35 +121,32 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
     ]
   if (selection !== null)
     return [
-      { key: `1-${selectionChoices(state).choices.length}`, label: 'do it' },
+      { key: `1-${currentCommandMenuPage(state).choices.length}`, label: 'do it' },
       { key: '↑ ↓', label: 'choose another' },
       { key: '← →', label: 'messages, links, machines' },
     ]
   return sandboxFooterKeyHints(session, size)
 }
 
-/**
- * The hints for the keys that only the sandbox has, such as `f`, which labels the map's items with letters to pick
- * from. The footer drops the hints that do not fit.
- */
-const sandboxOnlyKeyHints = ({ running, showsCauses }: SandboxState): readonly KeyHint[] => [
-  ...(showsCauses ? [{ key: 'l', label: 'all lines' }] : []),
+/** The hints for the keys that only the sandbox has. The footer drops those that do not fit. */
+const sandboxOnlyKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
+  ...(isStoryCausallyFiltered ? [{ key: 'l', label: 'all lines' }] : []),
   ...(running.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
   { key: 'f', label: 'letters' },
   { key: '%', label: 'many runs' },
   { key: '*', label: 'find a run' },
   { key: 'y', label: 'share' },
-  ...(showsCauses ? [] : [{ key: 'l', label: 'causes' }]),
+  ...(isStoryCausallyFiltered ? [] : [{ key: 'l', label: 'causes' }]),
 ]
 
-/** The list of findings to search for, or the progress of the search. */
+/** The menu in which the learner chooses what to search for, such as a stale read, or the progress of that search. */
 const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'findings' ? (
       <>
         <StyledText style="strong">The nearest run in which</StyledText>
         <Box flexDirection="column">
-          <Choices options={findingChoices(search.page)} chosen={[]} compact />
+          <Choices options={findingMenuLabels(search.page)} chosen={[]} compact />
           <HangingIndent marker={<StyledText style="key">{'0 '}</StyledText>}>
             <StyledText>more</StyledText>
           </HangingIndent>
@@ -172,13 +163,13 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
-  const { running, selection, mode, leftOut, showsCauses, view } = state
+  const { running, selection, mode, leftOut, isStoryCausallyFiltered, view } = state
   const { session } = running
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
   const visible = useDrawableLab(running)
   const hasNoMenu = selection === null && (mode.kind === 'run' || mode.kind === 'sweep')
-  const fixedKeys: readonly KeyHint[] = [
+  const commonKeyHints: readonly KeyHint[] = [
     ...(hasNoMenu
       ? [
           { key: 'enter', label: 'choose' },
@@ -189,10 +180,10 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
       : []),
     { key: 'esc', label: hasNoMenu && mode.kind === 'run' && leftOut === null && view === 'page' ? 'leave' : 'close' },
     ...(hasNoMenu && leftOut === null ? sandboxOnlyKeyHints(state) : []),
-    ...tabHints(sandboxTabStop(state, context), view, layout.isSideBySide),
+    ...tabHints(nextSandboxTabDestination(state, context), view, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]
-  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), fixedKeys }
+  const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), commonKeyHints }
   const isFullWidth =
     mode.kind !== 'sweep' &&
     view === 'timeline' &&
@@ -201,13 +192,13 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
   const rows = useMemo(() => {
     if (mode.kind === 'sweep') return drawSweep(mode, layout, theme)
     const fullStory = storyViewOf(visible)
-    const story = showsCauses ? filterByCausality(fullStory, session) : fullStory
+    const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
     if (isFullWidth) return drawTimeline(story, lanesOfRun(visible), size.columns - 2, layout.rows, theme)
     return drawStage(visible, layout, theme, {
       story,
-      ...sandboxStageOptions(visible, { view, selection, mode, showsCauses }, layout),
+      ...sandboxStageOptions(visible, { view, selection, mode, isStoryCausallyFiltered }, layout),
     })
-  }, [visible, session, layout, size, theme, selection, mode, showsCauses, view, isFullWidth])
+  }, [visible, session, layout, size, theme, selection, mode, isStoryCausallyFiltered, view, isFullWidth])
   const { lab, commandLog, settings } = session
   const controls = useMemo(
     () => paintLines(drawSandboxControls({ lab, commandLog, settings }, size, theme), theme),

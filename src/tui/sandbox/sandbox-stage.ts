@@ -3,22 +3,18 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
+import { isStaticPanel } from '../stage/requested-panels.ts'
 import type { DrawableLab } from '../stage/running-lab.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
 import { nextTabDestination, type TabDestination, viewsInStageMode } from '../stage/tab-cycle.ts'
-import { isStaticPanel } from '../stage/wanted-panels.ts'
 import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
 
-/**
- * The rows reserved for the story when `Layout.isWide`. The sandbox has no lesson text, so only the story explains what
- * is going on.
- */
+/** The story's rows on a wide screen. The sandbox has no lesson text, so only the story explains what is going on. */
 const MIN_STORY_ROWS = 9
 
 /**
- * Chooses the stage's views: the lab's first panel that changes with the run, and the story. A tall screen has the map
- * above them; elsewhere the stage adds the map only if it has rows to spare. A lab without such a panel gets the
- * default views.
+ * Chooses what the stage shows: the lab's first panel that changes with the run, the story and, on a tall screen, the
+ * map. A shorter screen gets the map only if it has rows to spare. Without such a panel, the map and the story appear.
  */
 const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
   const panel = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
@@ -26,14 +22,15 @@ const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
 }
 
-/**
- * What the sandbox's stage shows, both for drawing it and for clicks. It falls back to the default views, without the
- * lab's panel, in two cases: the panel would leave no room for the map while the learner is selecting on it, or the
- * story is filtered to causes and effects on a screen that is not wide.
- */
+/** What the sandbox's stage shows, both for drawing it and for resolving clicks. */
 export const sandboxStageOptions = (
   running: DrawableLab,
-  { view, selection, mode, showsCauses }: Pick<SandboxState, 'view' | 'selection' | 'mode' | 'showsCauses'>,
+  {
+    view,
+    selection,
+    mode,
+    isStoryCausallyFiltered,
+  }: Pick<SandboxState, 'view' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
   layout: Layout,
 ): StageOptions => {
   const options = {
@@ -42,16 +39,18 @@ export const sandboxStageOptions = (
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
   const isChoosing = selection !== null || mode.kind === 'letters'
-  const fallsBack = (showsCauses && !layout.isWide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
+  // The lab's panel gives way when the map needs its room for selecting, or the causally filtered story does.
+  const omitsPanel =
+    (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
   const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(running) : new Map() }
-  return fallsBack ? { selectionState } : { ...options, selectionState }
+  return omitsPanel ? { selectionState } : { ...options, selectionState }
 }
 
 /**
- * The view that `tab` leads to. Null while `tab` does not change the view: in any mode but `run`, and while a small
- * screen has a menu open for the selection. On a small screen `tab` then only switches between prose and stage.
+ * Where `tab` leads next. Null outside the `run` mode, and while a small screen has the selection's menu open. In both
+ * cases `tab` only switches between prose and stage on a small screen.
  */
-export const sandboxTabStop = (
+export const nextSandboxTabDestination = (
   { running, view, selection, mode }: SandboxState,
   context: ScreenContext,
 ): TabDestination | null => {

@@ -1,7 +1,7 @@
 import type { GalleryEntry } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import { type CommandChoice, type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
+import { type CommandMenuItem, type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
 import {
@@ -19,8 +19,8 @@ import type { FindingSearchMode } from './finding-search.ts'
 import type { SweepMode } from './sweep.ts'
 
 /**
- * Describes a demo: a ready-made run that plays by itself in the sandbox. Demos come from the atlas, and from the
- * gallery of classic failures (`netsplit gallery`).
+ * The texts and the stopping point of a demo: a ready-made run from the atlas or `netsplit gallery` that plays by
+ * itself in the sandbox.
  */
 export interface SandboxDemo {
   readonly title: string
@@ -28,15 +28,15 @@ export interface SandboxDemo {
   /** What the learner can do after watching the demo. */
   readonly hint: string
   /**
-   * The id of the goal at which playback stops. Without a goal, the demo plays at least until its scripted key presses
-   * have run all their commands.
+   * The id of the goal at which playback stops. Without a goal, the demo plays at least until the last command that its
+   * key presses have scheduled.
    */
   readonly goal?: string
 }
 
 /**
- * What receives the keys: the run, selection by letter (each item is labelled with a letter to press), a sweep (the run
- * repeated with many seeds), or the search for a finding.
+ * The sandbox's mode, which decides what a key press does. In `letters`, everything on the map is labelled with a
+ * letter that selects it.
  */
 export type SandboxMode = { readonly kind: 'run' } | { readonly kind: 'letters' } | SweepMode | FindingSearchMode
 
@@ -45,7 +45,7 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
-  /** The lab's name, under which the sandbox is kept when the learner leaves it. */
+  /** The lab's name. When the learner leaves, the app remembers the sandbox under this name until it quits. */
   readonly name: string
   readonly running: RunningLab
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
@@ -55,19 +55,12 @@ export interface SandboxState {
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
   readonly leftOut: { readonly index: number; readonly original: RunningLab } | null
-  /**
-   * Whether the story is filtered by happened-before: it shows only the line at the current moment, the lines that
-   * precede it causally, and those that follow from it.
-   */
-  readonly showsCauses: boolean
-  /** The view selected with `tab`. */
+  /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
+  readonly isStoryCausallyFiltered: boolean
   readonly view: StageMode
-  /**
-   * The learner's earlier runs, the latest last. A run is put here when the search for a finding replaces it, and undo
-   * restores it.
-   */
+  /** The runs that a search for a finding has replaced, the latest last. Undo restores them. */
   readonly replacedRuns: readonly RunningLab[]
-  /** Set if the sandbox opened with a ready-made run from `netsplit gallery` or the atlas. */
+  /** Set if the sandbox opened with a ready-made run from the atlas or the gallery of classic failures. */
   readonly demo?: SandboxDemo
 }
 
@@ -77,14 +70,14 @@ const advanceToTime = (running: RunningLab, atUs: number | null): RunningLab =>
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null): SandboxState => ({
   name: lab.id,
-  // `run` may come from somebody's run code. With an empty `script` (the commands that a restart schedules again), a
-  // restart gives the plain lab instead of repeating their commands.
+  // `script` holds the commands that are replayed when the run restarts. It is emptied so that a learner who opens
+  // somebody else's run code can restart into the plain lab.
   running: { ...advanceToTime(createRunningLab(lab, run), atUs), script: [] },
   selection: null,
   menuPage: 0,
   mode: RUN_MODE,
   leftOut: null,
-  showsCauses: false,
+  isStoryCausallyFiltered: false,
   view: 'page',
   replacedRuns: [],
 })
@@ -95,14 +88,11 @@ export const openDemo = (demo: SandboxDemo, lab: Lab, run: RunInputs): SandboxSt
   return { ...state, demo, running: playLab(state.running) }
 }
 
-/** How many commands of the pressed lab keys are still waiting to run. One key can schedule several in sequence. */
+/** How many commands that key presses have scheduled are still waiting to run. One key press can schedule several. */
 export const countPendingKeyCommands = ({ session }: RunningLab): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
-/**
- * Opens one of the classic failures that `netsplit gallery` lists. Its commands become the `script`, which a restart
- * schedules again, so that `!` replays the same run.
- */
+/** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
 export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${entry.lesson} explains this run.`
   const state = openDemo({ ...entry, hint }, lab, run)
@@ -110,13 +100,11 @@ export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): 
 }
 
 /**
- * Advances the sandbox's playback by `elapsedMs` of real time.
+ * Advances the sandbox's playback by `elapsedMs` of real time. Playback normally speeds up the longer it has been
+ * watched (`watchedMs`), and stops when there is nothing more to see. A demo is different:
  *
- * Playback normally speeds up as `watchedMs` grows, and stops when there is nothing more to see. A demo is treated
- * differently:
- *
- * - With a goal, it plays at normal speed and stops at the goal, unless the learner has given a command (`canUndo`).
- * - Without a goal, it neither speeds up nor stops until its scripted key presses have run all their commands.
+ * - With a goal, it keeps its speed and stops at the goal. Once the learner gives a command, it plays like any run.
+ * - Without a goal, it neither speeds up nor stops while its key presses have commands waiting.
  */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
   const { demo, running: before } = state
@@ -134,16 +122,13 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
   return { ...state, running: goal in running.session.goals ? stopLab(running) : { ...running, watchedMs: 0 } }
 }
 
-/** Shows the result of a search for a finding in a fresh sandbox, and keeps the previous run for undo. */
+/** Opens a fresh sandbox on the run that a search has found, and keeps the previous run for undo. */
 export const showFoundRun = ({ running, leftOut, replacedRuns }: SandboxState, run: RunInputs): SandboxState => ({
   ...openSandbox(running.session.lab, run),
   replacedRuns: [...replacedRuns, leftOut?.original ?? running],
 })
 
-/**
- * Everything that can be selected: servers, clients, messages in flight and links. Background messages such as
- * heartbeats count only while they are shown.
- */
+/** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */
 export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableLab): readonly MapSelection[] => {
   const { servers, clients, messagesInFlight } = session
   return [
@@ -157,10 +142,7 @@ export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableLab
   ]
 }
 
-/**
- * The letters that label machines, messages and links on the map for selection. Letters that are global shortcuts are
- * left out, so that `q` still quits.
- */
+/** The letters that label things on the map for selection. Global shortcuts are left out, so that `q` still quits. */
 const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'].filter(
   letter => keyActionOf(letter, ['everywhere']) === undefined,
 )
@@ -176,18 +158,15 @@ export const selectionsByLetter = (running: DrawableLab): ReadonlyMap<string, Ma
 export const isSameSelection = (a: MapSelection, b: MapSelection | null): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 
-/** One for each of the digits 1 to 9. */
+/** The digits 1 to 9 each choose a command from the menu. */
 export const CHOICES_PER_PAGE = 9
 
-/**
- * The current page of the commands for the selection, and the number of pages. A digit runs a command, and `0` shows
- * the next page.
- */
-export const selectionChoices = ({
+/** The current page of the menu of commands for the selected node, message or link, and the number of pages. */
+export const currentCommandMenuPage = ({
   running,
   selection,
   menuPage,
-}: SandboxState): { choices: readonly CommandChoice[]; pageCount: number } => {
+}: SandboxState): { choices: readonly CommandMenuItem[]; pageCount: number } => {
   const all = selection === null ? [] : possibleCommands(running.session, selection)
   const pageCount = Math.ceil(all.length / CHOICES_PER_PAGE)
   const from = pageCount === 0 ? 0 : (menuPage % pageCount) * CHOICES_PER_PAGE

@@ -71,9 +71,7 @@ const viewsOf = (runs: LabRunResults | null): readonly ChartView[] => [
   { title: 'how long requests took', bars: runs === null ? [] : latencyBars(runs) },
 ]
 
-/**
- * A warning about the command that was skipped most often, because skipped commands make the percentages misleading.
- */
+/** Warns about the command that was skipped most often, because skipped commands make the percentages misleading. */
 const warningOf = (runs: LabRunResults | null): string | null => {
   const [worst] = Object.entries(runs?.skipped ?? {}).sort(([, a], [, b]) => b.runs - a.runs)
   if (worst === undefined) return null
@@ -84,7 +82,7 @@ const warningOf = (runs: LabRunResults | null): string | null => {
 /** The rows that a bar takes, including its label. */
 const ROWS_PER_BAR = 2
 
-/** Trims the charts to the bars that fit in `rows`. The first chart is kept even if it has none left. */
+/** Trims the charts to the bars that fit in `rows`. A chart left without bars is dropped, unless it is the first. */
 const fitCharts = (views: readonly ChartView[], rows: number): readonly ChartView[] => {
   let rowsLeft = rows
   return views.flatMap((view, index) => {
@@ -97,8 +95,8 @@ const fitCharts = (views: readonly ChartView[], rows: number): readonly ChartVie
 }
 
 /**
- * Draws the share of runs with each finding, as a confidence interval, and the request latencies. The charts update
- * while the sweep runs.
+ * Draws the charts of a seed sweep: how often each finding, such as a stale read, occurred (as a confidence interval),
+ * and the request latencies. The charts update while the sweep runs.
  */
 export const drawSweep = ({ task, runs }: SweepMode, { rows, stageColumns }: Layout, theme: Theme): readonly Line[] => {
   const done = runs?.count ?? 0

@@ -27,11 +27,13 @@ export interface ScreenContext {
   /** The atlas's descriptions of real systems. Empty until a screen needs them. */
   readonly atlas: readonly AtlasSystem[]
   readonly progress: Progress
-  /** When each question is next due for review. It is computed after the first frame, and again after every answer. */
+  /**
+   * When each question is next due for review. Empty until it is computed, after the first frame and after each answer.
+   */
   readonly schedule: readonly ScheduledQuestion[]
   readonly settings: Settings
-  /** Whether `--dir` has set the folder for exercise files. */
-  readonly hasOwnFolder?: boolean
+  /** Whether the command line's `--dir` has set the folder for exercise files. */
+  readonly hasExplicitExerciseFolder?: boolean
   /** The pane that has the focus. A small screen shows only this one. */
   readonly focus: Pane
   readonly workshop: WorkshopState
@@ -39,7 +41,6 @@ export interface ScreenContext {
   readonly notice: string | null
 }
 
-/** The props of every screen component. */
 export interface ViewProps<State> {
   readonly context: ScreenContext
   readonly state: State

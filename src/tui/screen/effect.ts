@@ -9,7 +9,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Settings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
-/** A side effect that `update` asks the runtime to perform. Each is answered by a message, except for quitting. */
+/** A side effect that `update` asks the runtime to perform. Each but `quit` reports back with an `AppMessage`. */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-settings'; readonly settings: Settings }
@@ -20,7 +20,9 @@ export type AppEffect =
       readonly shouldShow?: boolean
       /** The number of the page to open, counting from 1 (default: where the learner left off). */
       readonly page?: number | undefined
-      /** Opens only the pages that the route `route.id` takes from the lesson, at the page with the id `route.page`. */
+      /**
+       * Opens the lesson as part of a route, with only that route's pages. `page` is the id of the page to show first.
+       */
       readonly route?: { readonly id: string; readonly page: string }
     }
   | { readonly type: 'open-lab'; readonly name: string }
@@ -31,8 +33,7 @@ export type AppEffect =
   /** Computes the review schedule. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
-   * Loads the recap of a track: the questions that the learner first answered wrongly. `next` is the lesson that
-   * follows the recap.
+   * Loads the track's questions that the learner got wrong at the first attempt. `next` is the lesson after the recap.
    */
   | {
       readonly type: 'load-track-recap'
@@ -40,11 +41,8 @@ export type AppEffect =
       readonly progress: Progress
       readonly next: LessonSummary | null
     }
-  /** Puts a text on the clipboard. */
   | { readonly type: 'copy'; readonly text: string }
-  /**
-   * Exports the run with this run code, in this format. `views` is what the stage shows if the format is a screencast.
-   */
+  /** Exports a run for sharing. `views` names the parts of the stage, such as the map, that a screencast shows. */
   | {
       readonly type: 'share'
       readonly lab: Lab
@@ -62,14 +60,12 @@ export type ExerciseEffect =
    * chose to continue it.
    */
   | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly existingPath?: string }
-  | { readonly type: 'edit-exercise'; readonly assignment: JudgingSetup }
-  | { readonly type: 'reset-exercise'; readonly assignment: JudgingSetup }
-  /**
-   * Runs this version (`text`) of the learner's file in one scenario, with tracing, so that the run can be replayed.
-   */
+  | { readonly type: 'edit-exercise'; readonly judgingSetup: JudgingSetup }
+  | { readonly type: 'reset-exercise'; readonly judgingSetup: JudgingSetup }
+  /** Runs this version (`text`) of the learner's file in one scenario, and records a trace for the replay screen. */
   | {
       readonly type: 'replay-exercise'
-      readonly assignment: JudgingSetup
+      readonly judgingSetup: JudgingSetup
       readonly text: string
       readonly scenario: ExerciseScenario
     }

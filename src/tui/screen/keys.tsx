@@ -4,23 +4,17 @@ import { clipLine, type Line, lineWidth, paintLines, type Span } from '../line.t
 import { useTheme } from '../prose/styled-text.tsx'
 import { Rows } from '../terminal/rows.tsx'
 
-/** A key and what it does, as shown in the footer: for example the key `w` with the label "book for Alice". */
+/** A keyboard key and what it does, as shown in the footer, such as `u undo`. */
 export interface KeyHint {
   readonly key: string
   readonly label: string
   /** Replaces the label when the footer is full. */
   readonly short?: string
-  /**
-   * When the footer's bottom row is full, it drops the hints with the lowest priority first (default 0), from the
-   * right.
-   */
+  /** When the footer's bottom row is full, the rightmost hint with the lowest priority (default 0) is dropped first. */
   readonly priority?: number
   /** If the key changes one of the lab's knobs, the knob's current value. */
   readonly current?: string
-  /**
-   * If the key changes one of the lab's knobs, all the knob's values, in the order in which the key cycles through
-   * them.
-   */
+  /** If the key changes one of the lab's knobs, all the values that it cycles through, in order. */
   readonly values?: readonly string[]
 }
 
@@ -63,10 +57,7 @@ const fits = (hints: readonly KeyHint[], columns: number, gap: number): boolean 
 /** The gap between two hints: three spaces, or two if the row would not fit otherwise. */
 const gapOf = (hints: readonly KeyHint[], columns: number): number => (fits(hints, columns, 3) ? 3 : 2)
 
-/**
- * Reduces the hints of knobs from all their values to the current one, the widest first, until `hasRoom` accepts them
- * or none is left to reduce.
- */
+/** Shortens knob hints from `replicas 1 [3] 5` to `replicas [3]`, the widest first, until `hasRoom` is true. */
 export const collapseKnobHints = (
   hints: readonly KeyHint[],
   hasRoom: (hints: readonly KeyHint[]) => boolean,
@@ -86,8 +77,8 @@ export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readon
 }
 
 /**
- * Lays out a page's key hints in at most `maxRows` rows, or more if they do not fit even when every knob shows only its
- * current value.
+ * Wraps a page's key hints into rows. To stay within `maxRows`, it shortens knob hints such as `replicas 1 [3] 5` to
+ * `replicas [3]`. If even that is not enough, the result has more rows.
  */
 export const layOutKeyHints = (
   hints: readonly KeyHint[],
@@ -102,18 +93,15 @@ export const layOutKeyHints = (
 }
 
 /**
- * Fits the footer's bottom row into `columns`. That row has the keys that do not depend on the page's content, such as
- * enter and esc.
- *
- * Labels are shortened first, and then hints are dropped, down to two. The last hint is always kept, because it is
- * usually `?`, which lists all keys.
+ * Fits the footer's bottom row, with common keys such as enter and esc, into `columns`. Labels are shortened first, and
+ * then hints are dropped, down to two. The last hint is always kept, because it is usually `?`, which lists all keys.
  */
-export const fitFixedKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
+export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
   if (hints.length < 3 || fits(hints, columns, 2)) return hints
   const shortened = hints.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
   if (fits(shortened, columns, 2)) return shortened
   const priorities = hints.slice(0, -1).map(({ priority = 0 }) => priority)
-  return fitFixedKeyHints(shortened.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1), columns)
+  return fitCommonKeyHints(shortened.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1), columns)
 }
 
 interface KeyRowProps {
@@ -122,7 +110,7 @@ interface KeyRowProps {
   readonly dimmed?: boolean
 }
 
-/** A row of key hints. A page's own keys are bright, and the fixed keys are dimmed. */
+/** A row of key hints. A page's own keys are bright, and common keys such as enter and esc are dimmed. */
 export const KeyRow = memo(({ hints, columns, dimmed = false }: KeyRowProps): ReactNode => {
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))

@@ -1,11 +1,8 @@
-/** A size in terminal cells. */
+/** A size in terminal cells. For the whole screen, it is everything that the layout depends on. */
 export interface Size {
   readonly columns: number
   readonly rows: number
-  /**
-   * Whether the screen is the workshop instructor's, on a projector. It then shows one pane at a time, however much
-   * room there is.
-   */
+  /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
 }
 
@@ -28,16 +25,16 @@ export interface Layout {
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
-  /** If false, either the prose or the stage is shown. That is so on a small screen, and if `Size.isProjected`. */
+  /** False if only one pane is shown at a time, as on a small screen or a workshop's projector. */
   readonly isSideBySide: boolean
   /**
-   * Whether the panes are side by side in at least 110x32. The stage then has room for extras, such as a space-time
-   * diagram beside the story.
+   * Whether `isSideBySide` holds and the terminal is at least 110x32. The stage then has room for more, such as a
+   * space-time diagram beside the story.
    */
   readonly isWide: boolean
   /**
-   * Whether the panes are side by side in at least 28 rows. The stage then fills its spare rows with views that the
-   * lesson page does not list.
+   * Whether `isSideBySide` holds and the terminal has at least 28 rows. The stage then fills its spare rows with
+   * pictures that the lesson page does not ask for.
    */
   readonly isTall?: boolean
 }

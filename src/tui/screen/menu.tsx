@@ -16,16 +16,12 @@ export interface MenuEntry {
 /** Menu entries, each with the description that the stage shows while it is highlighted. */
 export type MenuEntries = readonly (MenuEntry & { readonly about: string })[]
 
-/**
- * What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). `value` is that
- * entry's.
- */
+/** What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). */
 export type MenuMessage = { readonly type: 'highlighted' | 'chosen'; readonly value: string }
 
 interface MenuProps {
   readonly entries: readonly MenuEntry[]
-  /** The value of the highlighted entry. */
-  readonly at: string
+  readonly highlightedValue: string
   readonly rows: number
   readonly send: (message: MenuMessage) => void
 }
@@ -60,7 +56,7 @@ const fitGroupGaps = (entries: readonly MenuEntry[], rows: number): readonly Men
     : entries.map(entry => ({ ...entry, endsGroup: false }))
 
 /** A list to choose from with the arrows and enter. It calls `send` when an entry is highlighted or chosen. */
-export const Menu = ({ entries, at, rows, send }: MenuProps): ReactNode => {
+export const Menu = ({ entries, highlightedValue, rows, send }: MenuProps): ReactNode => {
   // In an empty list ink-select-input passes undefined, despite its types.
   const notify =
     (type: MenuMessage['type']) =>
@@ -74,7 +70,7 @@ export const Menu = ({ entries, at, rows, send }: MenuProps): ReactNode => {
       items={[...fitGroupGaps(entries, rows)]}
       initialIndex={Math.max(
         0,
-        entries.findIndex(({ value }) => value === at),
+        entries.findIndex(({ value }) => value === highlightedValue),
       )}
       limit={rows}
       indicatorComponent={Pointer}

@@ -6,7 +6,7 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { Rows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ScreenContext } from './context.ts'
-import { fitFixedKeyHints, type KeyHint, KeyRow, layOutKeyHints } from './keys.tsx'
+import { fitCommonKeyHints, type KeyHint, KeyRow, layOutKeyHints } from './keys.tsx'
 import { layoutOf } from './layout.ts'
 
 interface ScreenProps {
@@ -23,32 +23,25 @@ interface ScreenProps {
    * leaves.
    */
   readonly stage?: readonly Line[] | ((rows: number) => readonly Line[])
-  /** Whether a screen reader gets all rows of the stage, rather than only the last ones that fit. */
-  readonly readsFullStage?: boolean
+  /** Whether a screen reader gets the whole stage. By default it gets only the rows that would be visible on screen. */
+  readonly screenReaderGetsFullStage?: boolean
   /** Rows that span the full width and replace both the prose and the stage. */
   readonly fullWidth?: readonly Line[]
   /** Whether to leave out the side margins. */
   readonly edgeToEdge?: boolean
   /** A message in its own row above the key hints (default: the context's notice). */
   readonly notice?: string | null
-  /**
-   * A less important remark, such as the lesson that a question comes from. It appears above `notice`, if there is
-   * room.
-   */
+  /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Tests whether the page's content would still fit if it had only `rows` rows.
-   *
-   * A footer that needs an extra row normally takes the blank row below the title, which shifts the page up. If the
-   * content fits without its own last row, the footer takes that row instead, and the page stays where it is.
+   * Tests whether the content fits in `rows` rows. When the footer needs an extra row, the panes shrink if their
+   * content still fits. Otherwise they move up into the blank row below the title.
    */
   readonly contentFitsIn?: (rows: number) => boolean
-  /** The hints for this page's own keys. If omitted, as in a menu, their row goes to the content. */
+  /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
   readonly keys?: readonly KeyHint[]
-  /**
-   * The hints in the dimmed bottom row, for the keys that do not depend on the page's content, such as enter and esc.
-   */
-  readonly fixedKeys: readonly KeyHint[]
+  /** The hints in the dimmed bottom row, for keys that do not depend on the page's content, such as enter and esc. */
+  readonly commonKeyHints: readonly KeyHint[]
 }
 
 type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | 'contentFitsIn'>
@@ -61,22 +54,26 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  // The rows that the notice and the page's key hints may take without shrinking the page: their own two and, if the
-  // page shifts up, the blank row below the title.
-  const freeRows = layout.paneTopRow + 1
-  const maxKeyRows = Math.min(2, freeRows - noticeLines.length)
+  // The notice and the page's key hints have one row each. They can also gain the `paneTopRow - 1` blank rows below the
+  // title, by pushing the panes up. Anything beyond that shrinks the panes.
+  const rowsWithoutShrinkingPanes = layout.paneTopRow + 1
+  const maxKeyRows = Math.min(2, rowsWithoutShrinkingPanes - noticeLines.length)
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : layOutKeyHints(keys, size.columns, maxKeyRows)
-  const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= freeRows ? linesOf(aside) : []
-  const noticeRows = Math.max(keyLines.length < freeRows ? 1 : 0, asideLines.length + noticeLines.length)
-  const spare = freeRows - noticeRows - keyLines.length
+  const asideLines =
+    linesOf(aside).length + noticeLines.length + keyLines.length <= rowsWithoutShrinkingPanes ? linesOf(aside) : []
+  const noticeRows = Math.max(
+    keyLines.length < rowsWithoutShrinkingPanes ? 1 : 0,
+    asideLines.length + noticeLines.length,
+  )
+  const spare = rowsWithoutShrinkingPanes - noticeRows - keyLines.length
   const wantedBlank = layout.paneTopRow - 1
   const staysPut = spare < wantedBlank && contentFitsIn?.(layout.rows + spare - wantedBlank)
   const blankRows = staysPut ? wantedBlank : Math.max(0, Math.min(wantedBlank, spare))
   return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: layout.rows + spare - blankRows }
 }
 
-/** The row on which the panes start, on a screen with one row of page keys. A long notice moves them up. */
+/** The row on which the panes start, given one row of the page's key hints. A notice that wraps pushes the panes up. */
 export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
@@ -90,17 +87,16 @@ export const Screen = (props: ScreenProps): ReactNode => {
   // A screen reader always gets both panes, one after the other.
   const showsBothPanes = layout.isSideBySide || theme.screenReader
   const switchesPanes = !showsBothPanes && fullWidth === undefined && stage.length > 0
-  const fixedKeys =
-    switchesPanes && props.fixedKeys.every(({ key }) => key !== 'tab')
+  const commonKeyHints =
+    switchesPanes && props.commonKeyHints.every(({ key }) => key !== 'tab')
       ? [
           { key: 'tab', label: focus === 'prose' ? 'picture' : 'words', priority: Number.POSITIVE_INFINITY },
-          ...props.fixedKeys,
+          ...props.commonKeyHints,
         ]
-      : props.fixedKeys
+      : props.commonKeyHints
   const showsProse = fullWidth === undefined && (showsBothPanes || focus === 'prose' || stage.length === 0)
-  // A stage that is too tall keeps its last rows, which show the latest events. With `readsFullStage`, a screen reader
-  // gets all rows.
-  const keptRows = theme.screenReader && props.readsFullStage ? stage.length : rows
+  // A stage that is too tall keeps its last rows, which show the latest events.
+  const keptRows = theme.screenReader && props.screenReaderGetsFullStage ? stage.length : rows
   const painted = useMemo(
     () => paintLines(fullWidth ?? stage.slice(-keptRows), theme),
     [fullWidth, stage, keptRows, theme],
@@ -147,7 +143,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
       {keyLines.map(hints => (
         <KeyRow key={hints[0]?.key ?? ''} hints={hints} columns={size.columns} />
       ))}
-      <KeyRow hints={fitFixedKeyHints(fixedKeys, size.columns)} columns={size.columns} dimmed />
+      <KeyRow hints={fitCommonKeyHints(commonKeyHints, size.columns)} columns={size.columns} dimmed />
     </Box>
   )
 }

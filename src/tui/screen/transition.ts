@@ -2,10 +2,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { AppEffect } from './effect.ts'
 import type { Pane } from './layout.ts'
 
-/**
- * What a screen returns for a key press or a timer tick: its next state, and what it wants the app to do.
- * `OpenedScreen` is the type of the screens that it can open.
- */
+/** A screen's reaction to a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface Transition<State, OpenedScreen = never> {
   readonly state: State
   /** A message to show above the key hints, until the next key. */

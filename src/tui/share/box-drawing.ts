@@ -1,7 +1,7 @@
 /** A rectangle within a cell, in pixels: left, top, width and height. */
 export type CellRect = readonly [number, number, number, number]
 
-/** The width of one terminal cell in an exported SVG. */
+/** The size of one terminal cell in an exported SVG. */
 export const CELL_WIDTH_PX = 9
 export const CELL_HEIGHT_PX = 18
 
@@ -21,7 +21,8 @@ const ROUND = '╭╮╰╯'
 
 /**
  * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
- * Each stroke covers `centreOverlapPx` of the centre; with 0 the centre stays empty, which makes a corner look round.
+ * The strokes meet in a square of side `thickness`. A `centreOverlapPx` of 0 leaves it empty, which rounds off a
+ * corner.
  */
 const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly CellRect[] =>
   [...(arms ?? '')].map((arm): CellRect => {
@@ -42,10 +43,7 @@ const armRects = (arms: string | undefined, thickness: number, centreOverlapPx =
     ]
   })
 
-/**
- * The characters in which a light line joins a heavy border, each with the directions of its heavy strokes and of its
- * light stroke.
- */
+/** The characters in which a light line joins a heavy border, each with its heavy arms and its light arm. */
 const JOINTS = new Map([
   ['┷', ['lr', 'u']],
   ['┯', ['lr', 'd']],

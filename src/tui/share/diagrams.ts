@@ -17,10 +17,7 @@ const escapeMermaid = (text: string): string =>
 /** Mermaid rejects a diagram of more than 50,000 characters, and nobody reads that many arrows. */
 const MAX_MERMAID_LINES = 400
 
-/**
- * A Mermaid sequence diagram of a run, without background messages. Messages appear in the order in which they arrive
- * or are lost.
- */
+/** A Mermaid sequence diagram of a run, without background traffic. Messages appear when they arrive or are lost. */
 export const toMermaid = ({ trace, story, clients, servers }: RunView): string => {
   const nodes = [...clients, ...servers]
   // Nodes get generated ids, because a name such as `end` or `box` is a Mermaid keyword.

@@ -6,6 +6,7 @@ import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForViews } from '../stage/logs.ts'
+import { isStaticPanel } from '../stage/requested-panels.ts'
 import {
   advanceWithoutStopping,
   createRunningLab,
@@ -15,7 +16,6 @@ import {
   withSession,
 } from '../stage/running-lab.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { isStaticPanel } from '../stage/wanted-panels.ts'
 import { createTheme } from '../theme.ts'
 
 /**
@@ -41,7 +41,7 @@ const layout: Layout = {
 /** How long the last frame stays before a recording ends or loops. */
 export const LAST_FRAME_HOLD_MS = 3000
 const FRAME_MS = 100
-/** For this long the run plays at normal speed. Then it speeds up, and at `MAX_DURATION_MS` it jumps to its end. */
+/** A recording plays at normal speed for this long, and then gets gradually faster. */
 const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
@@ -51,15 +51,12 @@ const defaultViews = (lab: Lab): readonly ViewName[] => {
 }
 
 /**
- * Plays a run on the stage until `untilUs`, and returns the frames. A long run speeds up, and jumps to its end after
- * `MAX_DURATION_MS`.
- *
- * The stage shows `pageViews`. If that list is empty, the stage shows the story and the first of the lab's panels that
- * changes with the run.
+ * Plays a run until the simulated time `untilUs`, and returns the frames, skipping to the end once the recording is
+ * `MAX_DURATION_MS` long. The stage shows `pageViews`, or by default the story and the lab's first non-static panel.
  */
 export const recordScreencast = (
   lab: Lab,
-  choice: RunInputs,
+  inputs: RunInputs,
   untilUs: number,
   pageViews: readonly ViewName[],
 ): readonly ScreencastFrame[] => {
@@ -77,10 +74,10 @@ export const recordScreencast = (
     return Array.from({ length: SCREENCAST_SIZE.rows }, (_, y) => rows[y]?.trimEnd() ?? '')
   }
   const frames: ScreencastFrame[] = []
-  let running = playLab(createRunningLab(lab, choice))
+  let running = playLab(createRunningLab(lab, inputs))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
-    // Playback speeds up with the time that it has played, so hide the first `NORMAL_SPEED_MS` from it.
+    // Playback accelerates as `watchedMs` grows. Holding it at 0 for `NORMAL_SPEED_MS` delays that.
     running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
     running = advanceWithoutStopping(running, FRAME_MS)

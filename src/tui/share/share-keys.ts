@@ -10,19 +10,21 @@ export const SHARE_OPTIONS = [
 ] as const
 
 /**
- * Handles a key press on the share screen. An option's digit exports the run, and any other key closes the screen.
- * Without a `lab` there is no run to export, so every key closes it.
- *
- * `views` is what the stage shows in an exported animation. The returned state is the run code, or null to close.
+ * Handles a key press on the share screen, whose only state is the run code that it displays (null closes it). With a
+ * `lab`, the keys 1 to 3 export the run as in `SHARE_OPTIONS`, and an animation shows `views`. Other keys close it.
  */
 export const onShareKey = (
-  code: string,
-  key: string,
+  runCode: string,
+  pressedKey: string,
   lab: Lab | undefined,
   views: readonly ViewName[],
 ): Transition<string | null> => {
-  const option = SHARE_OPTIONS[Number(key) - 1]
+  const option = SHARE_OPTIONS[Number(pressedKey) - 1]
   if (option === undefined || lab === undefined) return { state: null }
   const { label, format } = option
-  return { state: code, notice: `Making the ${label}.`, effects: [{ type: 'share', lab, code, format, views }] }
+  return {
+    state: runCode,
+    notice: `Making the ${label}.`,
+    effects: [{ type: 'share', lab, code: runCode, format, views }],
+  }
 }

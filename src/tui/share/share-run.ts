@@ -44,8 +44,8 @@ export const exportRun = (
   views: readonly ViewName[] = [],
 ): string => {
   const { seed, settings, commands, endUs } = code
-  const choice = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
-  const run = runLab(lab, choice, { trace: true, narrating: true, incrementalChecks: false })
+  const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
+  const run = runLab(lab, inputs, { trace: true, collectsDisplayData: true, incrementalChecks: false })
   if (format === 'mermaid') return toMermaid(run)
   if (format === 'shiviz') return toShiviz(run)
   const title = `netsplit: ${sanitizeLine(lab.title)}`
@@ -57,7 +57,7 @@ export const exportRun = (
       `See for yourself: netsplit lab '${formatRunCode({ ...lab, id: publicName(lab.id) }, code)}'\n`,
     ].join('\n')
   }
-  const frames = recordScreencast(lab, choice, run.story.at(-1)?.atUs ?? 0, views)
+  const frames = recordScreencast(lab, inputs, run.story.at(-1)?.atUs ?? 0, views)
   if (format === 'cast') return toAsciicast(frames, title)
   return `${toAnimatedSvg(
     frames.map(({ atMs, rows }) => ({ atMs, rows: rowsToSvg(rows) })),

@@ -30,7 +30,7 @@ export const ShareScreen = ({ context, state: code }: ViewProps<string>): ReactN
       fullWidth={[...rows, ...below]}
       edgeToEdge
       keys={SHARE_OPTIONS.map(({ label }, index) => ({ key: `${index + 1}`, label }))}
-      fixedKeys={[{ key: 'esc', label: 'back' }]}
+      commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />
   )
 }

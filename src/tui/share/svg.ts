@@ -71,10 +71,7 @@ interface Segment {
   readonly width: number
 }
 
-/**
- * Splits a painted row into segments of one style. It relies on the theme's output: one code per escape sequence, and 0
- * resets them all.
- */
+/** Splits a row into segments of one style. Assumes one SGR parameter per escape sequence, as the theme writes them. */
 const parseSegments = (row: string): Segment[] => {
   const segments: Segment[] = []
   let codes: readonly string[] = []
@@ -137,9 +134,8 @@ export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
   )
 
 /**
- * Builds a self-contained, animated SVG from frames whose rows come from `rowsToSvg`. `columns` is the screen's width
- * in cells. Each version of a row appears once, and is hidden while another is current. A viewer without animation
- * shows the last frame.
+ * Builds a self-contained, animated SVG of a screen `columns` cells wide, from frames whose rows come from `rowsToSvg`.
+ * The file stores each version of a row once, and toggles its visibility. Without animation, the last frame shows.
  */
 export const toAnimatedSvg = (frames: readonly ScreencastFrame[], columns: number, title = ''): string => {
   const last = frames.at(-1)

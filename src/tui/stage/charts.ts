@@ -53,10 +53,7 @@ export const describeCharts = (views: readonly ChartView[]): readonly string[] =
     ),
   ])
 
-/**
- * Measures the lab's charts at the session's current moment. `ids` selects the charts. An empty list selects the charts
- * that have no id.
- */
+/** The current data of the lab's charts with these `ids`. By default, that of the charts that have no id. */
 export const chartsOfRun = (session: Session, ids: readonly string[] = []): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
@@ -74,7 +71,6 @@ const barsOf = (session: Session, { title, unit, bars }: LabChart): Omit<ChartVi
   }),
 })
 
-/** Draws a table, with the names aligned left and the numbers aligned right. */
 const tableLines = (table: Table, width: number): readonly Line[] => {
   const widths = (table[0] ?? []).map((_, column) => Math.max(...table.map(row => stringWidth(row[column] ?? ''))))
   const room = width - (widths[0] ?? 0)
@@ -126,8 +122,7 @@ export const drawCharts = (
       ...tableLines(table, width),
       ...(rates ? drawRates(rates, width, height - rows.length - 1, theme) : []),
     ]
-    // A chart is shown in full or not at all. The exception is a first chart without a table, which is shown without
-    // its bars, as labels and values.
+    // A chart that does not fit is left out. If it would be the first and has no table, only its bars are left out.
     if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
     else if (rows.length === 0 && table.length === 0)
       rows.push(
@@ -142,8 +137,8 @@ export const drawCharts = (
 const chartRows = ({ bars, table = [], rates }: ChartView, rowsPerRatePlot: number): number =>
   1 + 2 * bars.length + table.length + (rates ? rates.series.length * rowsPerRatePlot + 1 : 0)
 
-/** In a wider chart it is hard to match a label to its number. */
-const MAX_COLUMNS = 80
+/** The maximum width of a chart, in terminal columns. Any wider, and it is hard to match a label to its number. */
+const MAX_CHART_WIDTH = 80
 
 /** The charts as a panel. `timeText` goes at the right end of the first heading. */
 export const chartsPanel = (views: readonly ChartView[], timeText: string): Panel => ({
@@ -151,6 +146,6 @@ export const chartsPanel = (views: readonly ChartView[], timeText: string): Pane
     min: views[0] ? chartRows(views[0], 2) - views[0].bars.length : 0,
     max: views.reduce((rows, view) => rows + chartRows(view, 6) + 1, -1),
   }),
-  draw: (width, height, theme) => drawCharts(views, timeText, Math.min(width, MAX_COLUMNS), height, theme),
+  draw: (width, height, theme) => drawCharts(views, timeText, Math.min(width, MAX_CHART_WIDTH), height, theme),
   describe: () => describeCharts(views).map(text => line(text)),
 })

@@ -29,12 +29,12 @@ export const boxesOverlap = (a: Box, b: Box): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/** The offsets to try when a place is taken, nearest first. A row is about as high as two columns are wide. */
+/** The offsets that `takeNear` tries, nearest first. A row is about as high as two columns are wide. */
 const NEARBY_OFFSETS = offsetsWithin(4)
   .flatMap(y => offsetsWithin(9).map(x => ({ x, y: -y })))
   .sort((a, b) => Math.hypot(a.x, 2 * a.y) - Math.hypot(b.x, 2 * b.y))
 
-/** Tracks the occupied areas of a canvas, so that nothing is drawn over them. */
+/** Finds room on a canvas for labels and other boxes, and remembers which areas it has given away. */
 export class FreeSpace {
   readonly #size: BoxSize
   readonly #taken: Box[]

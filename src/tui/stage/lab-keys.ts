@@ -4,12 +4,12 @@ import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
-  hasWorkAhead,
   labPlaybackDriver,
   playLab,
   type RunningLab,
   restartLab,
   stopLab,
+  willActWithoutInput,
   withSession,
 } from './running-lab.ts'
 
@@ -21,7 +21,7 @@ export interface LabTransition {
 
 const withRestartNotice = (running: RunningLab, message: string): LabTransition => ({
   running,
-  notice: hasWorkAhead(running) ? `${message} Press space to run it.` : message,
+  notice: willActWithoutInput(running) ? `${message} Press space to run it.` : message,
 })
 
 /**
@@ -75,11 +75,9 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
 }
 
 /**
- * Handles the press of a letter that the lab binds to a knob or to commands. Some knobs restart the run. Otherwise the
- * run plays on, unless the learner had stopped it.
- *
- * The commands happen at least a microsecond after everything on the screen, because the checkers treat simultaneous
- * events as concurrent.
+ * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
+ * `restartsOnKeyPress`, restarts the run. Otherwise the run plays on, unless the learner had stopped it. The clock
+ * first advances by 1 µs, or the checkers would treat the commands as concurrent with the latest event.
  */
 export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
   const { session } = running

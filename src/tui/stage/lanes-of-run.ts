@@ -8,10 +8,7 @@ import { computeLaneCuts, type Lane, type LanesView } from './lanes.ts'
 import type { DrawableLab } from './running-lab.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 
-/**
- * Orders the lanes, with the servers in the middle. A client goes on the right if it is located at (`at`) a server in
- * the right half, and otherwise on the left.
- */
+/** Orders the lanes: servers in the middle, and each client on the side nearer its home server (`at`), or else left. */
 const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
   if (servers.length === 1 && clients.length === 2) return clients.toSpliced(1, 0, ...servers)
@@ -27,15 +24,15 @@ const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: read
   const lanes = laneOrderOf(lab, servers, clients).map(
     (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
   )
-  const serverOf = (id: string): string => lab.nodes.find(node => node.id === id)?.at ?? id
+  const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.at ?? id
   return {
     lanes,
     words: lab.words,
-    laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, serverOf)),
+    laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
   }
 })
 
-/** The lanes that are drawn beside the story: a vertical lifeline for each server and client of the run. */
+/** The lanes that are drawn beside the story: a vertical line for each server and client of the run. */
 export const lanesOfRun = ({ session }: DrawableLab): LanesView =>
   lanesOf(session.lab, session.servers, session.clients)
 

@@ -15,39 +15,39 @@ export interface Lane {
   readonly name: string
 }
 
-/** The cut links between lanes. Every number is the index of a lane. */
+/** The cut links at one moment, as a sequence diagram shows them. Every number is an index into its `Lane`s. */
 interface LaneCuts {
-  /** The network partitions. Each is drawn as a vertical line (a wall) just right of the lane with this index. */
-  readonly walls: readonly number[]
+  /** Each network partition, as the index of the last lane on its left. It is drawn as a vertical line. */
+  readonly partitions: readonly number[]
   /** The cut links that cross no partition, with one entry for each direction. */
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
 
-/** What is needed to draw the nodes' lifelines (lanes) beside the story. */
+/** What is needed to draw the sequence diagram beside the story, which has a vertical line (lane) for each node. */
 export interface LanesView {
-  /** Clients on the outside, servers between them. */
+  /** From left to right. The servers are in the middle, between the clients. */
   readonly lanes: readonly Lane[]
-  /** The lab's vocabulary, which maps a protocol's label for a message to the label to show on its arrow. */
+  /** Replacement texts for the labels on message arrows, keyed by the protocol's own label. */
   readonly words?: { readonly [word: string]: string }
-  /** Sorts the links that are cut at some moment into whole partitions and single cut links. */
+  /** Classifies the given cut links into whole partitions and individual cuts. */
   laneCutsOf(cuts: CutLinks): LaneCuts
 }
 
 /**
- * Sorts cut links into partitions and single cuts. There is a partition between two lanes if every link from a server
- * on the left to a server on the right is cut both ways. `serverOf` gives the server at which a client is located, and
- * any other node's own id.
+ * Classifies cut links into partitions and individual cuts. Two adjacent servers have a partition between their lanes
+ * if all links between the servers on its two sides are cut both ways. `homeServerOf` maps a client to the server that
+ * it is attached to and cut off with, and any other node to itself.
  */
 export const computeLaneCuts = (
   cuts: CutLinks,
   lanes: readonly Lane[],
   servers: readonly string[],
-  serverOf: (id: string) => string,
+  homeServerOf: (id: string) => string,
 ): LaneCuts => {
-  if (cuts.size === 0) return { walls: [], links: [] }
+  if (cuts.size === 0) return { partitions: [], links: [] }
   const isCut = (a: string, b: string): boolean => cuts.has(`${a}>${b}`)
   const laneOf = (id: string): number => lanes.findIndex(lane => lane.id === id)
-  const walls = servers
+  const partitions = servers
     .slice(0, -1)
     .filter((_, index) =>
       servers.slice(0, index + 1).every(a => servers.slice(index + 1).every(b => isCut(a, b) && isCut(b, a))),
@@ -56,12 +56,12 @@ export const computeLaneCuts = (
   const links = [...cuts].flatMap(link => {
     const [a = '', b = ''] = link.split('>')
     const [from, to] = [laneOf(a), laneOf(b)]
-    // A client's cut link needs no marker if the link between the servers at which its two ends are located is cut too.
-    const isImplied = (serverOf(a) !== a || serverOf(b) !== b) && isCut(serverOf(a), serverOf(b))
-    const isWalled = walls.some(wall => from <= wall !== to <= wall)
-    return from < 0 || to < 0 || isImplied || isWalled ? [] : [{ from, to }]
+    // If Alice is attached to n1 and n1 is cut off from n2, the cut from Alice to n2 needs no marker of its own.
+    const isImplied = (homeServerOf(a) !== a || homeServerOf(b) !== b) && isCut(homeServerOf(a), homeServerOf(b))
+    const crossesPartition = partitions.some(partition => from <= partition !== to <= partition)
+    return from < 0 || to < 0 || isImplied || crossesPartition ? [] : [{ from, to }]
   })
-  return { walls, links }
+  return { partitions, links }
 }
 
 /** The column of each lane. It leaves room for the full names at both ends. */
@@ -74,22 +74,16 @@ const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => 
   )
 }
 
-/**
- * The minimum width for these lanes, in columns. Neighbours are far enough apart for their names, and for an arrow
- * labelled with one letter.
- */
+/** The fewest columns in which adjacent lanes have room for their names, and for an arrow labelled with one letter. */
 export const minLanesWidth = (lanes: readonly Lane[]): number => {
   const widths = lanes.map(({ name }) => stringWidth(name))
   // Names are centred above their lanes, with at least one space between them.
-  const steps = widths.slice(1).map((width, index) => Math.ceil((width + (widths[index] ?? 0)) / 2) + 1)
+  const laneDistances = widths.slice(1).map((width, index) => Math.ceil((width + (widths[index] ?? 0)) / 2) + 1)
   const ends = Math.floor((widths[0] ?? 0) / 2) + Math.floor((widths.at(-1) ?? 0) / 2)
-  return (lanes.length - 1) * Math.max(5, ...steps) + ends + 1
+  return (lanes.length - 1) * Math.max(5, ...laneDistances) + ends + 1
 }
 
-/**
- * A message's arrow, from the sender's column to the column of its head. A lost message ends at the first partition in
- * its path.
- */
+/** A message's arrow. `end` is the arrowhead's column. A lost message stops at the first partition in its path. */
 interface LaneArrow {
   readonly from: number
   readonly end: number
@@ -101,17 +95,17 @@ const placeArrow = (
   arrow: StoryArrow,
   view: LanesView,
   columns: readonly number[],
-  walls: readonly number[],
+  partitionColumns: readonly number[],
 ): readonly LaneArrow[] => {
   const [from, to] = [arrow.from, arrow.to].map(id => columns[view.lanes.findIndex(lane => lane.id === id)])
   if (from === undefined || to === undefined || from === to) return []
-  const crossed = arrow.lost ? walls.filter(wall => wall < from !== wall < to) : []
+  const crossed = arrow.lost ? partitionColumns.filter(column => column < from !== column < to) : []
   const end = to > from ? Math.min(to - 1, ...crossed) : Math.max(to + 1, ...crossed)
   const carried = arrow.message.info.word ?? ''
   return end === from ? [] : [{ from, end, lost: arrow.lost, label: sanitizeLine(view.words?.[carried] ?? carried) }]
 }
 
-/** Arrows can share a row, so this draws all the lines first, then the heads, and the labels that still fit in full. */
+/** Arrows can share a row, so all shafts are drawn before any arrowhead. A label is drawn only if it fits in full. */
 const drawArrows = (canvas: Canvas, arrows: readonly LaneArrow[], y: number, style: Style, { glyph }: Theme): void => {
   const space = new FreeSpace(
     canvas,
@@ -134,10 +128,7 @@ const STATUS_MARKERS = {
   paused: { glyphName: 'paused', word: 'frozen', style: 'unknown' },
 } as const
 
-/**
- * Draws one machine's vertical lifeline. While the machine is down or paused, a glyph replaces the line. A word names
- * that status once, in the first row that has room and no arrow.
- */
+/** Draws a machine's lane. While it is down or paused, a glyph replaces the line, labelled once `down` or `frozen`. */
 const drawLane = (
   canvas: Canvas,
   space: FreeSpace,
@@ -168,15 +159,12 @@ const drawLane = (
   }
 }
 
-/**
- * The columns at which a row's partitions and cut links are marked. A cut link is marked beside the receiver's lane, on
- * the sender's side.
- */
+/** The columns at which to mark partitions and cut links. A cut goes beside the receiver, on the sender's side. */
 const cutColumnsOf = (
-  { walls, links }: LaneCuts,
+  { partitions, links }: LaneCuts,
   columns: readonly number[],
 ): Record<keyof LaneCuts, readonly number[]> => ({
-  walls: walls.map(left => Math.round(((columns[left] ?? 0) + (columns[left + 1] ?? 0)) / 2)),
+  partitions: partitions.map(left => Math.round(((columns[left] ?? 0) + (columns[left + 1] ?? 0)) / 2)),
   links: links.map(({ from, to }) => (columns[to] ?? 0) + Math.sign(from - to)),
 })
 
@@ -209,8 +197,8 @@ export const drawLanes = (
     cuts = line?.cuts ?? cuts
     return cutColumnsOf(view.laneCutsOf(cuts), columns)
   })
-  const taken = cutColumns.flatMap(({ walls, links }, index) =>
-    [...walls, ...links].map(x => ({ x, y: index + 1, width: 1, height: 1 })),
+  const taken = cutColumns.flatMap(({ partitions, links }, index) =>
+    [...partitions, ...links].map(x => ({ x, y: index + 1, width: 1, height: 1 })),
   )
   const space = new FreeSpace(canvas, taken)
   for (const [index, { id }] of view.lanes.entries())
@@ -218,10 +206,10 @@ export const drawLanes = (
   for (const [index, line] of rows.entries()) {
     const row = index + 1
     const isLater = line !== null && current !== undefined && line.index > current.index
-    const { walls, links } = cutColumns[index]!
-    for (const x of walls) canvas.text(x, row, theme.glyph.doubleVertical, 'bad')
+    const { partitions, links } = cutColumns[index]!
+    for (const x of partitions) canvas.text(x, row, theme.glyph.doubleVertical, 'bad')
     for (const x of links) canvas.text(x, row, theme.glyph.dashedVertical, 'bad')
-    const arrows = line?.arrows.flatMap(arrow => placeArrow(arrow, view, columns, walls)) ?? []
+    const arrows = line?.arrows.flatMap(arrow => placeArrow(arrow, view, columns, partitions)) ?? []
     drawArrows(canvas, arrows, row, isLater ? 'dim' : line === current ? 'strong' : 'plain', theme)
   }
   return canvas.lines()

@@ -39,31 +39,35 @@ export interface LineAnchor extends Point {
  */
 export const ROUTING_COST = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
-/**
- * Returns the A* heuristic: a lower bound on the cost from a cell to the nearest of `targets`. `canShare` says that
- * there is an existing line to merge with, along which steps are cheaper.
- */
-const estimateTo = (targets: readonly LineAnchor[], canShare: boolean): ((x: number, y: number) => number) => {
+/** Returns the A* heuristic: a lower bound on the cost from a cell to the nearest of `targets`. */
+const remainingCostHeuristic = (
+  targets: readonly LineAnchor[],
+  canMergeWithExistingLine: boolean,
+): ((x: number, y: number) => number) => {
   const [xs, ys] = [targets.map(({ x }) => x), targets.map(({ y }) => y)]
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
-  const [column, row] = canShare ? [ROUTING_COST.shared, ROUTING_COST.shared] : [ROUTING_COST.column, ROUTING_COST.row]
+  const [column, row] = canMergeWithExistingLine
+    ? [ROUTING_COST.shared, ROUTING_COST.shared]
+    : [ROUTING_COST.column, ROUTING_COST.row]
   return (x, y) => column * Math.max(0, left - x, x - right) + row * Math.max(0, top - y, y - bottom)
 }
 
 /**
- * Routes lines of horizontal and vertical segments around obstacles. Every line belongs to a named bundle. Lines of the
- * same bundle may merge and share cells, and lines of different bundles keep apart.
+ * Routes lines of horizontal and vertical segments around obstacles. The caller assigns each line to a bundle: a named
+ * set of lines that may merge, such as all lines from one gateway. Lines of different bundles keep apart.
  */
 export class LineRouter {
   readonly #size: BoxSize
   readonly #blocked: Uint8Array
-  /** The extra cost of entering a cell. Each cell has two entries: for entering vertically, then horizontally. */
+  /**
+   * The extra cost of entering a cell: at `2 * cell` for a vertical move, and at `2 * cell + 1` for a horizontal one.
+   */
   readonly #penalties: Uint16Array
   /** For each cell, a bit mask of the directions in which the lines routed so far leave it. */
   readonly #directionMasks: Uint8Array
-  /** The bundle whose line leaves a cell in a given direction, at the index `4 * cell + direction`. */
+  /** The name of the bundle (a set of lines that may merge) that leaves a cell, indexed by `4 * cell + direction`. */
   readonly #bundleByExit: (string | undefined)[]
-  /** For each bundle of lines that had to cross or overlap earlier lines, the total cost of doing so. */
+  /** The total cost of crossing or overlapping earlier lines, by the `bundle` name that was passed to `connect`. */
   readonly conflictCostByBundle: Map<string, number> = new Map()
 
   constructor(size: BoxSize, obstacles: readonly Box[]) {
@@ -89,10 +93,7 @@ export class LineRouter {
     return cells.filter(cell => cell >= 0)
   }
 
-  /**
-   * Discourages lines from passing through a box, by adding a cost for entering any of its cells vertically or
-   * horizontally.
-   */
+  /** Discourages lines from passing through a box, by adding a cost for entering any of its cells. */
   addPenalty(box: Box, verticalCost: number, horizontalCost: number): void {
     for (const cell of this.#cellsOf(box)) {
       this.#penalties[2 * cell]! += verticalCost
@@ -136,7 +137,7 @@ export class LineRouter {
     const previous = new Int32Array(costs.length)
     const buckets: number[][] = []
     const isDone = new Uint8Array(costs.length)
-    const estimate = estimateTo(ends, this.#bundleByExit.includes(bundle))
+    const estimate = remainingCostHeuristic(ends, this.#bundleByExit.includes(bundle))
     let bucket = 0
     const reach = (x: number, y: number, direction: number, cost: number, from: number): void => {
       const cell = this.#cellAt(x + DX[direction]!, y + DY[direction]!)

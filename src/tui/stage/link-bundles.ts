@@ -4,14 +4,11 @@ import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 /** Two nodes (machines or clients) that need a line between them on the map. */
 export interface MapConnection extends NodePair {
   /**
-   * Whether the link is cut.
-   *
-   * - `cut`: in both directions.
-   * - `partitioned`: in both directions, by a partition that is drawn as a wall across the map.
-   * - `one-way`: only from `from` to `to`.
+   * `cut-one-way` is cut only from `from` to `to`. `cut` and `partitioned` are cut in both directions, the latter by a
+   * partition that is drawn as a line across the map.
    */
-  readonly state: 'works' | 'partitioned' | 'cut' | 'one-way'
-  /** The name of the link's bundle. The lines of one bundle may merge and share cells. */
+  readonly state: 'works' | 'partitioned' | 'cut' | 'cut-one-way'
+  /** Links with the same `bundle` name may merge into one line, as those that fan out of one machine do. */
   readonly bundle: string
   /** Whether the link is part of a bus: one shared line that stands for all links among fully connected machines. */
   readonly isBus?: boolean
@@ -22,24 +19,17 @@ export interface MapConnection extends NodePair {
 /** A key for a pair of nodes that is the same in both directions. */
 export const pairKey = ({ from, to }: NodePair): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
-/**
- * If at least this many machines are all linked to one another, they are drawn on one shared line (a bus), because a
- * line for each pair would be a tangle.
- */
+/** This many fully connected machines are drawn on one line (a bus), because a line for each pair would be a tangle. */
 const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The most cut links among fully connected machines that are drawn as separate lines. With more cuts, the machines are
- * too far from fully connected to be shown on one shared line. The map then lists those cuts in captions, and gives
- * every other link its own line.
+ * The most cut links among fully connected machines that get a line each. With more, joining the machines by a single
+ * line (a bus) would mislead, so no links are merged and the cuts become captions such as `n1 ╳ n4`.
  */
 const MAX_CUT_LINES = 3
 
-/**
- * Greedily finds disjoint cliques (groups in which every machine is linked to every other) of at least
- * `MIN_BUS_MACHINES` machines.
- */
+/** Greedily finds disjoint cliques (fully connected sets) of at least `MIN_BUS_MACHINES` machines. */
 const findCliques = (ids: readonly string[], pairs: readonly NodePair[]): readonly (readonly string[])[] => {
   const linked = new Set(pairs.map(pairKey))
   const cliques: string[][] = []
@@ -52,23 +42,20 @@ const findCliques = (ids: readonly string[], pairs: readonly NodePair[]): readon
   return cliques
 }
 
-/**
- * Whether a machine is cut off from all others in a fully connected group. A one-way cut counts if it affects all of
- * the machine's outgoing links, or all of its incoming links.
- */
+/** Whether all links between a machine and the rest of its clique are cut: both ways, all outgoing, or all incoming. */
 const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapConnection[]): boolean => {
   const cliqueLinks = links.filter(
     ({ from, to }) => (from === id && clique.includes(to)) || (to === id && clique.includes(from)),
   )
   return (
     cliqueLinks.every(({ state }) => state === 'cut') ||
-    (['from', 'to'] as const).some(end => cliqueLinks.every(link => link.state === 'one-way' && link[end] === id))
+    (['from', 'to'] as const).some(end => cliqueLinks.every(link => link.state === 'cut-one-way' && link[end] === id))
   )
 }
 
 /**
- * Bundles the links between two tiers, such as several gateways that all call the same servers, so that they share one
- * line. The remaining links go to `bundleFans`.
+ * Merges the links between two tiers, such as gateways that all call the same servers, into one line. The remaining
+ * links merge only where at least `minFanLinks` of them fan out of, or into, one node.
  */
 const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): readonly MapConnection[] => {
   const callersOf = (id: string): readonly string[] =>
@@ -91,10 +78,7 @@ const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): read
   ]
 }
 
-/**
- * Bundles the links that fan out of, or into, the same node, so that they share one line there. A fan needs at least
- * `minLinks` links in the same state. The largest fans are bundled first.
- */
+/** Merges at least `minLinks` links that fan out of, or into, one node and have the same `state`. Largest fan first. */
 const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly MapConnection[] => {
   const fans = links.flatMap(link =>
     (['from', 'to'] as const).map(end => ({
@@ -109,10 +93,8 @@ const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly
 }
 
 /**
- * Every pair of nodes that needs a line on the map, each still in a bundle of its own (see `bundleConnections`).
- *
- * A cut between nodes that never talk to each other is normally left out. It is included if the map would otherwise
- * show no cut or partition at all.
+ * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleConnections` does that. A cut
+ * between nodes that never talk to each other is included only if the map would otherwise show no cut or partition.
  */
 export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): readonly MapConnection[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
@@ -131,31 +113,34 @@ export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): rea
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
     const crossesPartition = sideOf(from) !== undefined && sideOf(to) === !sideOf(from)
     const state =
-      isForwardCut !== isBackwardCut ? 'one-way' : !isForwardCut ? 'works' : crossesPartition ? 'partitioned' : 'cut'
+      isForwardCut !== isBackwardCut
+        ? 'cut-one-way'
+        : !isForwardCut
+          ? 'works'
+          : crossesPartition
+            ? 'partitioned'
+            : 'cut'
     found.set(bundle, { from, to, state, bundle })
   }
   return [...found.values()]
 }
 
-const isCut = ({ state }: MapConnection): boolean => state === 'cut' || state === 'one-way'
+const isCut = ({ state }: MapConnection): boolean => state === 'cut' || state === 'cut-one-way'
 
+/** A client's home server is the one that the lab file attaches it to (`at`). Some clients have none. */
 interface LinksByCategory {
-  /** From a client to the server at which it is located. */
-  readonly toHomeServer: MapConnection[]
-  /** From a client that is located at a server to any other node. */
-  readonly awayFromHome: MapConnection[]
-  /** From a client that is located at no server. */
-  readonly ofStandaloneClients: MapConnection[]
-  /** Among fully connected machines, drawn as one shared line. */
+  readonly clientsToHomeServer: MapConnection[]
+  readonly clientsBypassingHomeServer: MapConnection[]
+  readonly clientsWithoutHomeServer: MapConnection[]
+  /** The links among fully connected machines, which are drawn as a single line. */
   readonly buses: MapConnection[]
   readonly cuts: MapConnection[]
   readonly others: MapConnection[]
 }
 
 /**
- * Decides which links share a line, by giving them the same `bundle`. Returns them in the order in which to route them.
- * Permanent links go first, starting with those between a client and its home server. Cut links and such a client's
- * other links go at the end.
+ * Decides which links merge into one line, by giving them the same `bundle`. Returns them in routing order: links that
+ * are always on the map come before those that come and go, such as cut links.
  */
 export const bundleConnections = (links: readonly MapConnection[], view: MapView): readonly MapConnection[] => {
   const { cards, clients } = view
@@ -165,8 +150,8 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   )
   const cliques = findCliques(ids, links)
   const uncut = new Set(links.filter(link => !isCut(link)).map(pairKey))
-  // The groups of machines that can still reach one another, ignoring a partition that is drawn as a wall. Each group
-  // gets a shared line (a bus) of its own.
+  // Each set of machines that can still reach one another gets a common line (a bus) of its own. A `partitioned` link
+  // counts as uncut here, because the partition's line is drawn across it.
   const islands = connectedGroupsOf(ids, (from, to) => uncut.has(pairKey({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
@@ -176,38 +161,38 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
     return clique === -1 ? undefined : `bus ${clique} ${island}`
   }
   const groups: LinksByCategory = {
-    toHomeServer: [],
+    clientsToHomeServer: [],
     buses: [],
     others: [],
-    ofStandaloneClients: [],
+    clientsWithoutHomeServer: [],
     cuts: [],
-    awayFromHome: [],
+    clientsBypassingHomeServer: [],
   }
   for (const link of links) {
     const { from, to } = link
     const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    // A machine that is cut off from all others on a shared line stays joined to that line, and the cut is marked on
-    // the joining segment.
+    // An isolated machine stays joined to its clique's bus, and its cuts are marked on the joining segment.
     const clique =
       isolated.includes(from) || isolated.includes(to)
         ? cliques.find(candidate => candidate.includes(from) && candidate.includes(to))
         : undefined
     const busOfIsolated = clique && busOf([from, to, ...clique].find(id => !isolated.includes(id)) ?? clique[0]!)
     const clientWithHome = [from, to].find(id => homeServerByClient.has(id))
-    if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from) groups.toHomeServer.push(link)
+    if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from)
+      groups.clientsToHomeServer.push(link)
     else if (isCut(link) && busOfIsolated !== undefined)
       groups.buses.push({ ...link, bundle: busOfIsolated, isBus: true })
     else if (isCut(link)) groups.cuts.push(link)
     else if (clientWithHome !== undefined)
-      groups.awayFromHome.push({
+      groups.clientsBypassingHomeServer.push({
         ...link,
         bundle: bus ?? pairKey({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
       })
     else if (bus !== undefined) groups.buses.push({ ...link, bundle: bus, isBus: true })
-    else if (!ids.includes(from) || !ids.includes(to)) groups.ofStandaloneClients.push(link)
+    else if (!ids.includes(from) || !ids.includes(to)) groups.clientsWithoutHomeServer.push(link)
     else groups.others.push(link)
   }
-  const { toHomeServer, buses, others, ofStandaloneClients, cuts, awayFromHome } = groups
+  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = groups
   const cutsInCliques = cuts.filter(
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
   )
@@ -215,11 +200,11 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   if (cutsInCliques.length > MAX_CUT_LINES)
     return [...drawn, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
   return [
-    ...toHomeServer,
+    ...clientsToHomeServer,
     ...buses,
     ...bundleTiers(others, MIN_FAN_LINKS),
-    ...bundleTiers(ofStandaloneClients, MIN_FAN_LINKS),
+    ...bundleTiers(clientsWithoutHomeServer, MIN_FAN_LINKS),
     ...bundleTiers(cuts, cuts.length > 2 || cliques.length > 0 ? 2 : MIN_FAN_LINKS),
-    ...awayFromHome,
+    ...clientsBypassingHomeServer,
   ]
 }

@@ -9,10 +9,9 @@ const requestOf = (cause: TraceCause): string | undefined =>
   cause.type === 'invoke' ? cause.request.id : cause.type === 'deliver' ? cause.message.info.op : undefined
 
 /**
- * Rewrites the story so far as the machines' log files, merged by timestamp. Each line is stamped by its machine's own
- * clock. What no machine would log is left out, such as the learner's actions, lost messages and findings.
- *
- * With `groupByRequest`, lines carry their request's id, and are grouped by it in the order in which they happened.
+ * Rewrites the story so far as the machines' log files, merged by timestamps from each machine's own clock. What no
+ * machine would log is left out, such as the learner's actions, lost messages and findings. `groupByRequest` tags the
+ * lines with their request's id and sorts by that id instead, which keeps each request's lines in their true order.
  */
 const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))
@@ -33,10 +32,7 @@ const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boole
   }
 }
 
-/**
- * Marks the sentences that may have caused the one at the cursor: those whose events happened before it, in Lamport's
- * sense.
- */
+/** Marks the story lines whose events happened before the current line's (in Lamport's sense), as possible causes. */
 const markCausalPast = (story: StoryView, { trace }: Session, mark: string): StoryView => {
   const current = story.lines[story.current]
   if (current === undefined) return story

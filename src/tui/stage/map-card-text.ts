@@ -11,13 +11,11 @@ const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in the placeholders in one line of a card's template. `translate` looks a text up in the lab file's `words`,
- * which replace texts on the screen.
+ * Fills in the placeholders in a line of a machine's card on the map. `translate` applies the lab's text replacements.
  *
- * - `{x}` is the value that the node stores under the key `x`, or else the entry `x` of `view.facts` (what the protocol
- *   reports about the node, such as `queue`). `{role}` is the node's role.
- * - A fact labelled `x?` is an uncommitted value of `x`. It takes precedence, and is shown with a question mark.
- * - If `x` is missing, the text is the entry `no x` of `words`, or else the translation of `nothing`.
+ * - `{x}` is the value stored under the key `x`, or else the value labelled `x` in `view.facts`. `{role}` is the role.
+ * - An uncommitted value, labelled `x?` in `view.facts`, takes precedence and is shown with a question mark.
+ * - A missing `x` gives the lab's replacement for the text `no x` if there is one, or else `translate('nothing')`.
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
  */
 export const fillCardTemplate = (template: string, view: NodeView, translate: (of: string) => string): string =>
@@ -40,8 +38,8 @@ export const fillCardTemplate = (template: string, view: NodeView, translate: (o
   })
 
 /**
- * Whether to hide a line of a card's template because a value in it is missing. A lab file opts in for each value: the
- * entry `no price: ""` in its `words` hides a line with `{price}` while the machine has no price.
+ * Whether to hide a card's line because a value in it is missing. A lab file can set the text for a missing `{price}`
+ * with `words: { no price: "sold out" }`. An empty text there means that the whole line should be hidden.
  */
 const isHiddenLine = (template: string, view: NodeView, translate: (of: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
@@ -51,10 +49,7 @@ const isHiddenLine = (template: string, view: NodeView, translate: (of: string) 
       !view.facts.some(({ label }) => label === name),
   )
 
-/**
- * A card's lines if the lab has no template for it: the machine's stored values, its term, the first two statistics
- * that its protocol reports (`facts`), and its role.
- */
+/** A card's lines if the lab has no template: the stored values, the term, two of the protocol's `facts`, the role. */
 const defaultCardLines = (view: NodeView, translate: (of: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
   ...Object.entries(view.values).map(([key, copy]) => `${key} = ${translate(formatKeyCopy(copy))}`),
@@ -63,7 +58,7 @@ const defaultCardLines = (view: NodeView, translate: (of: string) => string): re
   translate(view.role),
 ]
 
-/** A function that replaces a word with the lab's own word for it, if there is one. */
+/** Looks up a text, such as a role, a value or a message label, in `words`, the lab file's table of replacements. */
 export const wordTranslatorOf =
   ({ words }: Lab) =>
   (word: string): string =>
@@ -73,15 +68,15 @@ export const wordTranslatorOf =
 export const cleanCardLines = (lines: readonly string[]): readonly string[] =>
   lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line.trim() !== '')
 
-/** Cached by view, because a machine keeps the same view object until its next event, many frames later. */
+/** A machine keeps the same `NodeView` object until its next event, many frames later, so it makes a good cache key. */
 const cardLinesCache = new WeakMap<
   NodeView,
   { readonly templates: readonly string[] | undefined; readonly lines: readonly string[] }
 >()
 
 /**
- * The text in a machine's card on the map. It comes from the templates for the machine's role or, if there are none,
- * straight from its state. `templatesByRole` can differ from `lab.cards`, because a page can choose other templates.
+ * The text in a machine's card on the map. It fills in the templates for the machine's role, such as `price {price}`,
+ * and has a default for a role without any. A lesson's page may pass other templates than `lab.cards`.
  */
 export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRole: Lab['cards']): readonly string[] => {
   const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
@@ -96,14 +91,15 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
   return lines
 }
 
-/** The lines of text to reserve on a machine's card if the lab file does not say what the card shows. */
+/** The lines of text to reserve on a machine's card on the map if the lab file has no template for it. */
 const DEFAULT_CARD_LINES = 5
-/** The lines of text to reserve on a card for a wrapped value, which a lab file writes as `{entries|wrap}`. */
+/** An estimate of the lines that a wrapped value, such as `{entries|wrap}`, takes on a machine's card. */
 const LINES_PER_WRAPPED_VALUE = 3
 
 /**
- * How many lines of text to reserve on each card. The estimate ignores the machines' state, so that the map keeps its
- * height during a run. It counts the template lines, and the line breaks in the lab's replacement texts (`words`).
+ * How many lines of text to reserve on each machine's card. The estimate ignores the run, so that the map keeps its
+ * height. It counts a line for each template such as `price {price}`, and allows for one multi-line value, because the
+ * lab file's `words` table can replace a value with a text that contains line breaks.
  */
 export const maxCardLines = ({ nodes, words }: Lab, templatesByRole: Lab['cards']): number => {
   const breaks = Math.max(0, ...Object.values(words).map(word => word.split('\n').length - 1))

@@ -8,10 +8,7 @@ import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
 import type { MapCard, MapClient, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
-/**
- * The lines that fit on a card. A line that is too wide is skipped, but if none fits, the first is shortened so that
- * the card is never blank.
- */
+/** The lines that fit in a machine's card. Too wide a line is skipped, but if none fits, the first is shortened. */
 const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph }: Theme): readonly string[] => {
   const room = width - 2
   const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
@@ -93,9 +90,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): v
     writeColoured(context, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
 }
 
-/**
- * Draws a client on the map: its name and its status text. `statusAt` is undefined if there is no room for the status.
- */
+/** Draws a client's name and status text on the map. `statusAt` is undefined if there is no room for the status. */
 export const drawMapClient = (
   context: MapDrawContext,
   client: MapClient,
@@ -108,7 +103,7 @@ export const drawMapClient = (
     client.name,
     client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id),
   )
-  // A link that leaves downwards starts in the status row. Draw its first cell, so that a blank status leaves no gap.
+  // A downward link starts below the name, in the status text's row. Draw that cell, or a blank status leaves a gap.
   const ends = [...context.drawnLinks.values()].map(({ from, to, path }) =>
     from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )

@@ -7,12 +7,11 @@ import type { MapPlacement } from './place-cards.ts'
 import type { DrawnLinks } from './route-links.ts'
 import type { PartitionWall } from './walls.ts'
 
-/** Everything that the steps of drawing one map share, including the canvas that they draw on. */
+/** What the functions that draw one map share, including the canvas that they draw on. */
 export interface MapDrawContext {
   readonly view: MapView
   readonly theme: Theme
   readonly canvas: Canvas
-  /** Which cells are still free for labels and markers. */
   readonly space: FreeSpace
   readonly placement: MapPlacement
   readonly drawnLinks: DrawnLinks
@@ -21,10 +20,7 @@ export interface MapDrawContext {
 
 const isWordCharacter = (character: string): boolean => /[\p{L}\p{N}]/u.test(character)
 
-/**
- * Writes text on the map in `style`. A value to which the lab assigns a colour appears in that colour, wherever it
- * stands as a whole word.
- */
+/** Writes text on the map in `style`, except that whole words listed in the lab file's `colours` get their colour. */
 export const writeColoured = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
   canvas.text(x, y, text, style)
   for (const [value, hue] of Object.entries(view.colours ?? {}))

@@ -12,7 +12,7 @@ import type { DrawnLink, DrawnLinks } from './route-links.ts'
  * a line leaves the cell.
  */
 interface LineCell extends Point {
-  readonly passes: { readonly key: string; readonly drawnLink: DrawnLink; readonly directionMask: number }[]
+  readonly linksThrough: { readonly key: string; readonly drawnLink: DrawnLink; readonly directionMask: number }[]
 }
 
 /** Packs a position into one number, assuming that a map is less than 1024 columns wide. */
@@ -22,40 +22,41 @@ const cellsOf = memoizeLast((routes: DrawnLinks): ReadonlyMap<number, LineCell> 
   const cells = new Map<number, LineCell>()
   for (const [key, drawnLink] of routes)
     for (const [index, point] of drawnLink.path.slice(1, -1).entries()) {
-      const cell = cells.get(cellKey(point)) ?? { ...point, passes: [] }
-      cell.passes.push({ key, drawnLink, directionMask: directionMaskAt(drawnLink.path, index + 1) })
+      const cell = cells.get(cellKey(point)) ?? { ...point, linksThrough: [] }
+      cell.linksThrough.push({ key, drawnLink, directionMask: directionMaskAt(drawnLink.path, index + 1) })
       cells.set(cellKey(point), cell)
     }
   return cells
 })
 
-const passesAt = ({ drawnLinks }: MapDrawContext, point: Point): LineCell['passes'] =>
-  cellsOf(drawnLinks).get(cellKey(point))?.passes ?? []
+const linksThroughCell = ({ drawnLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
+  cellsOf(drawnLinks).get(cellKey(point))?.linksThrough ?? []
 
 /** Box-drawing characters, indexed by a bit mask of directions: up is 1, right 2, down 4 and left 8. */
 const SOLID_GLYPHS = '   ╰ │╭├ ╯─┴╮┤┬┼'
 const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
 
 /**
- * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
- * cells, and a cell is dashed and red only if all of its links are cut.
+ * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected (a selectable
+ * link without a letter). Links can share cells, and a cell is dashed and red only if all of its links are cut.
  */
 export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
   const busy = new Set([...view.workingLinks.filter(({ isInUse }) => isInUse), ...view.messages].map(pairKey))
   const selected = view.selectableLinks.filter(({ letter }) => letter === null).map(pairKey)
-  for (const { x, y, passes } of cellsOf(drawnLinks).values()) {
-    // Where lines of different bundles cross, the vertical one passes over the other, so that they do not seem to join.
-    const topBundle = passes.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.drawnLink.bundle
-    const visiblePasses =
+  for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
+    // Where lines cross that are not meant to merge, the vertical one hides the other, so that they do not seem to
+    // join.
+    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.drawnLink.bundle
+    const visibleLinks =
       topBundle === undefined
-        ? passes
-        : passes.filter(
+        ? linksThrough
+        : linksThrough.filter(
             ({ drawnLink, directionMask }) => drawnLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
           )
-    const working = visiblePasses.filter(({ drawnLink }) => drawnLink.state === 'works')
-    const directionMask = visiblePasses.reduce((all, pass) => all | pass.directionMask, 0)
+    const working = visibleLinks.filter(({ drawnLink }) => drawnLink.state === 'works')
+    const directionMask = visibleLinks.reduce((all, pass) => all | pass.directionMask, 0)
     const style: Style = working.length === 0 ? 'bad' : working.some(({ key }) => busy.has(key)) ? 'strong' : 'dim'
-    const isSelected = visiblePasses.some(({ key }) => selected.includes(key))
+    const isSelected = visibleLinks.some(({ key }) => selected.includes(key))
     canvas.text(
       x,
       y,
@@ -65,20 +66,18 @@ export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void
   }
 }
 
-/**
- * The indexes of a path's cells without its two ends, those nearest to `index` first (default: the middle of the path).
- */
+/** The indexes of a path's cells without its two ends, sorted by distance from `index` (default: the middle). */
 export const pathIndexesNear = (path: readonly Point[], index: number = (path.length - 1) / 2): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
 /**
- * Whether the first row of this box is clear of links' lines, so that text can go there. Horizontal segments of
- * `ownLink`, and of links bundled with it, do not count.
+ * Whether text can go in the box's first row without hiding a link. A label may interrupt a horizontal stretch of its
+ * `ownLink`, or of links that merge with it (the same `bundle`).
  */
 export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: DrawnLink): boolean => {
   for (let column = x; column < x + width; column++)
     if (
-      passesAt(context, { x: column, y }).some(
+      linksThroughCell(context, { x: column, y }).some(
         ({ drawnLink, directionMask }) => drawnLink.bundle !== ownLink?.bundle || directionMask !== HORIZONTAL_MASK,
       )
     )
@@ -87,9 +86,8 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
 }
 
 /**
- * Candidate boxes for a label of `width` columns near a cell, best first: right and left of the cell, then `distance`
- * rows above and below it, as nearly centred as possible. The right and left candidates are `distance - 1` rows above
- * the cell.
+ * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Each increase
+ * in `distance` moves the boxes one row further from the cell, upwards for those on the right and left.
  */
 export const labelPlacesAround = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
   const half = Math.floor(width / 2)
@@ -107,7 +105,9 @@ const drawMarker = ({ canvas, space }: MapDrawContext, point: Point, marker: str
   space.take(cellBox(point))
 }
 
-/** Writes a caption near the middle of a link, for when a marker on its line would not show which link is meant. */
+/**
+ * Writes a caption such as `n1 ╳ n4` near a link's middle, for a link that has no cell where a symbol is unambiguous.
+ */
 const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, text: string, style: Style): void => {
   const { canvas, space, placement } = context
   const { x, y } = path[path.length >> 1] ?? placement.cards.get(from) ?? { x: 0, y: 0 }
@@ -125,11 +125,9 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, tex
 }
 
 /**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links that cross the line drawn for a
- * partition need no cross.
- *
- * A cross needs a free cell whose links are all cut in the same way, and then stands for them all. A link with no such
- * cell gets a caption that names its ends.
+ * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links across a drawn partition need
+ * none. Merged links that are cut in the same way share a cross. If every cell of a link is already marked or also
+ * carries a link in another state, the link gets a caption that names its ends.
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
@@ -137,17 +135,17 @@ export const markCutLinks = (context: MapDrawContext): void => {
   for (const drawnLink of context.drawnLinks.values()) {
     const { from, to, state, bundle, path } = drawnLink
     if (state === 'works' || state === 'partitioned' || marked.has(drawnLink)) continue
-    const isCutAlike = ({ drawnLink: otherLink }: LineCell['passes'][number]): boolean =>
+    const isCutAlike = ({ drawnLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
       otherLink.state === state &&
       otherLink.bundle === bundle &&
       (state === 'cut' || otherLink.from === from || otherLink.to === to)
     const canHoldMarker = (point: Point): boolean =>
-      context.space.isFree(cellBox(point)) && passesAt(context, point).every(isCutAlike)
+      context.space.isFree(cellBox(point)) && linksThroughCell(context, point).every(isCutAlike)
     const [index] = pathIndexesNear(path)
       .filter(
         at => canHoldMarker(path[at]!) && (state === 'cut' || (at + 2 < path.length && canHoldMarker(path[at + 1]!))),
       )
-      .sort((a, b) => passesAt(context, path[b]!).length - passesAt(context, path[a]!).length)
+      .sort((a, b) => linksThroughCell(context, path[b]!).length - linksThroughCell(context, path[a]!).length)
     const [point, next, after] = index === undefined ? [] : path.slice(index)
     if (point === undefined) {
       const captionedLinks = drawnLink.isCaptionOnly
@@ -163,14 +161,14 @@ export const markCutLinks = (context: MapDrawContext): void => {
       continue
     }
     drawMarker(context, point, cut, 'bad')
-    if (state === 'one-way') drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
-    for (const pass of passesAt(context, point)) marked.add(pass.drawnLink)
+    if (state === 'cut-one-way') drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
+    for (const pass of linksThroughCell(context, point)) marked.add(pass.drawnLink)
   }
 }
 
 /**
- * Marks each selectable link with the letter that selects it. A selected link that has no letter gets a pointer. If the
- * link has no free cell to itself, a caption names its ends instead.
+ * Marks each selectable link with the letter that selects it, and the selected link (null `letter`) with a cursor. A
+ * link that has no cell to itself gets a caption that names its ends instead.
  */
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
@@ -180,15 +178,15 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
     const marker = link.letter ?? pointer
     const unsharedCell = pathIndexesNear(drawnLink.path)
       .map(index => drawnLink.path[index]!)
-      .find(point => passesAt(context, point).length === 1 && context.space.isFree(cellBox(point)))
+      .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(cellBox(point)))
     if (unsharedCell) drawMarker(context, unsharedCell, marker, 'key')
     else drawLinkCaption(context, drawnLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
   }
 }
 
 /**
- * Labels each slow link with its delay, if there is room. Links can share cells, so the label goes by a cell whose
- * links all have this delay. Bundled links with the same delay share one label.
+ * Labels each slow link with its delay, if there is room. The label goes next to a cell that carries no link with
+ * another delay. Links that merge into one line and have the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, drawnLinks, space } = context
@@ -199,7 +197,7 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
     if (delay === undefined || drawnLink === undefined || tried.has(`${drawnLink.bundle} ${delay}`)) continue
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
-      passesAt(context, point).every(pass => delays.get(pass.key) === delay)
+      linksThroughCell(context, point).every(pass => delays.get(pass.key) === delay)
     const points = pathIndexesNear(drawnLink.path)
       .map(index => drawnLink.path[index]!)
       .filter(hasOnlyThisDelay)

@@ -26,7 +26,7 @@ const styleOf = ({ state, selected, letter }: MapMessage): Style =>
  * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
  * to a partition is drawn on the partition's wall. Returns the cell, or undefined if nothing was drawn.
  */
-const drawHead = (context: MapDrawContext, message: MapMessage, drawnLink: DrawnLink): Point | undefined => {
+const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: DrawnLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
   const path = drawnLink.from === message.from ? drawnLink.path : drawnLink.path.toReversed()
   if (path.length === 0) return undefined
@@ -35,20 +35,20 @@ const drawHead = (context: MapDrawContext, message: MapMessage, drawnLink: Drawn
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
   const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(cellBox(path[at]!)))
-  // A message that the learner can select has to show even if its link has no free cell.
+  // A message that is selected, or that the learner can select by typing its letter, must show even with no free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
-  const head = index === undefined ? space.takeNear(cellBox(path[at]!)) : space.take(cellBox(path[at]!))
+  const arrowheadCell = index === undefined ? space.takeNear(cellBox(path[at]!)) : space.take(cellBox(path[at]!))
   const { lost, paused, above, arrowRight, below, arrowLeft } = theme.glyph
-  const arrowhead = [above, arrowRight, below, arrowLeft][directionOf(path[at]!, path[at + 1] ?? path[at]!)]!
-  if (head)
+  const arrowheadGlyph = [above, arrowRight, below, arrowLeft][directionOf(path[at]!, path[at + 1] ?? path[at]!)]!
+  if (arrowheadCell)
     canvas.text(
-      head.x,
-      head.y,
-      message.letter ?? { lost, held: paused, 'in-flight': arrowhead }[message.state],
+      arrowheadCell.x,
+      arrowheadCell.y,
+      message.letter ?? { lost, held: paused, 'in-flight': arrowheadGlyph }[message.state],
       styleOf(message),
     )
-  return head
+  return arrowheadCell
 }
 
 /**
@@ -76,13 +76,12 @@ const placeLabel = (
 
 /**
  * Draws each message as a labelled arrowhead, as far as there is room, and returns those that got an arrowhead. Nearby
- * messages on the same bundle of links share a label if their text is the same and they are alike in being lost, held
- * or in flight.
+ * messages on the same line share a label if they have the same `label` and `state`.
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
     const drawnLink = context.drawnLinks.get(pairKey(message))
-    const head = drawnLink && drawHead(context, message, drawnLink)
+    const head = drawnLink && drawArrowhead(context, message, drawnLink)
     return drawnLink && head ? [{ message, drawnLink, head }] : []
   })
   const written = new Map<string, Box>()

@@ -1,5 +1,5 @@
 import { toDisplayName } from '../../check/format.ts'
-import { labViewNames } from '../../course/lesson/lab-view.ts'
+import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -52,10 +52,10 @@ const selectionStateOf = (
 }
 
 /**
- * Adds the error of a machine's clock to the values that its card can show, because the machine itself cannot know that
- * error. This applies only to machines that synchronise their clocks, and so report a correction.
+ * Adds a `clock` entry to the values that a machine's card can show: its offset from true time, which the machine
+ * itself cannot know. Only machines that synchronise their clocks, and so report a correction, get the entry.
  */
-const viewWithClock = (session: Session, id: NodeId): NodeView => {
+const withClockOffset = (session: Session, id: NodeId): NodeView => {
   const view = session.view(id)
   const clock = session.world.nodes[id]?.clock
   if (view.clockCorrectionUs === undefined || clock === undefined) return view
@@ -64,20 +64,21 @@ const viewWithClock = (session: Session, id: NodeId): NodeView => {
   return { ...view, facts: [{ label: 'clock', value }, ...view.facts] }
 }
 
-/** Adds the messages in a paused machine's inbox to its queue length, because the machine cannot count them itself. */
-const withUnread = (view: NodeView, session: Session, id: NodeId): NodeView => {
+/**
+ * Adds the messages waiting in a paused machine's inbox to the `queue` length on its card. It cannot count them itself.
+ */
+const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
-  const unread = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // Change only a queue that is shown as a plain number. Any other text includes a limit, and a bounded queue might not
-  // accept every unread message.
-  const addUnread = (fact: Fact): Fact =>
+  const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
+  // A queue that is not shown as a plain number is bounded and might reject some of the messages, so leave it as it is.
+  const addInbox = (fact: Fact): Fact =>
     fact.label === 'queue' && fact.amount !== undefined && fact.value === `${fact.amount}`
-      ? numberFact(fact.label, fact.amount + unread)
+      ? numberFact(fact.label, fact.amount + inboxLength)
       : fact
-  return { ...view, facts: view.facts.map(addUnread) }
+  return { ...view, facts: view.facts.map(addInbox) }
 }
 
-/** The text of a card that has nothing else to show. */
+/** The learner's words for a machine's status, shown on a card that would otherwise be blank. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
 const cardOf = (
@@ -87,10 +88,9 @@ const cardOf = (
   cardTemplates: Lab['cards'],
 ): MapCard => {
   const { lab, event } = session
-  const view = withUnread(viewWithClock(session, id), session, id)
+  const view = withInboxAddedToQueue(withClockOffset(session, id), session, id)
   const fault = faultOf(session, id)
   const status = session.status(id)
-  // A crashed machine does not show its data.
   const lines = fault === 'down' ? cleanCardLines([lab.words.down ?? '']) : cardLinesOf(lab, id, view, cardTemplates)
   return {
     id,
@@ -124,7 +124,9 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
   return clientOps.findLast(isOpen) ?? clientOps.at(-1)
 }
 
-/** The state of a request, such as `waits` or `answered`. Empty if there is no request. */
+/**
+ * `waits`, `answered` and so on, or empty without a request. It is a lookup key for a status text, and its fallback.
+ */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isOpen(op) ? 'waits' : outcomeKeyOf(op)
 
@@ -140,7 +142,7 @@ const mapClientOf = (
   const state = requestStateOf(op)
   const template = cardTemplates[node?.role ?? '']?.[0]
   const translate = wordTranslatorOf(lab)
-  // This is empty unless the request is a successful read. It is also empty if the lab translates the value to `""`.
+  // A lab can hide a value that was read, by replacing it with `""` in its `words` table.
   const readValue = op?.outcome === 'ok' && isRead(op) ? translate(formatStoredValue(op.output)) : ''
   const readText = readValue === '' ? undefined : `${translate('reads')} ${readValue}`
   const isStale = readValue !== '' && session.findingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
@@ -159,19 +161,13 @@ const mapClientOf = (
   }
 }
 
-/**
- * The id under which a node appears on the map. Clients at the same position are drawn as one, under the id of the
- * first. A node that shares its position with no client keeps its own id.
- */
+/** The id under which a node is drawn: that of the first client at the same position on the map, or else its own. */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
-/**
- * The clients as the map shows them. Clients at the same position on the map are merged into one, whose status says how
- * many of them are waiting.
- */
+/** The clients on the map. Those that the lab puts in one place are drawn as one, which says how many are waiting. */
 const mapClientsOf = (
   session: Session,
   selectionState: MapSelectionState,
@@ -253,10 +249,7 @@ const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
-/**
- * The machines to dim. While the page's text highlights a node, these are the other healthy machines that have neither
- * sent nor been sent anything. Otherwise there are none.
- */
+/** While the page's text highlights a node, the other healthy machines with no traffic so far. Otherwise none. */
 const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
   if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
@@ -265,8 +258,8 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
 }
 
 /**
- * What the map shows of a run at its current moment. If the page's `views` include `cards=NAME`, the lab's card set of
- * that name decides what the machines' cards say. `highlightedNames` are the names that the page's text highlights.
+ * What the map shows of a run at its current moment. `cards=NAME` in `views` takes the templates for the machines'
+ * texts from that entry of the lab file's `cardSets`. `highlightedNames` are the names that the page's text highlights.
  */
 export const mapOfRun = (
   running: DrawableLab,
@@ -276,7 +269,7 @@ export const mapOfRun = (
 ): MapView => {
   const { session } = running
   const { lab, servers } = session
-  const [cardSet] = labViewNames(views, 'cards')
+  const [cardSet] = shownNames(views, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   const { workingLinks, cuts } = networkOfRun(session, running.showsBackgroundTraffic)

@@ -10,8 +10,8 @@ import { countRowsOfCards, minMapRows } from './place-cards.ts'
 /** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
 /**
- * The most links that show their selection letter on their line. With more, some are likely to share a line, so a
- * legend below the map lists the letters instead.
+ * The learner selects a link by typing its letter. With more letters than this, some links are likely to share a line,
+ * so the letters go in a legend below the map.
  */
 const MAX_LETTERS_ON_LINES = 3
 
@@ -34,7 +34,7 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   )
 }
 
-/** Divides the panel between the map and its legend. A letter that the legend lists is left off the map. */
+/** Divides the panel between the map and the legend of letters that select links, which replaces those on the map. */
 const splitOffLegend = (
   view: MapView,
   width: number,
@@ -46,22 +46,22 @@ const splitOffLegend = (
 }
 
 /**
- * The map as a panel. Its minimum height shows `minCardLines` lines of text on each card, unless `reservedRows`
- * overrides that minimum. It can grow to `maxRows`.
- *
- * A legend of the letters that select links may follow the map. Its rows come on top of `minCardLines` and `maxRows`.
+ * The map as a panel, at most `maxRows` high. By default its minimum height fits `minCardLines` lines of text on each
+ * card. A legend of the letters that select links may add rows to that default and to `maxRows`.
  */
-export const mapPanel = (view: MapView, maxRows: number, reservedRows?: number, minCardLines = 1): Panel => ({
+export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: number, minCardLines = 1): Panel => ({
   heightRange: width => {
     const cardRowCount = countRowsOfCards(view)
     const textLinesPerCard = view.maxCardLines ?? DEFAULT_CARD_LINES
-    const oneLineRows = minMapRows(view, width)
-    const legibleRows = oneLineRows + cardRowCount * Math.max(0, Math.min(textLinesPerCard, minCardLines) - 1)
+    const heightWithOneLineCards = minMapRows(view, width)
+    const legibleHeight =
+      heightWithOneLineCards + cardRowCount * Math.max(0, Math.min(textLinesPerCard, minCardLines) - 1)
     // The height that fits all text on every card, plus room above and below a link for message labels.
-    const fullRows = oneLineRows + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
-    const max = Math.max(legibleRows, Math.min(fullRows, maxRows))
+    const fullHeight =
+      heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
+    const max = Math.max(legibleHeight, Math.min(fullHeight, maxRows))
     const legend = legendOf(view, width).length
-    return { min: Math.min(max + legend, reservedRows ?? legibleRows + legend), max: max + legend }
+    return { min: Math.min(max + legend, minHeightOverride ?? legibleHeight + legend), max: max + legend }
   },
   draw: (width, height, theme) => {
     const { map, mapRows, legend } = splitOffLegend(view, width, height)

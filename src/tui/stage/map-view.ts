@@ -1,5 +1,5 @@
 import type { MapPosition, Zone } from '../../lab/definition/lab.ts'
-import type { NeutralColour } from '../../lab/panels/label.ts'
+import type { CategoricalColour } from '../../lab/panels/label.ts'
 import type { Style } from '../theme.ts'
 
 /** A machine on the map, drawn as a card with the state that matters for the page. */
@@ -16,10 +16,10 @@ export interface MapCard {
   readonly isLeader: boolean
   /** The machine's fault, if any. A `misbehaving` machine is Byzantine or omits messages. */
   readonly fault: 'down' | 'paused' | 'misbehaving' | null
-  /** Whether the machine's state has just changed, which emphasises the card's text. */
+  /** Whether the machine's state has just changed. If so, the card's text is emphasised. */
   readonly hasJustChanged: boolean
   readonly selected: boolean
-  /** The letter that selects this card. Null unless the learner is selecting by letter in the sandbox. */
+  /** The key that selects this machine, while the sandbox labels the map with letters to type. Otherwise null. */
   readonly letter: string | null
 }
 
@@ -28,17 +28,19 @@ export interface MapClient {
   readonly id: string
   readonly name: string
   readonly spot: MapPosition
-  /** The id of the server at which this client is located, if any. A partition keeps the two on the same side. */
+  /**
+   * The server that the lab file attaches this client to (`at`), if any. A partition keeps the two on the same side.
+   */
   readonly homeServer: string | null
   /** The text below the name, such as `waits` or `booked ✓`. */
   readonly statusText: string
   readonly style: Style
   readonly selected: boolean
-  /** The letter that selects this client. Null unless the learner is selecting by letter in the sandbox. */
+  /** The key that selects this client, while the sandbox labels the map with letters to type. Otherwise null. */
   readonly letter: string | null
 }
 
-/** A message on the map, drawn as an arrowhead with a label on the line of its link. */
+/** A message on the map. It is drawn as an arrowhead that moves along its link, with a label nearby. */
 export interface MapMessage {
   readonly id: string
   readonly from: string
@@ -47,10 +49,10 @@ export interface MapMessage {
   readonly progress: number
   /** One or two words. */
   readonly label: string
-  /** `held` means that the message has no arrival time yet. */
+  /** A `held` message is kept back by the network until it is released, so it has no arrival time yet. */
   readonly state: 'in-flight' | 'lost' | 'held'
   readonly selected: boolean
-  /** The letter that selects this message. Null unless the learner is selecting by letter in the sandbox. */
+  /** The key that selects this message, while the sandbox labels the map with letters to type. Otherwise null. */
   readonly letter: string | null
 }
 
@@ -62,15 +64,15 @@ export interface NodePair {
 
 /** A link that is cut in the direction from `from` to `to`. */
 export interface MapCut extends NodePair {
-  /** Whether the two nodes would not talk to each other even without the cut. */
+  /** Whether the two nodes have no reason to talk to each other, so that the map would not draw the link if uncut. */
   readonly isLinkUnused?: boolean
 }
 
-/** A link that is not cut, between two nodes that talk to each other. */
+/** A link that is not cut, between two nodes that are neighbours or have exchanged messages. */
 export interface WorkingLink extends NodePair {
-  /** Whether the link has carried a message recently. */
+  /** Whether a message is on the link, or was sent over it within the last simulated second. */
   readonly isInUse?: boolean
-  /** The one-way delay of a slow link: `75 ms`, `2–250 ms`. */
+  /** The one-way delay, such as `75 ms` or `2–250 ms`. Set only if its median is at least `SLOW_LINK_MS`. */
   readonly delay?: string | undefined
 }
 
@@ -97,7 +99,7 @@ export interface MapView {
   /** The machines that play no part in the run so far. */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
-  readonly colours?: { readonly [value: string]: NeutralColour }
+  readonly colours?: { readonly [value: string]: CategoricalColour }
   /** How many lines to reserve on each card, so that the map keeps its height during the run. */
   readonly maxCardLines?: number
 }

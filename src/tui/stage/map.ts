@@ -9,7 +9,7 @@ import { drawMapLinks, labelLinkDelays, markCutLinks, markSelectableLinks } from
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
 import type { MapClient, MapView } from './map-view.ts'
 import { layOutMap, MAP_CLIENT_SIZE, type MapPlacement } from './place-cards.ts'
-import { routeLinks } from './route-links.ts'
+import { findLinkPaths } from './route-links.ts'
 import { findPartitionWall } from './walls.ts'
 
 /** The place names along the map's upper edge, and the labels of the frames around groups of nodes. */
@@ -44,7 +44,6 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
-/** Draws the map like `drawMap`, but returns the canvas together with the position of everything on it. */
 export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,
@@ -57,7 +56,7 @@ export const drawMapWithPositions = (
   const names = [...placement.clients.values()].map(box => expandBox(cellBox(box, box.width), 1, 0))
   const space = new FreeSpace(size, [...placement.cards.values(), ...names, ...captions.map(({ box }) => box)])
   const statuses = view.clients.map(client => placeStatus(client, placement.clients.get(client.id)!, space))
-  const drawnLinks = routeLinks(view, placement, wall, [
+  const drawnLinks = findLinkPaths(view, placement, wall, [
     ...captions.map(({ box }) => box),
     ...statuses.flatMap(box => box ?? []),
   ])

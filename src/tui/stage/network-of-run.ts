@@ -12,18 +12,13 @@ import type { MapCut, MapView, WorkingLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
 
-/**
- * The nodes in a configuration's `via` option, which lists the hops of a path in the order in which a message passes
- * them.
- */
+/** The entries of a node's `via` option, unvalidated: the hops that its messages pass through, in order. */
 const hopsIn = (config: Json | undefined): readonly unknown[] =>
   Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' ? value : []))
 
 /**
- * The values in a node's configuration that may be the id of a neighbour, such as the machines behind a gateway.
- *
- * Two options of the web protocols are special. `via` lists the hops of a path, and only the first is a neighbour.
- * `name` says whom a client expects to reach, not where it sends its messages.
+ * The values of a node's options, which are untyped, so that callers can search them for the id of a neighbour. `via`
+ * contributes only its first hop. `name` is skipped: it says whom a client expects to reach, not where it sends.
  */
 const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => [
   ...Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' || option === 'name' ? [] : value)),
@@ -73,14 +68,14 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
 /** A link counts as in use for this long after a message, so that it does not flicker under load. */
 const IN_USE_US = 1_000_000
 /**
- * How many of the latest events to search for messages. A session always keeps this many (`MIN_EVENTS` in
- * recording.ts). Whether it keeps more depends on how the learner got to this moment, which must not affect the map.
+ * How many of the latest events to search for messages. It matches `MIN_EVENTS` in recording.ts, which a session keeps
+ * even after a rewind, so the map looks the same however the learner reached this moment.
  */
 const RECENT_EVENTS = 256
 
 /**
- * The `pairKey` of each pair of nodes that has a message in flight, or has sent one within `IN_USE_US`. Reconfiguring a
- * machine can remove links, so messages from before that count only while in flight.
+ * The `pairKey` of each pair of nodes with a message in flight, or one sent within `IN_USE_US`. The search stops at the
+ * latest `configure` command, which may have removed the links that earlier messages used.
  */
 const pairsInUse = (
   { trace, nowUs, messagesInFlight }: Session,
@@ -94,18 +89,14 @@ const pairsInUse = (
   return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(pairKey))
 }
 
-/**
- * Whether a machine belongs to a group whose members can all talk to one another, even if they have had no reason to
- * yet. Any machine with an election `term` is in such a group, whether it is leader or follower.
- */
-const isPeer = ({ role, term }: NodeView): boolean => term !== undefined || role === 'replica' || role === 'miner'
+/** Whether a machine may talk to all others of its role, so that the map links them before any message is sent. */
+const isFullyMeshed = ({ role, term }: NodeView): boolean =>
+  term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The working and the cut links that the map draws at the session's current moment. Two nodes are linked if they are
- * peers, if a configuration connects them, or if they have exchanged messages.
- *
- * A link that has just carried a message is marked `isInUse`. Heartbeats and the like count for this only with
- * `includesBackgroundTraffic`.
+ * The working and the cut links that the map draws now. Two nodes are linked if they are replicas of one another, if a
+ * node's options make them neighbours, or if they have exchanged messages. Heartbeats and the like mark a link as
+ * `isInUse` only with `includesBackgroundTraffic`.
  */
 export const networkOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -116,19 +107,19 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
   const paths = spec.nodes.map(({ id, config }) => hopsIn(world.nodes[id]?.config ?? config))
   const follows = (a: NodeId, b: NodeId): boolean =>
     paths.some(hops => hops.some((hop, at) => hop === a && hops[at + 1] === b))
-  const neighboursUnderAnySetting = configurableNeighboursOf(lab, spec)
+  const neighboursUnderAnyKnobValue = configurableNeighboursOf(lab, spec)
   const inUse = pairsInUse(session, includesBackgroundTraffic)
-  const peerRoles = new Set(servers.filter(id => isPeer(session.view(id))).map(id => nodes.get(id)?.role))
+  const fullyMeshedRoles = new Set(servers.filter(id => isFullyMeshed(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const areLinked = (a: NodeId, b: NodeId): boolean => {
-    if (nodes.get(a)?.role === nodes.get(b)?.role && peerRoles.has(nodes.get(a)?.role)) return true
+    if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (follows(a, b) || follows(b, a)) return true
-    // Past messages also show a link, unless another knob setting configures it. That link is switched off at present.
+    // Nodes that have exchanged messages stay linked, unless their link belongs to a knob value that is no longer set.
     return (
       (hasSent(a, b) || hasSent(b, a)) &&
-      !neighboursUnderAnySetting.get(a)?.has(b) &&
-      !neighboursUnderAnySetting.get(b)?.has(a)
+      !neighboursUnderAnyKnobValue.get(a)?.has(b) &&
+      !neighboursUnderAnyKnobValue.get(b)?.has(a)
     )
   }
   const workingLinks: WorkingLink[] = []
@@ -149,10 +140,10 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // Point the link from caller to callee: the caller's configuration names the callee. The map bundles links that
-      // share a `from` or a `to`, so this keeps a machine's incoming and outgoing links on separate lines.
+      // Make `from` the caller, whose options name the callee. The map merges the lines of links with the same `from`
+      // or the same `to`, so calls into a machine then share one line, and calls out of it share another.
       const [from, to] =
-        neighboursUnderAnySetting.get(b)?.has(a) && !neighboursUnderAnySetting.get(a)?.has(b) ? [b, a] : [a, b]
+        neighboursUnderAnyKnobValue.get(b)?.has(a) && !neighboursUnderAnyKnobValue.get(a)?.has(b) ? [b, a] : [a, b]
       add(from, to, areLinked(a, b))
     }
   for (const client of clients) {

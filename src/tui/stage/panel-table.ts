@@ -1,4 +1,4 @@
-import { labViewNames } from '../../course/lesson/lab-view.ts'
+import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
@@ -12,14 +12,14 @@ import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { picturePanel } from './picture-panel.ts'
+import { isDiagramOrChart, type PanelKind, requestedPanels, requiredPanels, showsRun } from './requested-panels.ts'
 import type { DrawableLab } from './running-lab.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
 import { storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
-import { tradeoffOfRun, tradeoffPanel } from './tradeoff.ts'
-import { isDiagramOrChart, type PanelKind, requestedPanels, requiredPanels, showsRun } from './wanted-panels.ts'
+import { stalenessTradeoffPanel, stalenessTradeoffPoints } from './tradeoff.ts'
 
-/** What the stage's panels are built from: a run, and how a screen wants it shown. */
+/** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
   readonly running: DrawableLab
   readonly layout: Layout
@@ -31,15 +31,13 @@ export interface StageContext {
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
   /**
-   * Whether spare rows go to panels that the page did not ask for (default: `layout.tall`). That adds the story. If the
-   * page shows a diagram or chart, it also adds the map.
+   * Whether to add the story, and the map beside a diagram or chart, even if unrequested (default: `layout.isTall`).
    */
   readonly fillsSpareRows?: boolean
   /** The rows that the story keeps, even if other panels have to shrink for it. */
   readonly minStoryRows?: number
 }
 
-/** A panel, tagged with the kind of content that it shows. */
 export interface StagePanel extends Panel {
   readonly kind: PanelKind
 }
@@ -50,13 +48,10 @@ const hasMainPanel = ({ views }: StageContext): boolean => requestedPanels(views
 /** The height of the map at 80x24. The texts in the machines' cards are written to fit it. */
 const DEFAULT_MAP_ROWS = 11
 
-/** A taller map would only have longer links. */
+/** The most rows for a map that has no diagram or chart next to it. A taller map would only have longer links. */
 const MAX_MAP_ROWS = 21
 
-/**
- * The height at which a map can show two lines of text on each card. Each row of nodes takes four terminal rows: two of
- * text and two of border.
- */
+/** The map's height if each machine's card has two rows of text and two of border, capped at `DEFAULT_MAP_ROWS`. */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
   const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
   return Math.min(DEFAULT_MAP_ROWS, 4 * nodeRowCount + 1)
@@ -72,11 +67,10 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 const MIN_STORY_ROWS = 4
 
 /**
- * Overrides the map's minimum height on a screen too small to show prose and stage side by side. There the map takes
- * the whole stage except `MIN_STORY_ROWS`. Undefined means no override: the screen is larger, or the map shares the
- * stage with a diagram or chart.
+ * The map's minimum height in a terminal too small for prose beside the stage: all rows but `MIN_STORY_ROWS`.
+ * Undefined, for the usual minimum, in a larger terminal or next to a diagram or chart.
  */
-const reservedMapRows = (context: StageContext): number | undefined =>
+const mapMinHeightOverride = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasMainPanel(context) || asksFor(context, 'lanes')
     ? undefined
     : context.layout.rows - MIN_STORY_ROWS
@@ -94,23 +88,22 @@ const pageContextOf = ({
 const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
   running.playing ? { ...panel, describe: () => [] } : panel
 
-/** Everything that a page can show, from top to bottom. */
-const PANELS: { readonly [name in PanelKind]: (context: StageContext) => readonly Panel[] } = {
+/** Builds each kind of panel, listed from top to bottom. The kind `panel` is a diagram that the lab file defines. */
+const PANEL_BUILDERS: { readonly [name in PanelKind]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
-    // A panel is left out if its minimum height does not fit. A map that the page did not ask for is only worth adding
-    // with two lines of text on each card. A requested map makes do with one.
-    return [mapPanel(view, maxMapRows(context, view), reservedMapRows(context), asksFor(context, 'map') ? 1 : 2)]
+    // A map that the page did not ask for is worth adding only if two lines of text fit on each machine's card.
+    return [mapPanel(view, maxMapRows(context, view), mapMinHeightOverride(context), asksFor(context, 'map') ? 1 : 2)]
   },
   panel: context =>
-    labViewNames(context.views, 'panel')
+    shownNames(context.views, 'panel')
       .flatMap(name => context.running.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, picturePanel(picture))),
   lanes: ({ running }) => [spaceTimePanel(spaceTimeViewOfRun(running))],
-  tradeoff: ({ running }) => [tradeoffPanel(tradeoffOfRun(running.session))],
+  tradeoff: ({ running }) => [stalenessTradeoffPanel(stalenessTradeoffPoints(running.session))],
   bars: context => {
     const { session } = context.running
-    const charts = chartsOfRun(session, labViewNames(context.views, 'chart'))
+    const charts = chartsOfRun(session, shownNames(context.views, 'chart'))
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {
@@ -123,13 +116,12 @@ const PANELS: { readonly [name in PanelKind]: (context: StageContext) => readonl
   },
 }
 
-const PANEL_KINDS = Object.keys(PANELS) as readonly PanelKind[]
+const PANEL_KINDS = Object.keys(PANEL_BUILDERS) as readonly PanelKind[]
 
 /**
- * The panels to add to those that the page asks for. A page that does not show the run gets none.
- *
- * A large screen adds the story, and also the map if there is a diagram or chart. A screen reader cannot describe the
- * map, so it gets the story, unless the space-time diagram (`lanes`) already lists the events.
+ * The panels to add to those that a page asks for, provided that it shows the run. `fillsSpareRows` adds the story and,
+ * next to a diagram or chart, the map. The map has no spoken form, so a screen reader gets the story, unless the
+ * space-time diagram (`lanes`) already lists the events.
  */
 const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly PanelKind[] => {
   const { views, running, layout, fillsSpareRows = layout.isTall } = context
@@ -140,9 +132,8 @@ const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly P
 }
 
 /**
- * The order in which panels get their rows, lowest first. The story comes last. A diagram that the lab defines
- * (`panel=NAME`) comes before the map. Charts shrink more gracefully than the map, so they come before it only on a
- * small screen.
+ * The order in which panels are allotted height: diagrams and charts 0, the map 1, the story 2. Charts shrink more
+ * gracefully than the map, so on a large screen the map moves up to 0, unless there is a lab's diagram (`panel=NAME`).
  */
 const allocationOrderOf = (context: StageContext, kind: PanelKind): number => {
   if (kind === 'story') return 2
@@ -157,7 +148,7 @@ export const createStagePanels = (context: StageContext, screenReader: boolean):
   const required = requiredPanels(context.views)
   const wanted = [...requestedPanels(context.views), ...addedPanelsOf(context, screenReader)]
   return PANEL_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
-    PANELS[kind](context).map(panel => ({
+    PANEL_BUILDERS[kind](context).map(panel => ({
       ...panel,
       kind,
       allocationOrder: allocationOrderOf(context, kind),

@@ -5,20 +5,17 @@ import type { Theme } from '../theme.ts'
 export interface HeightRange {
   /** With fewer rows the panel is not useful. */
   readonly min: number
-  /**
-   * The height that is enough. Every panel reaches this height before any grows beyond it (default: `max`, capped at
-   * the stage's height at 80x24).
-   */
+  /** The preferred height, which every panel gets before any grows further (default: `max`, at most `DEFAULT_ROWS`). */
   readonly ideal?: number
-  /** More rows would show nothing more. Infinite for a panel that takes whatever is left. */
+  /** The height at which the panel shows everything. Infinite for a panel that takes whatever is left. */
   readonly max: number
 }
 
 /** Anything that can be shown on the stage. */
 export interface Panel {
-  /** Marks an optional panel, which appears only if the required panels can have their ideal height. */
+  /** An optional panel appears only if the required panels can have their ideal height. */
   readonly isOptional?: boolean
-  /** The order in which panels are given rows: lower ranks first (default 0). On a tie, the upper panel goes first. */
+  /** The panel's priority when height is shared out: lowest first (default 0), and on a tie the upper panel first. */
   readonly allocationOrder?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */

@@ -4,7 +4,7 @@ import { stringWidth } from '../width.ts'
 import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 
-/** The number of columns that a card has for text, inside its borders and padding. */
+/** The number of columns for text in a machine's card on the map, inside its borders and padding. */
 export const cardTextWidth = ({ width }: Box): number => width - 4
 
 interface ZoneFrame {
@@ -36,10 +36,7 @@ export const MAP_CLIENT_SIZE: BoxSize = { width: 9, height: 2 }
  */
 const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
 
-/**
- * The gap between cards side by side, in columns: enough for a partition wall and, between wider cards, for a message
- * label.
- */
+/** The columns between adjacent cards: enough for a partition's line and, between wider cards, for a message label. */
 const gapFor = (width: number): number => (width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.default ? 8 : 3)
 
 const areApart = (boxes: readonly Box[], columns: number, rows: number): boolean =>
@@ -56,10 +53,7 @@ const boundsOf = (boxes: readonly Box[]): Box => {
   return { x, y, width: right - x, height: bottom - y }
 }
 
-/**
- * The total rows that the map needs above and below its cards: one for place names along the top, and two for frames
- * around zones.
- */
+/** The rows that the map needs besides those of its machines: one for place names, and two for frames around zones. */
 export const mapMarginRows = ({ placeNames, zones = [] }: MapView): number =>
   (placeNames.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
 
@@ -147,8 +141,8 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
         columns > CARD_WIDTH.roomy && [...placement.clients.values()].some(box => !areApart([box, ...cards], 7, 0))
       return areApart(cards, gapFor(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // If all cards stand side by side, a link to a far card has to pass above or below a nearer one, which takes two
-  // rows. As a heuristic, such links are expected only if there are several clients.
+  // With all cards in one row, reserve two terminal rows for links that pass a nearer card to reach a farther one. As a
+  // heuristic, a single client is assumed to need no such link.
   const bypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1 ? 2 : 0
   const tallest = Math.min(lines + 2, Math.floor((size.height - mapMarginRows(view) - bypass) / countRowsOfCards(view)))
   const placement =
@@ -158,10 +152,7 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
   return { ...placement, frames: placement.frames.filter(frame => isFrameUnobstructed(frame, placement)) }
 }
 
-/**
- * The map's maximum width, beyond which only the links would get longer. The numbers are heuristics: 24 columns for
- * each node in the fullest row of nodes, and at least 74.
- */
+/** The map's maximum width. A wider map would only have longer links. The numbers of columns are heuristics. */
 const maxWidthOf = ({ cards, clients }: MapView): number => {
   const spots = [...cards, ...clients].map(({ spot }) => spot)
   return Math.max(74, ...spots.map(({ y }) => 24 * spots.filter(other => other.y === y).length))
@@ -178,7 +169,7 @@ const placementCache = createKeyedCache<MapPlacement>()
 
 /**
  * Positions the servers' cards, the clients and the zones' frames on a map of at most this size. It returns the same
- * object for the same layout, because `routeLinks` uses that object as a cache key.
+ * object for the same layout, because `findLinkPaths` uses that object as a cache key.
  */
 export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
   const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
@@ -196,8 +187,7 @@ export const minMapRows = (view: MapView, width: number): number =>
       view.clients.map(({ spot }) => spot.y).filter(y => view.cards.every(({ spot }) => spot.y !== y)),
     )
     const rowsOfCards = countRowsOfCards(view)
-    // With many cards side by side, links cannot pass between them, and need an extra terminal row to go round. As a
-    // heuristic, more than three count as many.
+    // More than three cards side by side are assumed to leave no gaps for links, which need an extra line to go round.
     const hasCrowdedRow = view.cards.some(card => view.cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
     const gaps = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
     const min = Math.max(

@@ -1,90 +1,76 @@
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * The timers that control the speed of a playing run, in milliseconds of the viewer's time, not simulated time.
- * Starting playback resets them. All but `watchedMs` are scaled by the current speed-up.
+ * The counters that control the speed of a playing run, reset whenever playback starts. They are in milliseconds of
+ * real time, not simulated time. All but `watchedMs`, which determines the speed-up, run faster as playback speeds up.
  */
 interface PlaybackTimers {
   /** Time since anything visible happened. Playback speeds up as it grows. */
   readonly quietMs: number
-  /**
-   * The real time since playback started or was restarted by a key press. Past `SPEEDUP_AFTER_MS`, playback gets faster
-   * as this grows.
-   */
+  /** Time since playback was last started. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
   readonly watchedMs: number
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
-  /** How long messages have been travelling since the newest story line appeared. */
+  /** Time since the newest story line appeared, not counting the time skipped with no visible message in flight. */
   readonly sinceStoryLineMs: number
 }
 
 /**
- * A run that is playing. `space` normally stops it. Just after one of the lab's keys was pressed, `spaceKeepsPlaying`
- * suspends that, because the learner wants to see the key's effect.
+ * A run that is playing. `spaceKeepsPlaying` is set for `SPACE_KEEPS_PLAYING_MS` after one of the lab's keys. A learner
+ * who follows that key with `space` wants to see its effect, so `space` does not pause the run then.
  */
 export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
 
 /**
- * A run that is not playing. `autoStopped` means that it ran out of things to show, rather than being stopped by the
- * learner. Pressing one of the lab's keys resumes only such a run.
+ * A run that is not playing. `autoStopped` is true if it ran out of things to show, and false if the learner paused it.
+ * Pressing one of the lab's keys resumes an auto-stopped run, but not a paused one.
  */
 export type StoppedRun<Run> = Run & { readonly playing: false; readonly autoStopped: boolean }
 
-/** A run with its playback state. `Run` is what is being played: a live simulation, or a position in a recording. */
+/** A run with its playback state. `Run` is what is being played: a live simulation, or a position in a replay. */
 export type Playback<Run> = PlayingRun<Run> | StoppedRun<Run>
 
-/** How far one tick may take a run. */
-export interface TickBudget {
+/** How far a run should advance in one tick (one frame of the animation). */
+export interface AdvanceRequest {
   /** The most simulated time that the tick may cover, in microseconds. */
   readonly us: number
-  /**
-   * Whether the tick skips ahead through idle time, and so should end at the next visible event. Set if no visible
-   * message is in flight and the pace is not fixed.
-   */
+  /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
   /**
-   * The current playback speed as a multiple of the initial speed. `us` already includes it. A recording uses it to
-   * limit the steps in one tick.
+   * The playback speed as a multiple of the initial speed, which `us` already includes. The replay of an exercise shows
+   * at most this many of its recorded steps per tick, so that at first each one can be seen.
    */
   readonly speedup: number
 }
 
-/** What playback needs from a kind of run: a live simulation or a recording. */
+/** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
-  /** Copies the run without `playing`, `autoStopped` and the timers, so that none go stale when it starts or stops. */
+  /** Copies the run without the fields that `Playback` adds, so that starting or stopping carries none of them over. */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
   storyLineCount(run: Run): number
   showsBackgroundTraffic(run: Run): boolean
-  /**
-   * Simulated microseconds per second of the viewer's time. With 0, the pace adapts so that each message in flight is
-   * slow enough to follow.
-   */
+  /** Simulated microseconds per real second, or 0 to adapt the pace so that each message is slow enough to follow. */
   fixedPaceUsPerS(run: Run): number
   /** The latencies of the visible messages in flight. */
   latenciesUs(run: Run): readonly number[]
   /**
-   * Advances the run by at most `budget.us` of simulated time. `isAtVisibleEvent` says that it has reached a new event
-   * that shows on the screen, so playback should stop skipping ahead.
+   * Advances by at most `request.us`. `isAtVisibleEvent` says that the run reached a new event that shows on screen.
    */
-  advance(run: Run, budget: TickBudget): { readonly run: Run; readonly isAtVisibleEvent: boolean }
+  advance(run: Run, request: AdvanceRequest): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether there is nothing more to see. */
   isDone(run: PlayingRun<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
-   * Steps to the next or previous story line. If there is none, it returns the same object, and playback stays as it
-   * is.
+   * Moves to the next or previous story line. If there is none, returns the same object, and playback is unaffected.
    */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/**
- * Sets a run playing at its initial speed. Pass `spaceKeepsPlaying` if one of the lab's keys started it: the learner
- * wants to see that key's effect, so for a moment `space` does not stop the run.
- */
+/** Sets a run playing at its initial speed. With `spaceKeepsPlaying`, the space bar briefly cannot pause it. */
 export const startPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Run,
@@ -104,10 +90,9 @@ export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run, autoSto
 })
 
 /**
- * Applies a playback key to a run of any kind, or returns null for any other key.
- *
- * - `space` (the action `'run'`) toggles playback, except while `spaceKeepsPlaying` is set.
- * - Left and right step by one visible event, and up and down by one story line. A step stops playback.
+ * Applies a playback key to a run, or returns null for any other key. The space bar, whose action is named `'run'`,
+ * toggles playback, but does not pause just after one of the lab's keys (`spaceKeepsPlaying`). Left and right move by
+ * one visible event, and up and down by one story line. Moving pauses playback.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
@@ -125,22 +110,18 @@ export const applyPlaybackAction = <Run>(
 
 /** The real seconds that a message should take to cross the screen, whatever its simulated latency. */
 const MESSAGE_TRAVEL_S = 0.7
-/**
- * The initial pace while nothing visible happens, in simulated microseconds per second. It doubles every half second,
- * up to 64 times this value.
- */
+/** The initial pace while nothing visible happens, in simulated µs per second. It doubles every 500 ms, six times. */
 const QUIET_US_PER_S = 400_000
 /**
- * Traffic counts as repetitive once it has played for this much of the viewer's time without adding a line to the
- * story. That is long enough to follow a request through a store and back.
+ * Messages that add nothing to the story for this long count as repetitive, and play at least at real-time speed. It is
+ * long enough to follow one request from a client through the servers and back.
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
 
 /**
- * Simulated microseconds per second of the viewer's time, or null if the pace is not fixed and no visible message is in
- * flight. Without a fixed pace, the fastest message takes about `MESSAGE_TRAVEL_S` to arrive. Repetitive traffic plays
- * at least as fast as real time, unless the learner has chosen to see background messages.
+ * The pace in simulated microseconds per real second: the driver's fixed pace, or else one at which the fastest visible
+ * message takes about `MESSAGE_TRAVEL_S`. Null if there is neither. See `REPETITIVE_AFTER_MS` for an exception.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -175,32 +156,21 @@ const advanceAtPace = <Run>(
 
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
-/**
- * For this long after one of the lab's keys, `space` does not stop the run, so that the learner sees the key's effect.
- */
+/** For this long after one of the lab's keys, `space` means "play", not "pause", so that the key's effect is seen. */
 const SPACE_KEEPS_PLAYING_MS = 1500
-/**
- * After playing for this long without a key press, a run starts to speed up. Its speed then doubles every
- * `SPEED_DOUBLING_MS`.
- */
+/** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000
 const SPEED_DOUBLING_MS = 1000
-/**
- * How many times the playback speed can double. That is fast enough to finish a loop of a thousand calls before the
- * viewer loses interest.
- */
+/** The top speed is 2 to this power: enough to play the latency lesson's thousand calls in about fifteen seconds. */
 const MAX_SPEED_DOUBLINGS = 10
-/** Playback speeds up less while heartbeats are shown, because they never end and so there is no end to hurry to. */
+/** A lower top speed for a learner who has chosen to watch heartbeats, which have no end to hurry to. */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 
 /**
- * Advances a playing run by `elapsedMs` of the viewer's time. Unlike `tickPlayback`, this does not stop a run that has
- * nothing more to show.
- *
- * Unless the pace is fixed, playback waits for each new story line to be read, and skips ahead while there is nothing
- * to see.
+ * Advances a playing run by `elapsedMs` of real time, even if nothing is left to show. Unless the driver sets a fixed
+ * pace, playback waits for each new story line to be read, and hurries while there is nothing to see.
  */
-export const advancePlayback = <Run>(
+export const tickPlaybackWithoutAutoStop = <Run>(
   driver: PlaybackDriver<Run>,
   run: PlayingRun<Run>,
   elapsedMs: number,
@@ -232,6 +202,6 @@ export const tickPlayback = <Run>(
   elapsedMs: number,
 ): Playback<Run> => {
   if (!run.playing) return run
-  const next = advancePlayback<Run>(driver, run, elapsedMs)
+  const next = tickPlaybackWithoutAutoStop<Run>(driver, run, elapsedMs)
   return run.readingLeftMs <= 0 && driver.isDone(next) ? stopPlayback<Run>(driver, next, true) : next
 }

@@ -16,29 +16,22 @@ interface Series {
   readonly counts: readonly number[]
 }
 
-/**
- * The data of a chart of rates over time. Events are counted in time buckets (intervals), and all series share one
- * scale.
- */
+/** The data of a chart of rates: events counted in time buckets (intervals). All series share one scale. */
 export interface RatesView {
   readonly intervalUs: number
-  /**
-   * The number of the interval that follows the last one in `counts`, counting from 0 at the start of the run. It
-   * follows the run's clock, except that it halts in a long idle period to keep the last events in view.
-   */
+  /** The exclusive end of `counts`, in intervals since the run began. It stops growing in a long idle period. */
   readonly endInterval: number
-  /** The number of time buckets that the run fills if it lasts for the lab's whole duration. */
-  readonly plannedIntervals: number
+  /** The number of intervals in the lab's whole duration. */
+  readonly intervalsInFullRun: number
   readonly series: readonly Series[]
 }
 
 /**
- * The data of a chart's rates, for a window of at most `MAX_CHART_INTERVALS` intervals. The window normally ends at the
- * session's current time. In a long idle period it stops moving, so that the last events stay in view.
+ * Counts a chart's events in each of the latest `MAX_CHART_INTERVALS` time buckets, up to the session's current time.
  */
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
   const latest = Math.max(0, ...rates.map(rate => session.rateCounts.get(rate)?.at(-1)?.interval ?? 0))
-  // Move the window no further than would put the last event in its middle.
+  // In a long idle period, stop scrolling once the last event has reached the middle, so that it stays in view.
   const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
   const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
@@ -50,14 +43,12 @@ export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): R
     const isBad = ['fail', 'unserved', 'lost'].includes(rate.measure.name)
     return { label: rate.label, isBad, total: session.measure(rate.measure) ?? 0, counts }
   })
-  return { intervalUs, endInterval, plannedIntervals: Math.ceil(session.lab.untilUs / intervalUs), series }
+  return { intervalUs, endInterval, intervalsInFullRun: Math.ceil(session.lab.untilUs / intervalUs), series }
 }
 
 const DESCRIBED_INTERVALS = 20
 
-/**
- * Describes each series for a screen reader: its total, and its counts in the latest `DESCRIBED_INTERVALS` intervals.
- */
+/** Describes each series for a screen reader: its total, and its latest counts. */
 export const describeRates = ({ series, intervalUs }: RatesView): readonly string[] =>
   series.map(
     ({ label, total, counts }) =>
@@ -72,7 +63,7 @@ const MAX_SERIES_ROWS = 5
  */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
-  const excess = Math.min(idle - Math.floor(width / 2), view.endInterval - Math.max(width, view.plannedIntervals))
+  const excess = Math.min(idle - Math.floor(width / 2), view.endInterval - Math.max(width, view.intervalsInFullRun))
   if (excess <= 0) return view
   const series = view.series.map(oneSeries => ({ ...oneSeries, counts: oneSeries.counts.slice(0, -excess) }))
   return { ...view, endInterval: view.endInterval - excess, series }
@@ -80,8 +71,8 @@ const withoutIdleTail = (view: RatesView, width: number): RatesView => {
 
 /** A column chart for each series, above one time axis. It scrolls when the run outgrows the width. */
 export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
-  const { series, endInterval, plannedIntervals, intervalUs } = withoutIdleTail(view, width)
-  const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(plannedIntervals, endInterval))
+  const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
+  const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
   const first = Math.max(0, endInterval - slots)
   const peak = Math.max(0, ...series.flatMap(({ counts }) => counts.slice(-slots)))
   const rows = Math.max(1, Math.min(MAX_SERIES_ROWS, Math.floor((height - 1) / series.length) - 1))
@@ -92,7 +83,7 @@ export const drawRates = (view: RatesView, width: number, height: number, theme:
       const eighths = Math.ceil((count * rows * 8) / Math.max(1, peak)) - level * 8
       return (blocks[Math.max(0, Math.min(8, eighths))] ?? ' ').repeat(edge(slot + 1) - edge(slot))
     })
-    // The unfinished interval is dimmed, so that it is not taken for a drop.
+    // The unfinished interval is dimmed, so that it is not taken for a fall in the rate.
     return [
       { text: cells.slice(0, -1).join(''), style: isBad ? 'bad' : 'accent' },
       { text: cells.at(-1) ?? '', style: 'dim' },

@@ -7,11 +7,10 @@ import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
 
-/** A link between two nodes, with the cells of its line on the map. */
+/** A `MapConnection` whose line has been routed. */
 export interface DrawnLink extends MapConnection {
   /**
-   * The cells from the edge of `from` to the edge of `to`, both included. Empty if the link gets a caption instead of a
-   * line, or if no path exists.
+   * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if `isCaptionOnly`, or if no path exists.
    */
   readonly path: readonly Point[]
 }
@@ -20,8 +19,8 @@ export interface DrawnLink extends MapConnection {
 export type DrawnLinks = ReadonlyMap<string, DrawnLink>
 
 /**
- * The cells on a card's border where a link may end. The cheapest are left and right of the first line of text, and in
- * the middle of the top and bottom borders. Cells at the machine's name cost extra.
+ * The cells on a card's border where a link may end. `LineRouter` prefers the cheapest: beside the first line of text,
+ * and in the middle of the top and bottom borders. The part of the top border that shows the name costs extra.
  */
 const cardAnchors = ({ x, y, width, height }: Box, name: string): readonly LineAnchor[] => {
   const anchors: LineAnchor[] = []
@@ -63,7 +62,7 @@ const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textB
   return router
 }
 
-/** The extra cost of attaching a bundle of lines to a node at a second place, which would draw a loop. */
+/** The penalty, in `ROUTING_COST` units, if merged lines meet a node at a second place, which would draw a loop. */
 const SECOND_ANCHOR_COST = 90
 
 const routeInOrder = (
@@ -89,9 +88,8 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Where fully connected machines share one line (a bus), their longest working link is routed first, so that the rest
-  // can branch off it. Cut links follow all of the bus's working links, so that each side of a cut is connected without
-  // them. Other links go shortest first.
+  // On a bus (one line that joins fully connected machines), route the longest working link first, so that the rest can
+  // branch off it. Route its cut links last, so that no working link relies on them. Other links go shortest first.
   const rank = (link: MapConnection): number =>
     !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
       ? lengthOf(link)
@@ -111,9 +109,8 @@ const routeInOrder = (
 const MAX_ATTEMPTS = 4
 
 /**
- * Routes the links up to `MAX_ATTEMPTS` times, and keeps the attempt whose crossings and overlaps have the lowest
- * `ROUTING_COST`. An early line can block a later one, so the bundle of lines with the worst conflicts goes first in
- * the next attempt. It stops early once at most one crossing is left.
+ * Routes the links up to `MAX_ATTEMPTS` times, or until at most one crossing is left, and keeps the least tangled
+ * result. An early line can block a later one, so each attempt starts with the links that last had the worst conflicts.
  */
 const untangle = (
   links: readonly MapConnection[],
@@ -143,7 +140,7 @@ const caches = new WeakMap<MapPlacement, KeyedCache<DrawnLinks>>()
  * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
  * the line drawn for a partition, if any. Results are cached for each `placement` object.
  */
-export const routeLinks = (
+export const findLinkPaths = (
   view: MapView,
   placement: MapPlacement,
   wall: PartitionWall | null,

@@ -9,7 +9,7 @@ import { isBackgroundTraffic, isVisibleEvent } from '../../lab/story/background-
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
-  advancePlayback,
+  type AdvanceRequest,
   type Playback,
   type PlaybackDriver,
   type PlayingRun,
@@ -17,22 +17,16 @@ import {
   seemsToLoopForever,
   startPlayback,
   stopPlayback,
-  type TickBudget,
   tickPlayback,
+  tickPlaybackWithoutAutoStop,
 } from './playback.ts'
 
-/** A lab's run as the learner sees it, without its playback state. */
+/** A lab's simulation (`session`) with what the stage needs to show it. `RunningLab` adds whether it is playing. */
 interface DisplayedRun {
-  /**
-   * The simulated time at which the learner starts watching, in microseconds. Everything before it is set-up, and is
-   * left out of the story.
-   */
+  /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly fromUs: number
   readonly session: Session
-  /**
-   * The commands that are scheduled whenever the run starts or restarts, such as those with which a page demonstrates
-   * something.
-   */
+  /** The commands that are scheduled at every start or restart, such as those of a page's demonstration. */
   readonly script: readonly ScheduledCommand[]
   readonly showsBackgroundTraffic: boolean
   /**
@@ -42,13 +36,10 @@ interface DisplayedRun {
   readonly story: readonly StoryLine[]
 }
 
-/** A lab on the stage: a run with its playback state. */
+/** A lab that is open on the stage, whether playing or paused. */
 export type RunningLab = Playback<DisplayedRun>
 
-/**
- * The fields of a running lab that are needed to draw it. The timers that control playback speed are left out, because
- * they change with every tick.
- */
+/** The fields of a `RunningLab` that drawing needs. The playback counters are left out, as they change every frame. */
 export type DrawableLab = Pick<RunningLab, 'session' | 'playing' | 'showsBackgroundTraffic' | 'story' | 'fromUs'>
 
 const withoutPlaybackState = ({
@@ -65,48 +56,38 @@ const withoutPlaybackState = ({
   fromUs,
 })
 
-/** Starts a lab's playback. See `startPlayback` for `spaceKeepsPlaying`. */
+/** Starts a lab's playback. With `spaceKeepsPlaying`, the space bar cannot pause it for `SPACE_KEEPS_PLAYING_MS`. */
 export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRun<DisplayedRun> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-/**
- * Stops a lab's playback. `autoStopped` says that the run had nothing more to show. It then resumes when the learner
- * presses one of the lab's keys.
- */
+/** Stops playback. Pass `autoStopped` if nothing is left to show: only then will a key of the lab resume the run. */
 export const stopLab = (run: DisplayedRun, autoStopped = false): StoppedRun<DisplayedRun> =>
   stopPlayback(labPlaybackDriver, run, autoStopped)
 
-/** Stops a lab's playback. A lab that is already stopped keeps its `autoStopped` flag, which `stopLab` would clear. */
+/** Stops playback. Unlike `stopLab`, it leaves a run that stopped by itself ready to resume on a key of the lab. */
 export const stopLabIfPlaying = (running: RunningLab): StoppedRun<DisplayedRun> =>
   running.playing ? stopLab(running) : running
 
 /** Whether playback stopped by itself because there was nothing more to see, rather than by a key. */
 export const isAutoStopped = (running: RunningLab): boolean => !running.playing && running.autoStopped
 
-/**
- * The simulated time at which a lab opens for the learner, in microseconds. By then every machine has started and the
- * lab's set-up has settled.
- */
+/** The simulated time at which the learner starts watching: every machine has started, and the set-up has settled. */
 export const openingUs = (lab: Lab): number => lab.openAtMs * 1000
 
-/** The part of the story after `fromUs`. */
-const storySince = ({ story }: Session, fromUs: number): readonly StoryLine[] =>
-  fromUs === 0 ? story : story.filter(({ atUs }) => atUs > fromUs)
+const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly StoryLine[] =>
+  setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
 
-/**
- * Opens a lab on the stage, stopped at the simulated time `fromUs`. `choice` gives the seed, the knob settings and the
- * commands to schedule. Every restart schedules those commands again.
- */
+/** Opens a lab on the stage, paused at the simulated time `setupEndUs`. Restarts schedule `inputs.commands` again. */
 export const createRunningLab = (
   lab: Lab,
-  choice: RunInputs = {},
+  inputs: RunInputs = {},
   showsBackgroundTraffic = false,
-  fromUs = openingUs(lab),
-): RunningLab => openSession(Session.create(lab, choice), choice.commands ?? [], showsBackgroundTraffic, fromUs)
+  setupEndUs = openingUs(lab),
+): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the lab with these knob settings, stopped at `fromUs`. Settings of knobs without a keyboard key are ignored:
- * only a scripted command can have changed them, and it will do so again.
+ * Restarts the lab with these knob settings, paused where the learner first started watching. Knobs without a keyboard
+ * key are ignored: only a scripted command can have changed them, and it will do so again.
  */
 export const restartLab = (
   { session, script, showsBackgroundTraffic, fromUs }: RunningLab,
@@ -128,15 +109,15 @@ const openSession = (
   fromUs: number,
 ): RunningLab => {
   const session = start.advanceTo(fromUs)
-  return stopLab({ session, script, showsBackgroundTraffic, fromUs, story: storySince(session, fromUs) })
+  return stopLab({ session, script, showsBackgroundTraffic, fromUs, story: storyAfterSetup(session, fromUs) })
 }
 
 /**
- * Replaces a run's session, for example after stepping or undoing. After a step back with the same commands, the longer
- * story is kept, so that the lines about later events stay visible.
+ * Moves a displayed run to another state of its simulation, for example after stepping or undoing. After a rewind with
+ * the same commands, the longer story is kept, so that the lines about later events stay visible.
  */
 export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
-  const story = storySince(session, run.fromUs)
+  const story = storyAfterSetup(session, run.fromUs)
   const isBefore = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isBefore || areShallowEqual(run.story, story) ? run.story : story }
 }
@@ -145,8 +126,8 @@ export const withSession = <Run extends DisplayedRun>(run: Run, session: Session
 const MAX_EVENTS_PER_TICK = 400
 
 /**
- * The fixed pace of a lab with a workload (clients that keep sending requests), in simulated microseconds per second of
- * the viewer's time, or 0 without one. Messages cannot set the pace there, because some are always in flight.
+ * The pace of a lab whose clients keep sending requests, in simulated microseconds per real second, and 0 for other
+ * labs. Playback normally slows down for each message in flight, but under a workload there always is one.
  */
 const workloadPaceUsPerS = ({ lab, clients }: Session): number =>
   lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
@@ -158,27 +139,22 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: DisplayedRun): readonl
       : [arrivesUs - message.sentUs],
   )
 
-/**
- * Playback stops by itself if no client is waiting for a reply and no visible event has happened for this much of the
- * viewer's time.
- */
+/** Playback stops by itself if no client awaits a reply and nothing visible has happened for this much real time. */
 const AUTO_STOP_MS = 2500
 
 /**
- * How long playback goes on without a visible event if a scheduled command has yet to fire. This much of the viewer's
- * time covers about a minute of simulated time. A command whose trigger has not occurred by then is assumed to depend
- * on something that the learner does.
+ * The longer wait that applies while a scheduled command has yet to fire. Idle playback accelerates, so this covers
+ * about a simulated minute. A command that has not fired by then is assumed to wait for the learner.
  */
 const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
 
 /**
- * Whether nothing more will happen without the learner. Simulated time should then stop: otherwise cache entries and
- * the like would expire while the learner reads or thinks, and nobody needs to watch heartbeats.
+ * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
+ * and the like would expire while the learner reads.
  */
 const shouldAutoStop = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
-  // A script can press one of the lab's keys at a fixed time, and a key can have delayed commands. Play on until those
-  // have fired, however long that takes.
+  // Play on, however long it takes, until timed key presses in `script` and a key's delayed commands have fired.
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   if (timed.some(({ isScheduledByKeyPress, command }) => isScheduledByKeyPress || command.do.verb === 'key'))
     return false
@@ -191,21 +167,18 @@ const shouldAutoStop = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean
   )
 }
 
-/**
- * Whether the run has something to show even if the learner presses none of the lab's keys: a workload, a pending
- * request or a scheduled command. Messages in flight alone do not count.
- */
-export const hasWorkAhead = ({ session }: RunningLab): boolean =>
+/** Whether a workload, a pending request or a scheduled command will give the learner something to watch. */
+export const willActWithoutInput = ({ session }: RunningLab): boolean =>
   workloadPaceUsPerS(session) > 0 ||
   session.history.some(isOpen) ||
   session.commandLog.some(({ state }) => state === 'waiting')
 
-/** A predicate that is checked after each event. The tick ends as soon as it holds. */
+/** A predicate that is checked after each event. Once it holds, the run advances no further in this frame. */
 type TickEndCondition = (run: RunView) => boolean
 
 const advance = (
   lab: DisplayedRun,
-  { us, isFastForwarding }: TickBudget,
+  { us, isFastForwarding }: AdvanceRequest,
   shouldEndTick?: TickEndCondition,
 ): ReturnType<PlaybackDriver<DisplayedRun>['advance']> => {
   const { session, showsBackgroundTraffic } = lab
@@ -219,34 +192,38 @@ const advance = (
   return { run: withSession(lab, next), isAtVisibleEvent }
 }
 
-/** Advances a playing lab. Unlike `tickLab`, it never stops the run. */
-export const advanceWithoutStopping = (lab: PlayingRun<DisplayedRun>, elapsedMs: number): PlayingRun<DisplayedRun> =>
-  advancePlayback(labPlaybackDriver, lab, elapsedMs)
+/** Advances a playing lab by `elapsedMs` of real time. Unlike `tickLab`, it plays on if nothing is left to show. */
+export const advanceWithoutStopping = (
+  running: PlayingRun<DisplayedRun>,
+  elapsedMs: number,
+): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoStop(labPlaybackDriver, running, elapsedMs)
 
 /** Advances a playing lab by `elapsedMs` of real time, and stops it once there is nothing more to see. */
-export const tickLab = (lab: RunningLab, elapsedMs: number, shouldEndTick?: TickEndCondition): RunningLab =>
+export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: TickEndCondition): RunningLab =>
   tickPlayback<DisplayedRun>(
-    { ...labPlaybackDriver, advance: (run, budget) => advance(run, budget, shouldEndTick) },
-    lab,
+    { ...labPlaybackDriver, advance: (run, request) => advance(run, request, shouldEndTick) },
+    running,
     elapsedMs,
   )
 
 /** How many events one press of the right arrow may simulate in search of an event that shows on the map. */
-const MAX_EVENTS_PER_STEP = 5000
+const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
 /**
- * Steps to the next or previous event that shows on the map, and stops playback. If neither such an event nor the end
- * of the run comes within `MAX_EVENTS_PER_STEP` events, the run does not move.
+ * Moves to the next or previous event that shows on the map, and pauses. If neither such an event nor the end of the
+ * run comes within `MAX_EVENTS_PER_ARROW_PRESS` events, the run stays where it is.
  */
 export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
   if (direction === 1) {
-    const next = run.session.advanceTo(Number.POSITIVE_INFINITY, { events: MAX_EVENTS_PER_STEP, isAt: isVisible })
+    const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
+      events: MAX_EVENTS_PER_ARROW_PRESS,
+      isAt: isVisible,
+    })
     const hasArrived = next.ended || (next.event !== null && isVisible(next.event))
     return stopLab(hasArrived ? withSession(run, next) : run)
   }
-  // Step back. An event counts if it shows on the map or has a story line. The latest is on the screen now, so go to
-  // the one before it.
+  // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
   const [, before] = [...run.session.trace.filter(isVisible), ...run.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
@@ -254,20 +231,18 @@ export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   return stopLab(withSession(run, run.session.seek({ index: before === undefined ? 0 : before + 1 })))
 }
 
-/** Moves the run to the moment that a story line describes. */
+/** Moves the run to the moment that a story line describes, and pauses there. */
 const goToStoryLine = (run: DisplayedRun, line: StoryLine): RunningLab =>
   stopLab(withSession(run, run.session.seek({ index: line.index + 1 })))
 
 /**
- * The position in `story` of the latest line that has happened by the session's current moment, or -1 if none has.
- *
- * A line's own `index` field is that of its event. A knob change is not an event, so its line borrows the index of the
- * next event, and is compared by time.
+ * The position in `story` of the latest line that has already happened, or -1. A line's `index` numbers its event. A
+ * line about a knob change has no event and carries the number of the next one, so only its time shows if it is past.
  */
 export const currentStoryLineIndex = ({ story, session }: Pick<RunningLab, 'story' | 'session'>): number =>
   story.findLastIndex(({ index, atUs }) => index < session.index || (index === session.index && atUs < session.nowUs))
 
-/** Steps to the next or previous story line. Several lines about the same event count as one step. */
+/** Moves the run to the next or previous story line, skipping other lines about the current event. */
 const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {
   const { story } = run
   const currentEventIndex = story[currentStoryLineIndex(run)]?.index ?? -1

@@ -11,7 +11,7 @@ import { headingRule } from './story-rows.ts'
 
 /** The data of a space-time diagram (a Lamport diagram): a vertical lane for each node, and the events on the lanes. */
 export interface SpaceTimeView {
-  /** Each lane's `storedValues` are shown at its foot, one per row. */
+  /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly LaneEvent[]
 }
@@ -25,10 +25,7 @@ interface PlacedEvent {
   readonly right: number
 }
 
-/**
- * The path of a message: horizontally to the column `bend`, down to the row `bottom`, and on to its `end` if it has
- * one.
- */
+/** A message's path: across to the column `bend`, down to the row `bottom`, and on to `end` (undefined in flight). */
 interface MessagePath {
   readonly start: PlacedEvent
   readonly end: PlacedEvent | undefined
@@ -36,8 +33,8 @@ interface MessagePath {
   readonly bottom: number
 }
 
-/** If the lanes were further apart, a row would be hard to follow by eye. */
-const MAX_LANE_COLUMNS = 24
+/** In columns. If the lanes were further apart, a row would be hard to follow by eye. */
+const MAX_LANE_SPACING = 24
 
 const labelOf = ({ name, stamp }: LaneEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
 
@@ -79,8 +76,13 @@ const pathsOf = (
   return paths
 }
 
-/** Draws the horizontal segments of a message, with its label and its arrowhead. */
-const drawEnds = (canvas: Canvas, { start, end, bend, bottom }: MessagePath, gap: number, { glyph }: Theme): void => {
+/** Draws all of a message's arrow but its vertical segment: the parts at both ends, the label and the arrowhead. */
+const drawHorizontalSegments = (
+  canvas: Canvas,
+  { start, end, bend, bottom }: MessagePath,
+  gap: number,
+  { glyph }: Theme,
+): void => {
   const isRight = bend > start.x
   const drawHorizontal = (from: number, to: number, y: number): void =>
     canvas.text(Math.min(from, to), y, glyph.horizontal.repeat(Math.abs(to - from) + 1), 'message')
@@ -101,10 +103,7 @@ const drawEnds = (canvas: Canvas, { start, end, bend, bottom }: MessagePath, gap
   }
 }
 
-/**
- * Describes the diagram in sentences, for a screen reader. Messages are numbered so that a listener can tell which one
- * arrives.
- */
+/** Describes the diagram for a screen reader. Messages are numbered, so that a listener can tell which one arrives. */
 const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number): Line[] => {
   const nameOf = (id: string): string => lanes.find(lane => lane.id === id)?.name ?? id
   const sent = events.flatMap(event => (event.kind === 'sent' ? [event.message.id] : []))
@@ -133,7 +132,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   if (theme.screenReader) return describeSpaceTime(view, height)
   const { lanes, events } = view
   const { glyph } = theme
-  const gap = Math.min(MAX_LANE_COLUMNS, Math.floor(columns / lanes.length))
+  const gap = Math.min(MAX_LANE_SPACING, Math.floor(columns / lanes.length))
   const width = gap * lanes.length
   const columnOf = (id: string): number => Math.floor((lanes.findIndex(lane => lane.id === id) + 0.5) * gap)
   const leftOf = (id: string, text: string): number =>
@@ -158,7 +157,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'dim')
     for (const [y, word] of storedValues.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
   }
-  for (const path of paths) drawEnds(body, path, gap, theme)
+  for (const path of paths) drawHorizontalSegments(body, path, gap, theme)
   for (const { event, left, y } of placed) {
     body.text(left, y, labelOf(event), event.name === '' ? 'plain' : 'strong')
     body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])

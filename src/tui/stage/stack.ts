@@ -4,7 +4,7 @@ import type { Theme } from '../theme.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
 /** A panel with the rows that it was given on the stage. */
-export interface PanelSlot<P extends Panel = Panel> {
+export interface PlacedPanel<P extends Panel = Panel> {
   readonly panel: P
   readonly top: number
   readonly height: number
@@ -58,17 +58,17 @@ const selectFittingPanels = <P extends Panel>(
 }
 
 /**
- * Shares out the rows among panels that stand one below the other: first each panel's minimum, then a blank row between
- * panels, then each panel's ideal, then its maximum.
+ * Shares out the rows among panels that stand one below the other, in four passes: minimum heights, a blank row between
+ * panels, preferred heights (`ideal`), and maximum heights.
  *
  * Required panels are served before optional ones, and lower `Panel.allocationOrder` values first. Even a required
- * panel is left out if its minimum no longer fits. The slots keep the order of `panels`.
+ * panel is left out if its minimum no longer fits. The result keeps the order of `panels`.
  */
 export const layOutStack = <P extends Panel>(
   panels: readonly P[],
   width: number,
   rows: number,
-): readonly PanelSlot<P>[] => {
+): readonly PlacedPanel<P>[] => {
   const requests = panels.map(panel => heightRequestOf(panel, width))
   const admitted = selectFittingPanels(requests, rows)
   let spare = rows - sum(admitted.map(({ min }) => min))
@@ -84,16 +84,13 @@ export const layOutStack = <P extends Panel>(
   return requests
     .filter(request => admitted.includes(request))
     .map(({ panel, height }) => {
-      const slot = { panel, top, height }
+      const placed = { panel, top, height }
       top += height + gap
-      return slot
+      return placed
     })
 }
 
-/**
- * Draws panels one below the other or, for a screen reader, returns their descriptions. Every stage is laid out this
- * way.
- */
+/** Draws panels one below the other or, for a screen reader, returns their descriptions. */
 export const drawStack = (panels: readonly Panel[], width: number, rows: number, theme: Theme): Line[] => {
   if (theme.screenReader) return panels.flatMap(panel => panel.describe(theme))
   const lines: Line[] = []

@@ -9,7 +9,7 @@ import { mapOfRun } from './map-of-run.ts'
 import { createStagePanels, type StageContext, type StagePanel } from './panel-table.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
 import { currentStoryLineIndex, type DrawableLab, type RunningLab } from './running-lab.ts'
-import { drawStack, layOutStack, type PanelSlot } from './stack.ts'
+import { drawStack, layOutStack, type PlacedPanel } from './stack.ts'
 import type { StoryView } from './story-rows.ts'
 
 /**
@@ -52,21 +52,21 @@ export const drawStage = (running: DrawableLab, layout: Layout, theme: Theme, op
     theme,
   )
 
-/** Where `drawStage` puts each panel. */
-export const stageSlots = (
+/** The panels that `drawStage` shows, each with its top row and its height. */
+export const layOutStage = (
   running: DrawableLab,
   layout: Layout,
   options: StageOptions,
-): readonly PanelSlot<StagePanel>[] =>
+): readonly PlacedPanel<StagePanel>[] =>
   layOutStack(createStagePanels(stageContextOf(running, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
 export const mapHeightOf = (running: DrawableLab, layout: Layout, options: StageOptions): number =>
-  stageSlots(running, layout, options).find(({ panel }) => panel.kind === 'map')?.height ?? 0
+  layOutStage(running, layout, options).find(({ panel }) => panel.kind === 'map')?.height ?? 0
 
 /**
- * The machines whose card is too narrow for its first line, each with that line (`text`) and the columns that the card
- * has for it (`room`). Empty if the map is not shown.
+ * The machines whose card on the map is too narrow for its first and most important line. Each comes with that line
+ * (`text`) and the columns available (`room`). Empty if the map is not shown.
  */
 export const cardsWithOverlongText = (
   running: RunningLab,
@@ -84,8 +84,8 @@ export const cardsWithOverlongText = (
 }
 
 /**
- * The id of the machine, the person or the message at this cell of the stage, or null. `options` must be those that the
- * stage was drawn with, because views and marks move things on the map.
+ * The id of the machine, client or message at this cell of the stage, or null. Pass the `options` that the stage was
+ * drawn with, because `views` and the selection affect the map's layout.
  */
 export const hitTestStage = (
   running: DrawableLab,
@@ -94,6 +94,6 @@ export const hitTestStage = (
   y: number,
   options: StageOptions,
 ): string | null => {
-  const slot = stageSlots(running, layout, options).find(({ top, height }) => y >= top && y < top + height)
-  return slot?.panel.hitTest?.(layout.stageColumns, slot.height, x, y - slot.top) ?? null
+  const placed = layOutStage(running, layout, options).find(({ top, height }) => y >= top && y < top + height)
+  return placed?.panel.hitTest?.(layout.stageColumns, placed.height, x, y - placed.top) ?? null
 }

@@ -26,8 +26,8 @@ const drawTimelineRows = memoizeLast(
     const laneColumns = Math.max(minWidth, Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * lanes.lanes.length))
     const rows = storyRows({ lines, current }, textColumns, height - 1, theme)
     const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)
-    const sentenceByRow = rows.length === 0 && height > 1 ? [null] : rows.map(({ sentence }) => sentence)
-    const laneRows = drawLanes(lanes, sentenceByRow, lines[current], laneColumns, theme)
+    const storyLineByRow = rows.length === 0 && height > 1 ? [null] : rows.map(({ storyLine }) => storyLine)
+    const laneRows = drawLanes(lanes, storyLineByRow, lines[current], laneColumns, theme)
     return joinColumns(
       [
         { lines: texts, width: textColumns },
@@ -38,7 +38,7 @@ const drawTimelineRows = memoizeLast(
   },
 )
 
-/** Draws the timeline: the story's heading and sentences, with a lane for each node beside them. */
+/** Draws the timeline: the story with its heading, and a lane for each node beside it. */
 export const drawTimeline = (
   story: StoryView,
   lanes: LanesView,
@@ -50,13 +50,10 @@ export const drawTimeline = (
   ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
 ]
 
-/** A heading and three rows of sentences. */
+/** A heading and three rows of the story. */
 const MIN_ROWS = 4
 
-/**
- * The story as a panel. If `lanes` are given, it is drawn as a timeline, with a lane for each node beside the
- * sentences.
- */
+/** The story as a panel. With `lanes`, it is drawn as a timeline, with a lane for each node beside the text. */
 export const storyPanel = (
   story: StoryView,
   lanes: LanesView | null,

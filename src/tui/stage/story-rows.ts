@@ -8,17 +8,14 @@ import { wrapText } from '../wrap-text.ts'
 export interface StoryView {
   readonly title: string
   readonly lines: readonly StoryLine[]
-  /**
-   * The index of the latest line that has happened at the moment on the screen, or -1 if none has. Later lines are
-   * dimmed.
-   */
+  /** The index of the last line that has happened by `nowUs`, or -1 if none has. Later lines are dimmed. */
   readonly current: number
   /** The simulated time, which the heading shows as `1.03 s`. */
   readonly nowUs: number
   readonly playing: boolean
 }
 
-/** A heading over the full width, with `end` at its right end: `what happened ────── 1.03 s ▶`. */
+/** A title, a horizontal line that fills the width, and `end`: `what happened ────── 1.03 s ▶`. */
 export const headingRule = (title: string, end: string, width: number, theme: Theme): Line => {
   const used = title.length + end.length + 2
   return line(
@@ -36,48 +33,47 @@ export const storyHeading = (view: StoryView, width: number, theme: Theme): Line
 
 const MIN_TIME_COLUMNS = 5
 
-const styleOf = (sentence: StoryLine, index: number, current: number): Style =>
-  index > current || sentence.kind === 'aside'
+const styleOf = (storyLine: StoryLine, index: number, current: number): Style =>
+  index > current || storyLine.kind === 'aside'
     ? 'dim'
-    : index === current || sentence.kind === 'finding'
+    : index === current || storyLine.kind === 'finding'
       ? 'strong'
       : 'plain'
 
-/** A sentence with its time, in as many rows as it needs. */
+/** A story line with its time, in as many rows as it needs. */
 const rowsOf = (
-  sentence: StoryLine,
+  storyLine: StoryLine,
   index: number,
   current: number,
   timeColumns: number,
   width: number,
   theme: Theme,
 ): readonly Line[] => {
-  const style = styleOf(sentence, index, current)
+  const style = styleOf(storyLine, index, current)
   const mark = index === current ? theme.glyph.now : ' '
   const findingMark: Line =
-    sentence.kind === 'finding'
-      ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : sentence.good ? 'ok' : 'bad' }]
+    storyLine.kind === 'finding'
+      ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : storyLine.good ? 'ok' : 'bad' }]
       : []
-  const texts = wrapText([{ text: sentence.text, style }], width - timeColumns - 2 - lineWidth(findingMark))
+  const texts = wrapText([{ text: storyLine.text, style }], width - timeColumns - 2 - lineWidth(findingMark))
   const head: Line = [
     { text: mark, style: 'accent' },
-    { text: (sentence.kind === 'aside' ? '' : formatUsAsSeconds(sentence.atUs)).padStart(timeColumns), style: 'dim' },
+    { text: (storyLine.kind === 'aside' ? '' : formatUsAsSeconds(storyLine.atUs)).padStart(timeColumns), style: 'dim' },
     { text: ' ' },
     ...findingMark,
   ]
   return texts.map((text, row) => (row === 0 ? [...head, ...text] : [{ text: ' '.repeat(lineWidth(head)) }, ...text]))
 }
 
-/** A row of the story: its text, and the sentence that starts in it (null for a continuation row). */
+/** A screen row of the story: its text, and the story line that starts in it (null if it continues a wrapped line). */
 interface StoryRow {
   readonly text: Line
-  readonly sentence: StoryLine | null
+  readonly storyLine: StoryLine | null
 }
 
 /**
- * The rows of as many whole story lines as fit in `height`, scrolled so that the current line is visible. After a step
- * back, up to a third of the height is reserved for later lines. They also fill any rows that earlier lines leave
- * empty.
+ * The rows of as many whole story lines as fit in `height`, scrolled so that the current line is visible. After a
+ * rewind, the lines after the current one get up to a third of the height, or more if there are few before it.
  */
 export const storyRows = (
   view: Pick<StoryView, 'lines' | 'current'>,
@@ -85,39 +81,36 @@ export const storyRows = (
   height: number,
   theme: Theme,
 ): readonly StoryRow[] => {
-  // Each sentence takes at least one row, so those further from the cursor cannot be visible. Skip them, because a long
-  // run has hundreds.
+  // A long run has hundreds of lines. Each takes at least a row, so skip those over `height` away from the current one.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
   const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
-  const rows = near.flatMap((sentence, at) =>
-    rowsOf(sentence, first + at, view.current, timeColumns, width, theme).map(
+  const rows = near.flatMap((storyLine, at) =>
+    rowsOf(storyLine, first + at, view.current, timeColumns, width, theme).map(
       (text, row): StoryRow & { readonly index: number } => ({
         text,
-        sentence: row === 0 ? sentence : null,
+        storyLine: row === 0 ? storyLine : null,
         index: first + at,
       }),
     ),
   )
-  // If the learner has stepped back, some of the later sentences are shown below the cursor.
   const last = rows.findLastIndex(row => row.index <= Math.max(0, view.current))
   const below = Math.min(rows.length - 1 - last, Math.floor(height / 3))
   const end = Math.max(height, last + 1 + below)
   const shown = rows.slice(Math.max(0, end - height), end)
-  // Drop any sentence that would be only partly visible.
-  const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.sentence === null ? [row.index] : []))
+  // Drop a story line that is only partly visible: one with a continuation row at the top or just below the bottom.
+  const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.storyLine === null ? [row.index] : []))
   return shown.filter(({ index }) => !cut.includes(index))
 }
 
 /**
- * The story up to the cursor for a screen reader, or all of it if the cursor is before the first sentence. It has no
- * running clock or moving marker, so that only new sentences change the text. If the learner has stepped back, a last
- * line says where to.
+ * The story for a screen reader, up to the current line, or in full if there is none. It has no running clock or moving
+ * marker, so that only new lines change the text. After a rewind, it ends with `back at` and the current line.
  */
 export const describeStory = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
-  const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(sentence => {
-    const findingMark = sentence.kind === 'finding' ? `${glyph.note} ` : ''
-    return `${formatUsAsSeconds(sentence.atUs)} ${findingMark}${sentence.text}`
+  const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {
+    const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
+    return `${formatUsAsSeconds(storyLine.atUs)} ${findingMark}${storyLine.text}`
   })
   const isBack = current >= 0 && current < lines.length - 1
   return [title, ...sentences, ...(isBack ? [`back at ${sentences.at(-1)}`] : [])].map(text => line(text))

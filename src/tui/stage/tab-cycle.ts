@@ -3,7 +3,7 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type Size } from '../screen/layout.ts'
-import { isDiagramOrChart, requestedPanels, showsRun } from './wanted-panels.ts'
+import { isDiagramOrChart, requestedPanels, showsRun } from './requested-panels.ts'
 
 /**
  * What the stage shows. The `tab` key cycles through these modes.
@@ -22,37 +22,34 @@ export interface TabDestination {
 }
 
 /**
- * Where `tab` leads from the stage's current `mode`, or null if there is nothing else to see. The cycle is:
- *
- * 1. The panels that the page asks for (`pageViews`).
- * 2. The map and the story, if the page has a diagram or chart. Skipped if a wide screen shows them already.
- * 3. The timeline.
- * 4. The prose, on a screen too small to show it beside the stage.
+ * Where `tab` leads next, or null if there is nothing else to see. It cycles through the panels in the page's `show:`
+ * list, the map with the story (if a diagram or chart has displaced them), the timeline, and the prose (if the screen
+ * is too small to show it beside the stage).
  */
 export const nextTabDestination = (
   mode: StageMode,
-  pageViews: readonly ViewName[],
+  showList: readonly ViewName[],
   lab: Lab,
   { size, focus }: { readonly size: Size; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
-  const hasRun = showsRun(pageViews, lab)
-  if (pageViews.length === 0 || (isSideBySide && !hasRun)) return null
+  const hasRun = showsRun(showList, lab)
+  if (showList.length === 0 || (isSideBySide && !hasRun)) return null
   if (!isSideBySide && focus === 'prose') return { view: 'page', focus: 'stage', label: 'picture' }
   if (mode === 'timeline' || !hasRun) return { view: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
-  const showsAll = isWide && pageViews.includes('map') && pageViews.includes('story')
-  if (mode === 'page' && requestedPanels(pageViews).some(isDiagramOrChart) && !showsAll)
+  const showsAll = isWide && showList.includes('map') && showList.includes('story')
+  if (mode === 'page' && requestedPanels(showList).some(isDiagramOrChart) && !showsAll)
     return {
       view: 'map',
       focus: 'stage',
-      label: !isWide && pageViews.includes('map') && !pageViews.includes('story') ? 'story' : 'map',
+      label: !isWide && showList.includes('map') && !showList.includes('story') ? 'story' : 'map',
     }
   return { view: 'timeline', focus: 'stage', label: 'timeline' }
 }
 
 /**
- * The footer's hint for `tab`. A crowded footer may drop the hint (priority 0) if it merely offers the timeline. It
- * keeps a hint that the learner needs to reach the map, the prose or the page's own panels.
+ * The footer's hint for `tab`. A crowded footer drops low priorities first, so the hint gets 0 if it merely offers the
+ * timeline, and 4 if it is the way to the map, the prose or the page's own panels.
  */
 export const tabHints = (
   destination: TabDestination | null,
@@ -70,10 +67,10 @@ export const tabHints = (
       ]
 
 /**
- * The views (entries of `show:`) that the stage draws in this mode. The story on its own is drawn as a timeline. The
- * map keeps the page's choice of what the machines' cards say (`cards=NAME`).
+ * The `show:` list that the stage draws in this mode. `story` on its own is drawn as the timeline. The mode `map` keeps
+ * the page's choice of what the machines' cards say (`cards=NAME`).
  */
-export const viewsInStageMode = (mode: StageMode, pageViews: readonly ViewName[]): readonly ViewName[] => {
-  if (mode === 'page') return pageViews
-  return mode === 'timeline' ? ['story'] : [...DEFAULT_VIEWS, ...pageViews.filter(name => name.startsWith('cards='))]
+export const viewsInStageMode = (mode: StageMode, showList: readonly ViewName[]): readonly ViewName[] => {
+  if (mode === 'page') return showList
+  return mode === 'timeline' ? ['story'] : [...DEFAULT_VIEWS, ...showList.filter(name => name.startsWith('cards='))]
 }

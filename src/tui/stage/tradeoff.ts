@@ -14,11 +14,8 @@ interface ShownPoint extends TradeoffPoint {
   readonly isChosen: boolean
 }
 
-/**
- * The points of the lab's trade-off chart: the estimated share of stale reads and latency for each value of one knob,
- * with the current value marked. Empty if the lab has no such chart.
- */
-export const tradeoffOfRun = ({ lab, settings }: Session): readonly ShownPoint[] =>
+/** The estimated latency and share of stale reads for each value of one knob. Empty if the lab has no such chart. */
+export const stalenessTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
   tradeoffPoints(lab, settings).map(point => ({
     ...point,
     isChosen: point.knobValue === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
@@ -38,8 +35,8 @@ export const formatTradeoffPoint = ({ label, staleFraction, writePlusReadMs }: T
 /** The columns to the left of the vertical axis, enough for `100 %`. */
 const AXIS_LABEL_COLUMNS = 5
 
-/** The cells that a point or a label occupies in the scatter plot. A point is one column wide. */
-interface PlotArea {
+/** The cells that one point or label occupies in the scatter plot. A point is one column wide. */
+interface Footprint {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -49,20 +46,20 @@ interface PlotArea {
 const LABEL_GAP_COLUMNS = 3
 
 /** Whether two points or labels are in the same row without enough space between them. */
-const areTooClose = (a: PlotArea, b: PlotArea): boolean => {
+const areTooClose = (a: Footprint, b: Footprint): boolean => {
   const gap = a.width > 1 && b.width > 1 ? LABEL_GAP_COLUMNS : 1
   return a.y === b.y && a.x < b.x + b.width + gap && b.x < a.x + a.width + gap
 }
 
 /** Finds a place beside, above or below a point where a label of this width covers nothing. */
 const findLabelPlace = (
-  point: PlotArea,
+  point: Footprint,
   width: number,
   bounds: { readonly left: number; readonly right: number; readonly bottom: number },
-  taken: readonly PlotArea[],
-): PlotArea | undefined => {
+  taken: readonly Footprint[],
+): Footprint | undefined => {
   const { x, y } = point
-  // A label above or below its point ends at that point, to leave room for the label of the next point to the right.
+  // A label above or below its point extends to the left, to leave room for the next point's label on the right.
   const across = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
   return [
     { x: x + 2, y, width },
@@ -109,8 +106,8 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
     y: yOf(staleFraction),
     width: 1,
   }))
-  const taken: PlotArea[] = [...marks]
-  // The current setting is placed first, because its label is the most informative.
+  const taken: Footprint[] = [...marks]
+  // The knob's current value is labelled first, because only its label includes the figures.
   const order = [...points.keys()].sort((a, b) => Number(points[b]?.isChosen) - Number(points[a]?.isChosen))
   for (const index of order) {
     const [point, mark] = [points[index], marks[index]]
@@ -127,8 +124,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
   return [headingRule('share of stale reads', '', width, theme), ...canvas.lines()]
 }
 
-/** The scatter plot of stale reads against latency, as a panel. */
-export const tradeoffPanel = (points: ReturnType<typeof tradeoffOfRun>): Panel => ({
+export const stalenessTradeoffPanel = (points: ReturnType<typeof stalenessTradeoffPoints>): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
   draw: (width, height, theme) => drawTradeoff(points, width, height, theme),
   describe: () => points.map(point => line(formatTradeoffPoint(point))),

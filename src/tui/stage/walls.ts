@@ -5,16 +5,11 @@ import type { MapPlacement } from './place-cards.ts'
 /** A straight line across the map that separates the two sides of a partition. */
 export interface PartitionWall {
   readonly box: Box
-  /**
-   * Which side of the partition each node is on. `true` and `false` are arbitrary names for the two sides. A client is
-   * included only if it is located at a server.
-   */
+  /** Each node's side, arbitrarily named `true` or `false`. A client is on its `homeServer`'s side, or else absent. */
   readonly sideByNode: ReadonlyMap<string, boolean>
 }
 
-/**
- * The connected components of a set of machines. `isConnected` says whether two of them are directly connected.
- */
+/** The connected components of a set of machines. `isConnected` says whether two of them are directly connected. */
 export const connectedGroupsOf = (
   ids: readonly string[],
   isConnected: (a: string, b: string) => boolean,
@@ -41,8 +36,8 @@ const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' |
 }
 
 /**
- * The wall to draw for a network partition. Null unless links that are cut in both directions split the machines into
- * exactly two groups, and one vertical or horizontal line separates their cards.
+ * The line to draw across the map for a network partition. Null unless links that are cut both ways split the machines
+ * into exactly two groups, and one vertical or horizontal line can separate the groups.
  */
 export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null => {
   if (cuts.length === 0) return null
@@ -54,7 +49,7 @@ export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlac
     ...clients.filter(({ homeServer }) => ids.includes(homeServer ?? '')).map(({ id }) => id),
   ])
   const sideByNode = new Map(groupsWithClients.flatMap((ids, side) => ids.map(id => [id, side === 0])))
-  // First try to separate the clients along with their home servers. Failing that, separate only the servers.
+  // Prefer a line that leaves each client on the same side as its `homeServer`. Failing that, ignore the clients.
   for (const sideIds of [groupsWithClients, serverGroups]) {
     const [firstSide = [], secondSide = []] = sideIds.map(ids =>
       ids.flatMap(id => placement.cards.get(id) ?? placement.clients.get(id) ?? []),

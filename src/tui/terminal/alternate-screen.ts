@@ -16,8 +16,7 @@ const MOUSE_OFF = '\x1b[?1006l\x1b[?1000l'
 const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
 
 /**
- * SIGTSTP is ignored if no shell controls the job, so that no SIGCONT ever comes. `suspend` then takes the terminal
- * back after this time.
+ * If no shell controls the job, SIGTSTP is ignored and no SIGCONT follows. `suspend` resumes anyway after this long.
  */
 const STOP_TIMEOUT_MS = 100
 
@@ -28,20 +27,14 @@ interface RawInput {
 
 export interface AlternateScreenOptions {
   readonly stdin: RawInput
-  /**
-   * Whether to switch to the terminal's alternate screen. False for a screen reader, which stays on the normal screen
-   * but still uses raw mode.
-   */
-  readonly alternate: boolean
+  /** False for a screen reader, which stays on the normal screen but still needs raw mode and the clean-up on exit. */
+  readonly switchesScreen: boolean
   /**
    * Called by `leave` before it restores the terminal. Not called when the program is only suspended, or hands the
    * terminal to an editor for a while (`lend`).
    */
   readonly beforeLeave: () => void
-  /**
-   * Called when the program has the terminal again, after being suspended or after another program, such as an editor,
-   * has used it.
-   */
+  /** Called when the program has the terminal again, after being suspended or after lending it to an editor. */
   readonly onResume: () => void
   /** Called with any uncaught error, after the screen has been restored. Must end the process. */
   readonly onCrash: (error: unknown) => void
@@ -153,7 +146,7 @@ export class AlternateScreen {
 
   #acquire(): void {
     this.#state = 'inside'
-    write(this.#options.alternate ? ENTER_SEQUENCE : '')
+    write(this.#options.switchesScreen ? ENTER_SEQUENCE : '')
     if (this.#reportsMouse) write(MOUSE_ON)
     setRaw(this.#options.stdin, true)
   }
@@ -161,7 +154,7 @@ export class AlternateScreen {
   #release(): void {
     setRaw(this.#options.stdin, false)
     if (this.#reportsMouse) write(MOUSE_OFF)
-    this.#isDisconnected = !write(this.#options.alternate ? LEAVE_SEQUENCE : '\r')
+    this.#isDisconnected = !write(this.#options.switchesScreen ? LEAVE_SEQUENCE : '\r')
   }
 }
 

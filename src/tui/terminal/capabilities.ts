@@ -16,14 +16,16 @@ export interface TerminalEnvironment {
   readonly stdinIsTerminal: boolean
   readonly stdoutIsTerminal: boolean
   readonly platform: string
-  /** The result of is-unicode-supported, which on Windows is true only for the terminals that it knows. */
+  /**
+   * The result of the npm package is-unicode-supported, which on Windows is true only for the terminals that it knows.
+   */
   readonly isUnicodeTerminal: boolean
-  readonly ascii?: boolean
+  readonly hasAsciiFlag?: boolean
 }
 
 const isSet = (value: string | undefined): value is string => value !== undefined && value !== ''
 
-/** The first locale variable that is set decides, as in POSIX. If none is set, the locale is C. */
+/** The first locale variable that is set decides, as in POSIX. If none is set, the platform decides. */
 const localeIsUnicode = ({ env, platform }: TerminalEnvironment): boolean => {
   const locale = [env.LC_ALL, env.LC_CTYPE, env.LANG].find(isSet)
   if (locale !== undefined) return /utf-?8/i.test(locale)
@@ -32,10 +34,10 @@ const localeIsUnicode = ({ env, platform }: TerminalEnvironment): boolean => {
 }
 
 /**
- * The fonts of the old Windows console (conhost) lack our symbols, whatever the locale says. Fonts do not matter to a
- * file or a pipe, and is-unicode-supported does not know mintty, the terminal of Git Bash.
+ * Whether the fonts can be assumed to have our symbols, which those of the old Windows console lack. Output to a file
+ * or pipe needs no fonts. Git Bash's terminal (mintty) has the symbols, though `isUnicodeTerminal` is false there.
  */
-const hasGlyphs = ({ env, isUnicodeTerminal, stdoutIsTerminal }: TerminalEnvironment): boolean =>
+const fontsHaveOurSymbols = ({ env, isUnicodeTerminal, stdoutIsTerminal }: TerminalEnvironment): boolean =>
   isUnicodeTerminal || !stdoutIsTerminal || env.TERM_PROGRAM === 'mintty'
 
 /** FORCE_COLOR overrides NO_COLOR (https://no-color.org), which overrides detection of the terminal. */
@@ -50,29 +52,29 @@ const wantsColour = ({ env, stdoutIsTerminal }: TerminalEnvironment): boolean =>
  * `INK_SCREEN_READER=true` selects the screen reader mode, which also turns off colour.
  */
 export const detectCapabilities = (environment: TerminalEnvironment): TerminalCapabilities => {
-  const { env, stdinIsTerminal, stdoutIsTerminal, ascii } = environment
+  const { env, stdinIsTerminal, stdoutIsTerminal, hasAsciiFlag } = environment
   const screenReader = env.INK_SCREEN_READER === 'true'
   return {
     interactive: stdinIsTerminal && stdoutIsTerminal && (env.TERM !== 'dumb' || screenReader),
     colour: wantsColour(environment) && !screenReader,
     unicode:
-      !ascii &&
+      !hasAsciiFlag &&
       !isSet(env.NETSPLIT_ASCII) &&
       env.TERM !== 'linux' &&
       env.TERM !== 'dumb' &&
-      hasGlyphs(environment) &&
+      fontsHaveOurSymbols(environment) &&
       localeIsUnicode(environment),
     screenReader,
   }
 }
 
-/** The capabilities of the process's own terminal. `ascii` is the `--ascii` option, which turns off Unicode. */
-export const capabilitiesOfProcess = (ascii = false): TerminalCapabilities =>
+/** The capabilities of the process's own terminal. `hasAsciiFlag` is the `--ascii` option, which turns off Unicode. */
+export const capabilitiesOfProcess = (hasAsciiFlag = false): TerminalCapabilities =>
   detectCapabilities({
     env: process.env,
     stdinIsTerminal: process.stdin.isTTY === true,
     stdoutIsTerminal: process.stdout.isTTY === true,
     platform: process.platform,
     isUnicodeTerminal: isUnicodeSupported(),
-    ascii,
+    hasAsciiFlag,
   })

@@ -14,9 +14,7 @@ export interface FrameSink {
 /** The size assumed for a terminal that reports none, such as a serial line or a pipe. */
 export const ASSUMED_TERMINAL_SIZE: Size = { columns: 80, rows: 24 }
 
-/**
- * These sequences bracket an update that the terminal shows atomically (DEC private mode 2026, "synchronized output").
- */
+/** These bracket an update that the terminal shows atomically (DEC private mode 2026, "synchronized output"). */
 const BEGIN_UPDATE = '\x1b[?2026h'
 const END_UPDATE = '\x1b[?2026l'
 
@@ -57,10 +55,7 @@ export class FrameStream extends EventEmitter {
     return this.size.rows
   }
 
-  /**
-   * The only method that Ink calls. It passes either a whole frame, or just a callback to learn when everything has
-   * been written.
-   */
+  /** Ink calls this with either a whole frame, or just a callback to learn when everything has been written. */
   write(frame: string, ...rest: readonly unknown[]): boolean {
     const callback = rest.at(-1)
     if (typeof callback === 'function') callback()
@@ -79,7 +74,6 @@ export class FrameStream extends EventEmitter {
     this.#flush()
   }
 
-  /** Stops all further output. */
   end(): void {
     this.#open = false
   }
@@ -103,7 +97,7 @@ export class FrameStream extends EventEmitter {
     const isKnown = this.#screenRows.length === rows
     const before = isKnown ? this.#screenRows : next.map(() => '')
     const changed = next.map((line, y) => {
-      const update = this.#platform === 'win32' && y === rows - 1 ? lastRowUpdate : rowUpdate
+      const update = this.#platform === 'win32' && y === rows - 1 ? lastRowUpdateWithoutScrolling : rowUpdate
       return line === before[y] ? '' : update(line, y, columns)
     })
     this.#screenRows = next
@@ -119,13 +113,12 @@ const rowUpdate = (line: string, y: number, columns: number): string =>
   `\x1b[${y + 1}H${line}${stringWidth(line) < columns ? '\x1b[K' : ''}`
 
 /**
- * Old Windows consoles scroll when the bottom right cell is written. So a full last row is written without its first
- * characters, and inserting those afterwards (with ICH, "insert character") pushes the rest into the corner.
+ * Draws the last row without writing to the bottom right cell, which makes old Windows consoles scroll. A full row is
+ * written without its first characters. Inserting those afterwards (with ICH) pushes the rest into place.
  */
-const lastRowUpdate = (line: string, y: number, columns: number): string => {
+const lastRowUpdateWithoutScrolling = (line: string, y: number, columns: number): string => {
   if (stringWidth(line) < columns) return rowUpdate(line, y, columns)
-  // The last row is written shifted left, and its head is then inserted to push the rest into the corner. The head is
-  // two columns, because the first character may be a wide one.
+  // Take two columns, because the first character may be a wide one.
   const head = sliceAnsi(line, 0, 2)
   const width = stringWidth(head)
   return `\x1b[${y + 1}H${sliceAnsi(line, width, columns)}\r\x1b[${width}@${head}`

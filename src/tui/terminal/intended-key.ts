@@ -1,7 +1,4 @@
-/**
- * The key that the user meant, despite caps lock or another keyboard layout. If that can only be guessed, a hint to
- * show them instead.
- */
+/** The key that the user meant, despite caps lock or another layout, or advice for the user if that is uncertain. */
 export type IntendedKey = { readonly id: string } | { readonly hint: string }
 
 const pairs = (typed: string, intended: string): [string, string][] =>
@@ -19,9 +16,8 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * The symbols that AZERTY types on digit keys without shift, each with its digit. Other layouts have these symbols
- * elsewhere, and a typo there must not answer a question. So they are not taken as digits: the user is told to hold
- * shift.
+ * The symbols that AZERTY types on digit keys without shift. The digits are only suggested in a hint, never
+ * substituted, because on other layouts these symbols are typos, which must not answer a question.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 

@@ -13,8 +13,8 @@ const MOUSE_REPORT_LENGTH = 3
 
 /**
  * Where the parser is: `ground` is outside any sequence, `escape` after ESC, `control` in a CSI sequence (`ESC [`),
- * `ss3` after `ESC O`, and `mouse` in a legacy mouse report. `string` is in a sequence that one of `STRING_OPENERS`
- * began, and `string-escape` after an ESC in it, which may begin its terminator.
+ * `ss3` after `ESC O`, and `mouse` in a legacy mouse report. `string` is in a control string, such as OSC, and
+ * `string-escape` after an ESC in it, which may begin its terminator.
  */
 type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'string-escape' | 'paste'
 
@@ -22,12 +22,9 @@ type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'str
  * The characters after ESC that begin an OSC, DCS, APC, PM or SOS sequence, which runs up to `ESC \` or BEL. Terminals
  * send these in reply to queries.
  */
-const STRING_OPENERS = ']P_^X'
+const CONTROL_STRING_OPENERS = ']P_^X'
 
-/**
- * What `KeyParser` waits for: more of an escape sequence (of which it may have only the ESC so far), more of a paste,
- * or nothing.
- */
+/** What `KeyParser` waits for: more of an escape sequence (even after a lone ESC), more of a paste, or nothing. */
 export type AwaitedInput = 'nothing' | 'sequence' | 'paste'
 
 /**
@@ -125,7 +122,7 @@ export class KeyParser {
     if (character === '[') this.#state = 'control'
     else if (character === 'O') this.#state = 'ss3'
     else if (character === ESC) this.#emitCharacter(ESC, false)
-    else if (STRING_OPENERS.includes(character)) {
+    else if (CONTROL_STRING_OPENERS.includes(character)) {
       this.#state = 'string'
       this.#body = character
     } else {

@@ -10,10 +10,9 @@ export const SEQUENCE_TIMEOUT_MS = 80
 export const PASTE_TIMEOUT_MS = 1000
 
 /** Calls `onExpiry` after `delayMs`, and returns a function that cancels the call. */
-export type StartTimer = (onExpiry: () => void, delayMs: number) => () => void
+export type TimerStarter = (onExpiry: () => void, delayMs: number) => () => void
 
-/** The `StartTimer` that uses real time. */
-export const startSystemTimer: StartTimer = (onExpiry, delayMs) => {
+export const startSystemTimer: TimerStarter = (onExpiry, delayMs) => {
   const timeout = setTimeout(onExpiry, delayMs)
   return () => clearTimeout(timeout)
 }
@@ -23,9 +22,9 @@ export class KeyReader {
   #parser = new KeyParser()
   #cancelTimer: (() => void) | undefined
   readonly #deliver: (input: TerminalInput) => void
-  readonly #timer: StartTimer
+  readonly #timer: TimerStarter
 
-  constructor(deliver: (input: TerminalInput) => void, timer: StartTimer = startSystemTimer) {
+  constructor(deliver: (input: TerminalInput) => void, timer: TimerStarter = startSystemTimer) {
     this.#deliver = deliver
     this.#timer = timer
   }
@@ -41,7 +40,7 @@ export class KeyReader {
     for (const input of inputs) this.#deliver(input)
   }
 
-  /** Cancels the timer, so that nothing is delivered until the next `read`. */
+  /** Stops waiting for the rest of an unfinished sequence or paste. It stays pending until the next `read`. */
   stop(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined

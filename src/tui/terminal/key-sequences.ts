@@ -14,7 +14,7 @@ const KEYS_BY_FINAL: Readonly<Record<string, string>> = {
   S: 'f4',
 }
 
-/** Key names by the number in `CSI number ; modifiers ~` (xterm and vt220). */
+/** Key names by `n` in the sequence `CSI n ; modifiers ~` (xterm and vt220). */
 const KEYS_BY_NUMBER: Readonly<Record<number, string>> = {
   1: 'home',
   2: 'insert',

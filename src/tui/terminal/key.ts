@@ -15,10 +15,7 @@ export type TerminalInput =
   | { readonly kind: 'key'; readonly key: Key }
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
-  /**
-   * Pasted text with `\n` line endings, which must never be treated as keys. `isTruncated` is true if the text was
-   * truncated at the length limit.
-   */
+  /** Pasted text with `\n` line endings, which must never be treated as keys. */
   | { readonly kind: 'paste'; readonly text: string; readonly isTruncated: boolean }
 
 const SHIFT = 1

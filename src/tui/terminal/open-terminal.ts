@@ -13,9 +13,7 @@ export interface TerminalOptions {
   readonly onKey: (key: Key) => void
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
-  /**
-   * Receives pasted text with `\n` line endings, up to a length limit. The text is otherwise unchanged, so sanitise it.
-   */
+  /** Receives pasted text with `\n` line endings, up to a length limit. The text has not been sanitised. */
   readonly onPaste: (text: string, isTruncated: boolean) => void
   readonly onResize: (size: Size) => void
   /**
@@ -23,9 +21,7 @@ export interface TerminalOptions {
    * used it. Clocks that measure real time should restart here.
    */
   readonly onResume?: () => void
-  /**
-   * Called when the terminal has disconnected, for example because its window was closed. The process ends afterwards.
-   */
+  /** Called when the terminal disconnects, for example because its window was closed. The process then ends. */
   readonly onDisconnect?: () => void
   /**
    * Called with an uncaught error, after the screen has been restored. By default the error is printed and the process
@@ -45,7 +41,7 @@ export interface Terminal {
   /** Turns the reporting of clicks on or off. While it is on, the mouse cannot select text in the terminal. */
   setMouseReporting(on: boolean): void
   /** Registers a callback that `close`, or any other way out, calls just before the terminal is restored for good. */
-  onClose(stop: () => void): void
+  onClose(callback: () => void): void
   /** Restores the terminal and reports an error of the renderer, like any other uncaught error. */
   crash(error: unknown): void
   /**
@@ -53,12 +49,9 @@ export interface Terminal {
    * already closed.
    */
   lend<Result>(use: () => Result): Promise<Result | null>
-  /**
-   * Restores the terminal and suspends the process until the shell resumes it. Ctrl+z already does this, without a
-   * call.
-   */
+  /** Restores the terminal and suspends the process until the shell resumes it. Ctrl+z does this automatically. */
   suspend(): void
-  /** Restores the terminal. Nothing is written or read afterwards, even if a late effect asks for it. */
+  /** Restores the terminal. Nothing is written or read afterwards, even by asynchronous work that finishes later. */
   close(): void
 }
 
@@ -98,7 +91,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
 
   const screen = new AlternateScreen({
     stdin,
-    alternate: !capabilities.screenReader,
+    switchesScreen: !capabilities.screenReader,
     beforeLeave: () => {
       closed = true
       frames.end()

@@ -1,10 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { FrameStream } from './frame-stream.ts'
 
-/**
- * A playing run changes the screen many times a second, so a frame is printed only once it has been unchanged for this
- * long.
- */
+/** A playing run changes the screen many times a second, so a frame is printed only after this long without change. */
 const DEBOUNCE_MS = 300
 
 /**

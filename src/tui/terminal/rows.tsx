@@ -1,12 +1,12 @@
 import { Box, Text, Transform, useIsScreenReaderEnabled } from 'ink'
 import { memo, type ReactElement } from 'react'
 
-/** One space per row, which is all that Ink has to measure. `Rows` replaces them with the real rows. */
+/** A blank text of this height, to reserve the space for `Rows` in Ink's layout. */
 const placeholder = (height: number): string => `${' \n'.repeat(height - 1)} `
 
 /**
- * Shows lines that are already laid out and styled, each at most `width` columns wide. Ink measures only a placeholder,
- * and does not wrap them. All panes are shown this way.
+ * Shows lines that are already laid out and styled, each at most `width` columns wide. Ink lays out a blank
+ * placeholder, and the lines are substituted on output, so Ink never has to measure or wrap them.
  */
 export const Rows = memo(({ rows, width, height }: RowsProps): ReactElement | null => {
   const screenReader = useIsScreenReaderEnabled()
@@ -21,7 +21,6 @@ export const Rows = memo(({ rows, width, height }: RowsProps): ReactElement | nu
 
 interface RowsProps {
   readonly rows: readonly string[]
-  /** The pane's width in columns. */
   readonly width: number
   readonly height: number
 }

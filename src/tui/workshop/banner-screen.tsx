@@ -85,7 +85,7 @@ export const BannerScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       indicator={<StyledText>{`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}</StyledText>}
       fullWidth={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
       notice={notice ?? caption}
-      fixedKeys={keys}
+      commonKeyHints={keys}
     />
   )
 }

@@ -7,8 +7,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 
 /**
- * Asks for the number of a lesson and page ("2.5"), or of an exercise ("e2"), so that a workshop participant can join
- * the group there. Its state is the text typed so far.
+ * Asks where to go: "2.5" for lesson 2, page 5, or "e2" for exercise 2. This lets a workshop participant catch up with
+ * the others. The state is the text typed so far.
  */
 export const GoToScreen = ({ context, state: typed }: ViewProps<string>): ReactNode => {
   const { course } = context
@@ -40,7 +40,7 @@ export const GoToScreen = ({ context, state: typed }: ViewProps<string>): ReactN
         blankLine,
         ...rows.slice(0, Math.max(listHeight, selectedNumber)).slice(-listHeight),
       ]}
-      fixedKeys={[
+      commonKeyHints={[
         { key: 'enter', label: 'go' },
         { key: 'esc', label: 'back' },
       ]}

@@ -3,7 +3,7 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
 
-/** Opens the exercise whose number was typed: "e2" is the second exercise. */
+/** Opens the exercise that was typed: "e2" is the second. After an unknown number, only the "e" stays typed. */
 const goToExercise = (typed: string, { course }: ScreenContext): Transition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
   return exercise === undefined
@@ -11,18 +11,14 @@ const goToExercise = (typed: string, { course }: ScreenContext): Transition<stri
     : { state: typed, leaves: 'home', effects: [{ type: 'open-exercise', id: exercise.id }] }
 }
 
-/**
- * Opens the page whose number was typed: "2.5" is page 5 of the second lesson.
- *
- * A shortened lesson may be renumbered, so that its page 5 is page 8 of the full lesson. `positions` translates the
- * number on the screen into the position in the full lesson.
- */
+/** Opens the page that was typed: "2.5" is page 5 of the second lesson, as numbered on the screen. */
 const goToPage = (typed: string, context: ScreenContext): Transition<string> => {
   const lessons = allLessons(context.course)
   const [number = 0, page = 1] = typed.split('.').filter(Boolean).map(Number)
   const lesson = lessons[number - 1]
   const lastPage = lesson?.positions?.length ?? lesson?.optionalPages.at(-1)?.position ?? lesson?.pages ?? 0
   if (lesson !== undefined && page >= 1 && page <= lastPage) {
+    // A workshop may hide some of a lesson's pages and renumber the rest. `positions` gives their original numbers.
     const position = lesson.positions?.[page - 1] ?? page
     return { state: typed, leaves: 'home', effects: [{ type: 'open-lesson', id: lesson.id, page: position }] }
   }
@@ -42,8 +38,5 @@ export const onGoToKey = (input: string, { id, action }: PressedKey, context: Sc
   return { state: isGoToInput(typed) ? typed : input }
 }
 
-/**
- * Whether the text names a page ("2.5" is page 5 of lesson 2) or an exercise ("e2"), or is a prefix of such a name. The
- * empty text counts too.
- */
+/** Whether the text is "2.5" (lesson 2, page 5), "e2" (exercise 2) or the like, or a possibly empty prefix of one. */
 export const isGoToInput = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -2,17 +2,13 @@ import { allLessons } from '../../course/catalogue/course.ts'
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
-/**
- * The exercises that a workshop schedules between its lessons. Empty unless the course has been narrowed to a
- * workshop's plan (`CourseIndex.isWorkshopSelection`).
- */
+/** The exercises that a workshop's plan puts between its lessons. Empty if no plan is being followed. */
 const exercisesOfPlan = ({ course }: ScreenContext): readonly ExerciseSummary[] =>
   course.isWorkshopSelection ? course.exercises : []
 
 /**
- * The exercise that a workshop plan (`CourseIndex.isWorkshopSelection`) schedules next after the lesson with the id
- * `lesson`. Several may follow one lesson: this is the first of them, or the one after `finishedExercise` if that is
- * given. Undefined if there is none, or if the course is not a plan.
+ * The next exercise that the workshop's plan puts after the lesson with the id `lesson`: the first, or the one that
+ * follows `finishedExercise`. Undefined if there is none, or if no plan is being followed.
  */
 export const nextPlannedExercise = (
   context: ScreenContext,
@@ -23,16 +19,13 @@ export const nextPlannedExercise = (
   return lessonExercises[lessonExercises.findIndex(({ id }) => id === finishedExercise) + 1]
 }
 
-/** The id of the lesson after which a workshop plan schedules this exercise. Undefined if the course is not a plan. */
+/** The id of the lesson that precedes this exercise in the workshop's plan. Undefined if no plan is being followed. */
 export const lessonBeforeExercise = (context: ScreenContext, exercise: string): string | undefined =>
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /**
- * The label of the enter key at the end of a lesson or exercise, for a footer that has no room for "next: " and
- * `nextTitle`.
- *
- * In a workshop plan, exercises come between the lessons, so the label says which follows. A lesson's title becomes
- * "next lesson". Any other `nextTitle`, such as "the exercise", is short already.
+ * The label of the enter key at the end of a lesson or exercise, when "next: <title>" does not fit. It is normally
+ * "next". A workshop's plan mixes lessons and exercises, so there it is "next lesson" or, say, "the exercise".
  */
 export const shortNextLabel = ({ course }: ScreenContext, nextTitle: string): string => {
   if (!course.isWorkshopSelection) return 'next'

@@ -8,19 +8,14 @@ import { isQuestionUntouched } from '../quiz/question.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 
-/**
- * Whether the page shows a question on which nothing has been chosen or typed yet. The instructor may skip such a
- * question.
- */
+/** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
   task.kind === 'questions' && task.quiz !== null && isQuestionUntouched(task.quiz.question)
 
 /**
- * The notice on the workshop instructor's projected screen, which says what the group or the instructor should do next.
- * Null if there is nothing to say, or if the warning about skipping an unfinished task has to stay visible.
- *
- * The next key to press towards the page's goal is revealed only while the stage pane is shown. The prose pane can
- * therefore stay on the projector while the group works.
+ * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
+ * the warning about skipping an unfinished task has to stay visible. Only the stage pane reveals the next key to press,
+ * so that the prose pane can stay on the projector without giving the solution away.
  */
 export const instructorHint = (state: LessonState, focus: Pane): string | null => {
   const { task, running } = state
@@ -57,8 +52,8 @@ export const optionExplanationHints = (task: TaskState) => {
 }
 
 /**
- * Handles a key press on a question, on the workshop instructor's screen. Before anything is chosen, enter skips the
- * question. Once it is answered, a digit explains that option. Returns null if the key keeps its normal meaning.
+ * Handles the instructor's keys on a question. Before anything is chosen, enter skips the question. Once it is
+ * answered, a digit shows why the option with that number is right or wrong. Null if the key keeps its normal meaning.
  */
 export const onInstructorQuestionKey = (
   state: LessonState,

@@ -11,15 +11,13 @@ import type { WorkshopRole } from './workshop.ts'
 
 /**
  * How many times the learner has voted on this prediction: 0, 1 (before talking to a neighbour) or 2 (after). Null if
- * no vote is in progress: the prediction is already saved, or the learner is not in a workshop and has not started a
- * vote.
+ * no vote is in progress: the run has started, or the learner is outside a workshop and has not pressed V to vote.
  */
 const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
   task.kind !== 'predict' || task.hasRunStarted ? null : (task.votes ?? (role === 'alone' ? null : 0))
 
 /**
- * Restores the vote count and choice from the saved progress, when a workshop user returns to a prediction on which
- * they have voted before.
+ * In a workshop, restores how often the learner has voted on this prediction, and for what, from their saved progress.
  */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
@@ -32,8 +30,8 @@ export const withSavedVotes = (state: LessonState, { progress, workshop }: Scree
 const castVote = (state: LessonState, digit: number, votes: number): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state }
-  const turn = answerPrediction(withTask(state, task, { chosen: null, votes }), digit)
-  return turn.events === undefined ? { state } : turn
+  const transition = answerPrediction(withTask(state, task, { chosen: null, votes }), digit)
+  return transition.events === undefined ? { state } : transition
 }
 
 /**

@@ -38,25 +38,25 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
     : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
-/**
- * Shows the learner's answer to a prediction as a full-screen banner, for the room to see.
- *
- * If there is no answer yet, it starts a vote instead, by setting the count of votes to 0. A learner who has not joined
- * as a participant then also answers twice, before and after talking to a neighbour.
- */
+/** Shows the learner's answer to a prediction as a full-screen banner, for the room to see. */
 const showVoteBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
+  // Without an answer to show, start a vote. Setting `votes` is what turns voting on for a learner who has not joined a
+  // workshop. They then answer as a participant does: once before and once after talking to a neighbour.
   if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
   const banner = {
     digit: task.order.indexOf(task.chosen) + 1,
     optionText: task.prediction.options[task.chosen]?.say ?? '',
   }
-  // The next digit cannot be an accidental double tap on the first vote, so it need not wait for `DOUBLE_TAP_MS`.
+  // The learner pressed another key since voting, so their next digit is no accidental double tap. A time of 0 puts
+  // their vote so far in the past that a second vote is accepted at once.
   return { state, workshop: { banner, firstVoteAtMs: 0 } }
 }
 
-/** A second vote this soon after the first is ignored as an accidental double tap. */
+/**
+ * Each prediction is voted on twice. A second vote this soon after the first is ignored as an accidental double tap.
+ */
 const DOUBLE_TAP_MS = 2000
 
 const onDebouncedVoteKey = (
@@ -64,28 +64,29 @@ const onDebouncedVoteKey = (
   key: PressedKey,
   { workshop, nowMs }: ScreenContext,
 ): LessonTransition | null => {
-  const turn = onVoteKey(state, key, workshop.role)
-  if (turn === null) return null
-  const vote = turn.events?.find(event => event.kind === 'predicted')?.vote
+  const transition = onVoteKey(state, key, workshop.role)
+  if (transition === null) return null
+  const vote = transition.events?.find(event => event.kind === 'predicted')?.vote
   if (vote === 2 && Math.abs(nowMs - workshop.firstVoteAtMs) < DOUBLE_TAP_MS) return { state }
-  return vote === 1 ? { ...turn, workshop: { firstVoteAtMs: nowMs } } : turn
+  return vote === 1 ? { ...transition, workshop: { firstVoteAtMs: nowMs } } : transition
 }
 
 /**
- * Handles a key press while a full-screen banner is shown. Any key closes the banner, except that `#` turns "DONE" into
- * "HELP". If the banner shows a vote, a digit also votes again.
+ * Handles a key press while the screen shows the instructor, in large letters, "DONE", "HELP" or the learner's vote on
+ * a prediction. Any key closes this banner, except that `#` turns "DONE" into "HELP". On a vote, a digit also votes
+ * again.
  */
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition => {
   const { banner } = context.workshop
   if (banner === 'done' && key.action === 'status-banner') return { state, workshop: { banner: 'help' } }
-  const turn = typeof banner === 'object' && /^\d$/.test(key.id) ? onDebouncedVoteKey(state, key, context) : null
-  return { state, ...turn, workshop: { ...turn?.workshop, banner: null } }
+  const transition = typeof banner === 'object' && /^\d$/.test(key.id) ? onDebouncedVoteKey(state, key, context) : null
+  return { state, ...transition, workshop: { ...transition?.workshop, banner: null } }
 }
 
 /**
- * Handles a lesson's workshop keys: for banners ("DONE", "HELP" or a vote in large letters), locked pages, votes, and
- * skipping or explaining questions as the instructor. Banners and votes are available to every learner, whatever their
- * role. Returns null to leave the key to the lesson.
+ * Handles the keys for teaching a lesson in a room: signalling to the instructor with a banner, unlocking a page at
+ * which everybody waits, voting on a prediction, and the instructor's keys on a question. Banners and votes also work
+ * outside a workshop. Returns null to leave the key to the lesson.
  */
 export const onWorkshopKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition | null => {
   const { workshop, progress } = context

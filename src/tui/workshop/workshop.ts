@@ -10,15 +10,14 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
 
 /**
  * A message in large letters that fills a participant's screen, so that the instructor can read it from across the
- * room: "DONE", "HELP", or their vote on a prediction. `digit` is the key of the chosen option, and `optionText` is its
- * text.
+ * room: "DONE", "HELP", or the number and text of the option that they voted for in a prediction.
  */
 export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
 /** The state of the features for teaching a group in one room. */
 export interface WorkshopState {
   readonly role: WorkshopRole
-  /** The large "DONE", "HELP" or vote that covers the screen until the next key press. */
+  /** The message to the instructor that fills the screen until the next key press, if any. */
   readonly banner: WorkshopBanner | null
   /** The unlock codes that have been entered correctly. Their pages are no longer locked. */
   readonly acceptedUnlockCodes: readonly string[]

@@ -16,8 +16,8 @@ export interface Editor {
 
 // cspell:disable
 /**
- * Editors that open their own window. Any other editor runs in the tutor's terminal while the tutor waits, because that
- * works for every editor. Emacs is not listed, because its name does not say whether it was built with a GUI.
+ * Editors that open their own window, and launchers and terminal emulators that open one for an editor. Any other
+ * command gets the tutor's terminal, which is the safe default. Emacs is not listed, because it may lack a GUI.
  */
 const GRAPHICAL_EDITORS = new Set(
   `code code-insiders code-oss codium vscodium cursor windsurf positron zed zeditor subl sublime_text atom pulsar

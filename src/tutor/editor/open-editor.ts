@@ -23,7 +23,7 @@ export const openEditor = async (
   const editor = chooseEditor(process.env)
   if (editor === null) return `No editor was found. Open ${file} in yours, or set $EDITOR.`
   const isWindows = process.platform === 'win32'
-  // The variable may hold arguments, so a shell reads it. The path goes through the environment and needs no escaping.
+  // $EDITOR may include arguments, so a shell runs it. Passing the path in the environment avoids escaping it.
   const command = `${editor.command} ${isWindows ? '"%NETSPLIT_FILE%"' : '"$NETSPLIT_FILE"'}`
   const options = { shell: true, env: { ...process.env, NETSPLIT_FILE: resolve(file) } }
   const cannotStart = describeFailure(editor, 127)

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { convergenceOf } from '../../../src/check/findings/agreement.ts'
-import { findingDetectors } from '../../../src/check/findings/detectors.ts'
+import { allDetectors } from '../../../src/check/findings/detectors.ts'
 import { disagreementDetector } from '../../../src/check/findings/disagreement.ts'
 import { convergedDetector, divergedDetector } from '../../../src/check/findings/diverged.ts'
 import { falseSuspicionDetector } from '../../../src/check/findings/false-suspicion.ts'
 import { tallyOperations } from '../../../src/check/findings/operation-tally.ts'
 import { refusedAtLiveNodeDetector } from '../../../src/check/findings/refused-at-live-node.ts'
+import { convergenceOf } from '../../../src/check/findings/replica-convergence.ts'
 import { splitBrainDetector } from '../../../src/check/findings/split-brain.ts'
 import { staleReadDetector } from '../../../src/check/findings/stale-read.ts'
 import { twoLeadersDetector } from '../../../src/check/findings/two-leaders.ts'
@@ -243,8 +243,8 @@ describe('false-suspicion', () => {
 })
 
 test('the table has a definition for every name, once', () => {
-  expect(new Set(findingDetectors.map(detector => detector.name)).size).toBe(16)
-  for (const { definition } of findingDetectors) expect(definition).toMatch(/^[A-Z].{40,}\.$/)
+  expect(new Set(allDetectors.map(detector => detector.name)).size).toBe(16)
+  for (const { definition } of allDetectors) expect(definition).toMatch(/^[A-Z].{40,}\.$/)
 })
 
 test('the scoreboard counts operations', () => {

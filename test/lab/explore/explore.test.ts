@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { runToCompletion } from '../../../src/check/sliced-work.ts'
+import { runToCompletion } from '../../../src/check/interruptible-work.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type Exploration, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
-import { searchRequestsOf, searchStartUs } from '../../../src/lab/explore/requests.ts'
+import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
 import { withoutHeldMessages } from '../../../src/lab/explore/seed-search.ts'
 import { parseScript, printScript } from '../../../src/lab/language/script-text.ts'
 import { showsFinding } from '../../../src/lab/session/shorten-run.ts'
@@ -18,9 +18,9 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
   runToCompletion(
     explore({
       lab,
-      choice: {},
+      inputs: {},
       atUs: searchStartUs(lab),
-      requests: searchRequestsOf(lab, parseScript(asks, lab.names)) ?? [],
+      requests: requestsToInterleave(lab, parseScript(asks, lab.names)) ?? [],
       faults: [],
       maxFaults: 1,
       deliversBeforeTimers: false,

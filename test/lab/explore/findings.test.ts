@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { FindingName } from '../../../src/check/finding.ts'
-import { runToCompletion } from '../../../src/check/sliced-work.ts'
+import { runToCompletion } from '../../../src/check/interruptible-work.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
-import { searchRequestsOf, searchStartUs } from '../../../src/lab/explore/requests.ts'
+import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
 import type { InjectableFault } from '../../../src/lab/explore/transitions.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { showsFinding } from '../../../src/lab/session/shorten-run.ts'
@@ -38,10 +38,10 @@ const search = (
   runToCompletion(
     explore({
       lab,
-      choice: {},
+      inputs: {},
       atUs: searchStartUs(lab),
       finding,
-      requests: searchRequestsOf(lab, parseScript(asks, lab.names)) ?? [],
+      requests: requestsToInterleave(lab, parseScript(asks, lab.names)) ?? [],
       faults,
       maxFaults: 1,
       deliversBeforeTimers: true,

@@ -20,7 +20,7 @@ const labels = (session: Session, selection: MapSelection) =>
 const choose = (session: Session, selection: MapSelection, label: string): Session => {
   const choice = possibleCommands(session, selection).find(one => one.label === label)
   if (choice === undefined) throw new Error(`there is no choice "${label}"`)
-  return session.command(choice.command)
+  return session.issueCommand(choice.command)
 }
 
 describe('what can be done to a selection', () => {
@@ -44,7 +44,7 @@ describe('what can be done to a selection', () => {
     const choices = possibleCommands(session, selection)
     expect(choices.length).toBeGreaterThan(1)
     for (const { command } of choices) {
-      expect(session.command(command).commandLog.at(-1)).toMatchObject({ state: 'done' })
+      expect(session.issueCommand(command).commandLog.at(-1)).toMatchObject({ state: 'done' })
       expect(parseScript(printScheduledCommand(command))).toEqual([command])
     }
   })

@@ -4,7 +4,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import {
-  checkRunCode,
+  checkRunCodeFitsLab,
   formatRunCode,
   labChangedNotice,
   parseRunCode,
@@ -68,8 +68,8 @@ describe('a run code', () => {
       .stepBack()
       .press('b')
       .advanceTo(6_000_000)
-    const code = parseRunCode(session.code())
-    checkRunCode(code, raftLab)
+    const code = parseRunCode(session.runCode())
+    checkRunCodeFitsLab(code, raftLab)
     const again = runLab(raftLab, { ...code, untilUs: code.endUs }, { trace: true })
     expect(traceHash(again.trace)).toBe(traceHash(session.trace))
     expect(again.nowUs).toBe(session.nowUs)
@@ -100,7 +100,7 @@ describe('a run code', () => {
   it('of another version of the lab runs, with a notice', () => {
     const code = parseRunCode(formatRunCode(raftLab, { seed: 1, settings: {}, commands: [], endUs: null }))
     const changed = resolveLab({ ...raftDefinition, network: { latencyMs: 1 }, deadlineMs: 77 }, registry)
-    expect(() => checkRunCode(code, changed)).not.toThrow()
+    expect(() => checkRunCodeFitsLab(code, changed)).not.toThrow()
     expect(labChangedNotice(code, changed)).toContain('has changed since')
     expect(labChangedNotice(code, raftLab)).toBeNull()
   })
@@ -126,10 +126,10 @@ describe('a run code', () => {
 
   it('that asks for what the lab does not have is refused in one sentence', () => {
     const code = parseRunCode(formatRunCode(raftLab, { seed: 1, settings: {}, commands: [], endUs: null }))
-    expect(failing(() => checkRunCode({ ...code, commands: parseScript('crash(n8)') }, raftLab))).toContain(
+    expect(failing(() => checkRunCodeFitsLab({ ...code, commands: parseScript('crash(n8)') }, raftLab))).toContain(
       'there is no node "n8"',
     )
-    expect(failing(() => checkRunCode({ ...code, settings: { reads: 'no' } }, raftLab))).toContain(
+    expect(failing(() => checkRunCodeFitsLab({ ...code, settings: { reads: 'no' } }, raftLab))).toContain(
       '"no" is not a value of the knob reads',
     )
   })

@@ -27,7 +27,7 @@ const seen = (session: Session) => ({
  * that run.
  */
 const expectSameInOneGo = (session: Session): void => {
-  const run = runLab(session.lab, { ...parseRunCode(session.code()), untilUs: session.nowUs }, { trace: true })
+  const run = runLab(session.lab, { ...parseRunCode(session.runCode()), untilUs: session.nowUs }, { trace: true })
   expect(run.index).toBe(session.index)
   expect(traceHash(session.trace)).toBe(traceHash(run.trace.slice(session.trace[0]?.index ?? 0)))
 }
@@ -202,7 +202,10 @@ describe('commands of a session', () => {
   it('turn a knob while the cluster runs, and only before a run when it changes a protocol', () => {
     const session = Session.create(raftLab).advanceTo(600_000).press('m')
     expect(session.settings.reads).toBe('local')
-    const refused = session.command({ do: { verb: 'set', knob: 'store', value: 'register' }, when: { type: 'soon' } })
+    const refused = session.issueCommand({
+      do: { verb: 'set', knob: 'store', value: 'register' },
+      when: { type: 'soon' },
+    })
     expect(refused.commandLog.at(-1)).toMatchObject({ state: 'skipped', why: 'store can only be chosen before a run' })
     const anew = session.reset({ settings: { store: 'register' } })
     expect(anew.servers).toEqual(['n1'])

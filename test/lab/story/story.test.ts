@@ -20,7 +20,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
   )
   const lab = labOf(definition)
   const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }
-  return runLab(lab, choice, { narrating: true }).story
+  return runLab(lab, choice, { collectsDisplayData: true }).story
 }
 
 /** The same, a sentence a line. */
@@ -118,7 +118,7 @@ test('a client can have sentences of its own, and a request for votes points at 
     story: { 'alice asks': 'Alice orders', 'asks write': 'Somebody writes', 'bob answered write': 'Bob is happy' },
   })
   const commands = parseScript('write(alice x)@1000 write(bob x)@1500', lab.names)
-  const { story } = runLab(lab, { commands }, { narrating: true })
+  const { story } = runLab(lab, { commands }, { collectsDisplayData: true })
   const texts = story.map(({ text }) => text)
   expect(texts.filter(text => /orders|Somebody|happy/.test(text))).toEqual([
     'Alice orders',
@@ -141,5 +141,5 @@ test("a command of the lab's own script is not attributed to the learner", () =>
     },
     protocolsByName,
   )
-  expect(runLab(lab, {}, { narrating: true }).story.map(({ text }) => text)).toEqual(['Crash n1'])
+  expect(runLab(lab, {}, { collectsDisplayData: true }).story.map(({ text }) => text)).toEqual(['Crash n1'])
 })

@@ -6,7 +6,7 @@ import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { puzzleErrors } from '../../../src/lab/tasks/check-puzzle.ts'
-import { isOutOfReach } from '../../../src/lab/tasks/unreachable-goal.ts'
+import { canNeverHoldAgain } from '../../../src/lab/tasks/unreachable-goal.ts'
 
 const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabRunner())
 const shop = read('lessons/start/one-click/puzzle.yaml')
@@ -58,5 +58,5 @@ it.each([
 ])('after two charges, "%s" is out of reach: %s', (text, expected) => {
   const lab = labOf(shop)
   const run = runLab(lab, { commands: parseScript('d@1 w@2 p@1000') })
-  expect(isOutOfReach(parseCondition(text, lab.names), run)).toBe(expected)
+  expect(canNeverHoldAgain(parseCondition(text, lab.names), run)).toBe(expected)
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
-import { type byzantineGeneralsOptions, generals } from '../../../src/protocols/byzantine/generals.ts'
+import { byzantineGenerals, type byzantineGeneralsOptions } from '../../../src/protocols/byzantine/generals.ts'
 import type { ConfigOf } from '../../../src/protocols/options.ts'
 import { genericStrategies } from '../../../src/sim/strategies.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
@@ -21,7 +21,7 @@ interface Battle {
 /** One battle to its end: rounds of 100 ms, messages of 1 to 60 ms. */
 const fight = ({ n, config, traitors = {}, network, seed = 1 }: Battle): Laboratory => {
   const run = new Laboratory({
-    protocol: generals,
+    protocol: byzantineGenerals,
     servers: n,
     clients: [],
     config: { atMs: 100, roundMs: 100, ...config },
@@ -171,7 +171,12 @@ describe('SM(m), with signatures', () => {
   })
 
   test('an order with k signatures counts only up to round k', () => {
-    const run = new Laboratory({ protocol: generals, servers: 3, clients: [], config: { algorithm: 'signed' } })
+    const run = new Laboratory({
+      protocol: byzantineGenerals,
+      servers: 3,
+      clients: [],
+      config: { algorithm: 'signed' },
+    })
     run.act({ act: 'byzantine', node: nodeId('n1'), strategy: 'equivocate' })
     run.act({ act: 'link', links: [[nodeId('n3'), nodeId('n2')]], set: { latencyMs: 300 } }).run(1000)
     expect(ordersOf(run, 3).slice(1)).toEqual(['attack', 'retreat'])
@@ -181,7 +186,9 @@ describe('SM(m), with signatures', () => {
 
 describe('battles', () => {
   test('follow one another, each decided anew', () => {
-    const run = new Laboratory({ protocol: generals, servers: 4, clients: [], config: { everyMs: 1000 } }).run(400)
+    const run = new Laboratory({ protocol: byzantineGenerals, servers: 4, clients: [], config: { everyMs: 1000 } }).run(
+      400,
+    )
     expect(run.view('n2').values.order?.version).toBe('battle 1')
     run.act({ act: 'byzantine', node: nodeId('n1'), strategy: 'corrupt-values' }).run(1000)
     expect(run.view('n2').values.order).toMatchObject({ version: 'battle 2', value: 'retreat' })
@@ -191,14 +198,14 @@ describe('battles', () => {
   })
 
   test('a general who was away takes part in the next', () => {
-    const run = new Laboratory({ protocol: generals, servers: 4, clients: [], config: { everyMs: 1000 } })
+    const run = new Laboratory({ protocol: byzantineGenerals, servers: 4, clients: [], config: { everyMs: 1000 } })
     run.crash('n3').run(700).restart('n3').run(700)
     expect(run.view('n3').values.order).toMatchObject({ version: 'battle 2', value: 'attack' })
   })
 
   test('a clock that is behind by less than a round misses nothing', () => {
     const run = new Laboratory({
-      protocol: generals,
+      protocol: byzantineGenerals,
       servers: 4,
       clients: [],
       clocks: { n2: { offsetUs: -30_000 } },
@@ -216,7 +223,7 @@ test.each([
   '%s, %s lies by %s: the same world whether it is copied on the way or not',
   (algorithm, traitor, strategy) => {
     const run = new Laboratory({
-      protocol: generals,
+      protocol: byzantineGenerals,
       servers: 5,
       clients: [],
       config: { algorithm, m: 2, everyMs: 400 },

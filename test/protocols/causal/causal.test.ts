@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { checkCausal } from '../../../src/check/causal.ts'
 import { objectModels } from '../../../src/check/model.ts'
 import { checkSequential } from '../../../src/check/sequential.ts'
-import { checkSession, sessionGuarantees } from '../../../src/check/sessions.ts'
+import { checkSessionGuarantee, sessionGuarantees } from '../../../src/check/sessions.ts'
 import { canonicalJson } from '../../../src/kernel/json.ts'
 import { causal } from '../../../src/protocols/causal/causal.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
@@ -179,7 +179,7 @@ describe('random runs', () => {
       const answers = [
         checkCausal(history, objectModels.register, { variant: 'CCv' }),
         checkCausal(history, objectModels.register, { variant: 'CM' }),
-        ...sessionGuarantees.map(each => checkSession(history, objectModels.register, each)),
+        ...sessionGuarantees.map(each => checkSessionGuarantee(history, objectModels.register, each)),
       ]
       return answers.find(({ answer }) => answer !== 'holds')?.consistency ?? null
     })

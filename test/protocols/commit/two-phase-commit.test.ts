@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runToCompletion } from '../../../src/check/sliced-work.ts'
+import { runToCompletion } from '../../../src/check/interruptible-work.ts'
 import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { explore } from '../../../src/lab/explore/explore.ts'
-import { searchRequestsOf } from '../../../src/lab/explore/requests.ts'
+import { requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { commitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
 import { commitParticipant } from '../../../src/protocols/commit/participant.ts'
@@ -94,10 +94,10 @@ describe('two-phase commit', () => {
     const result = runToCompletion(
       explore({
         lab,
-        choice: {},
+        inputs: {},
         atUs: 0,
         finding: 'disagreement',
-        requests: searchRequestsOf(lab, parseScript('write(alice x)', lab.names)) ?? [],
+        requests: requestsToInterleave(lab, parseScript('write(alice x)', lab.names)) ?? [],
         faults: ['crash'],
         maxFaults: 1,
         deliversBeforeTimers: false,

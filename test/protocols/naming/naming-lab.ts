@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
+import { discoveryClient } from '../../../src/protocols/naming/discovery-client.ts'
 import { namedServiceInstance } from '../../../src/protocols/naming/instance.ts'
-import { locatorClient } from '../../../src/protocols/naming/locator.ts'
 import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
 import type { LinkSpec } from '../../../src/sim/spec.ts'
 import { Laboratory } from '../../support/laboratory.ts'
@@ -26,8 +26,8 @@ export const town = (setup: Town = {}): Laboratory => {
     config: { name: 'cart', address: `a${n}`, ...setup.pods },
   })
   const special = {
-    app: { protocol: locatorClient, config: app },
-    job: { protocol: locatorClient, config: app },
+    app: { protocol: discoveryClient, config: app },
+    job: { protocol: discoveryClient, config: app },
     names: {
       protocol: nameRegistry,
       config: { records: ['cart=a1', 'cart=a2'], ttlMs: 5000, ...setup.registry },
@@ -37,7 +37,7 @@ export const town = (setup: Town = {}): Laboratory => {
     n3: pod(3),
     mail: { protocol: namedServiceInstance, config: { name: 'mail' } },
     lb: {
-      protocol: locatorClient,
+      protocol: discoveryClient,
       config: { name: 'cart', discovery: 'subscription', directory: 'names', timeoutMs: 40, ...setup.balancer },
     },
   }

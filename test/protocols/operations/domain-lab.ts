@@ -1,5 +1,5 @@
+import { companyService } from '../../../src/protocols/operations/company-service.ts'
 import { onCallTeam } from '../../../src/protocols/operations/on-call.ts'
-import { organisationService } from '../../../src/protocols/operations/organisation.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 /** Owners of a path, the first at the door. An hour takes a second. */
@@ -18,7 +18,7 @@ export interface PathSetup {
 export const path = ({ config = {}, special = {}, duty, more = {} }: PathSetup = {}): Laboratory => {
   const behind = { cdn: 'shop', shop: 'pay', pay: '' } as const
   return new Laboratory({
-    protocol: organisationService,
+    protocol: companyService,
     servers: [...OWNERS, ...(duty === undefined ? [] : ['duty'])],
     config,
     special: {

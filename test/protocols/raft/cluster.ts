@@ -135,7 +135,7 @@ export class RaftCluster {
     if (this.down.has(node.id)) return `${node.id} down`
     const { disk, memory } = node.state
     const log = disk.log.map(({ term }) => term).join(' ')
-    const start = disk.logStart > 0 ? `(${disk.logStart}) ` : ''
+    const start = disk.lastDiscardedIndex > 0 ? `(${disk.lastDiscardedIndex}) ` : ''
     const x = memory.machine.values.x?.value ?? null
     return `${node.id} ${memory.role} t${disk.currentTerm} commit ${memory.commitIndex} log [${start}${log}] x=${canonicalJson(x)}`
   }

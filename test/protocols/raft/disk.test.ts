@@ -68,9 +68,9 @@ test('a deleted entry is no longer durable, even if the sync under way covered i
   node.receive(n2, appendEntries({ entries: [1, 1] }))
   node.receive(n3, appendEntries({ term: 2, leaderId: n3, entries: [2] }))
   node.feed({ type: 'synced' })
-  expect(node.state.memory.queue.durablePosition).toBe(0)
+  expect(node.state.memory.diskSync.durablePosition).toBe(0)
   node.feed({ type: 'synced' })
-  expect(node.state.memory.queue.durablePosition).toBe(1)
+  expect(node.state.memory.diskSync.durablePosition).toBe(1)
 })
 
 test('with the rule broken (forget-vote) a server that restarts votes twice in one term', () => {

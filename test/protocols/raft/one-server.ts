@@ -51,8 +51,8 @@ export const server = ({
     currentTerm,
     votedFor,
     log: log.map(term => entry(term)),
-    logStart: 0,
-    logStartTerm: 0,
+    lastDiscardedIndex: 0,
+    lastDiscardedTerm: 0,
     snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: { values: {}, sessions: {} } },
   })
 

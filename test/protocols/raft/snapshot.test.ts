@@ -52,7 +52,7 @@ test('receiver 5: save the snapshot; one older than what is committed brings not
 test('receiver 6: an entry with the same index and term: the entries after it are kept', () => {
   const node = server({ currentTerm: 2, log: [1, 1, 1, 2, 2] })
   node.receive(n2, install())
-  expect(node.state.disk).toMatchObject({ logStart: 3, logStartTerm: 1 })
+  expect(node.state.disk).toMatchObject({ lastDiscardedIndex: 3, lastDiscardedTerm: 1 })
   expect(termsOf(node)).toEqual([2, 2])
 })
 
@@ -63,7 +63,7 @@ test.each([
   const node = server({ currentTerm: 2, log })
   node.receive(n2, install())
   expect(termsOf(node)).toEqual([])
-  expect(node.state.disk).toMatchObject({ logStart: 3, logStartTerm: 1 })
+  expect(node.state.disk).toMatchObject({ lastDiscardedIndex: 3, lastDiscardedTerm: 1 })
 })
 
 test('receiver 8: reset the state machine, sessions included, and reply', () => {
@@ -95,7 +95,10 @@ test('7: a server takes a snapshot after compactAfter entries, and comes back fr
   const node = server({ config: { compactAfter: 4, compactKeep: 1 } })
   acceptAll(node, elect(node), [n2, n3])
   for (let n = 1; n <= 4; n += 1) acceptAll(node, node.receive(alice, call(n, 'write', 'x', n)), [n2, n3])
-  expect(node.state.disk).toMatchObject({ logStart: 3, snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 1 } })
+  expect(node.state.disk).toMatchObject({
+    lastDiscardedIndex: 3,
+    snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 1 },
+  })
   node.restart()
   expect(node.state.memory).toMatchObject({ commitIndex: 4, lastApplied: 4, machine: { values: { x: { value: 3 } } } })
   expect(termsOf(node)).toEqual([1, 1])

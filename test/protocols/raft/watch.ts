@@ -49,7 +49,7 @@ export class RaftWatch {
     const other = this.leaders.get(term)
     if (other !== undefined) this.report(`Election Safety: ${other} and ${id} were both elected in term ${term}`)
     this.leaders.set(term, id)
-    for (let index = this.highest; index > disk.logStart; index -= 1) {
+    for (let index = this.highest; index > disk.lastDiscardedIndex; index -= 1) {
       const known = this.committed.get(index)
       if (known === undefined || known.byTerm >= term) continue
       if (termAt(disk, index) !== known.entryTerm)
@@ -62,7 +62,7 @@ export class RaftWatch {
 
   /** State Machine Safety: no two servers apply different entries at one index. */
   private advanced(id: NodeId, { disk, memory }: RaftState): void {
-    const from = Math.max(this.applied.get(id) ?? 0, disk.logStart)
+    const from = Math.max(this.applied.get(id) ?? 0, disk.lastDiscardedIndex)
     this.applied.set(id, memory.lastApplied)
     for (let index = from + 1; index <= memory.lastApplied; index += 1) {
       const found = entryAt(disk, index)
@@ -91,9 +91,9 @@ export class RaftWatch {
   }
 
   private logsMatch(a: RaftState, b: RaftState): void {
-    const last = Math.min(a.disk.logStart + a.disk.log.length, b.disk.logStart + b.disk.log.length)
+    const last = Math.min(a.disk.lastDiscardedIndex + a.disk.log.length, b.disk.lastDiscardedIndex + b.disk.log.length)
     let agree = false
-    for (let index = last; index > Math.max(a.disk.logStart, b.disk.logStart); index -= 1) {
+    for (let index = last; index > Math.max(a.disk.lastDiscardedIndex, b.disk.lastDiscardedIndex); index -= 1) {
       const same = termAt(a.disk, index) === termAt(b.disk, index)
       if (agree && !same) this.report(`Log Matching: logs agree after ${index}, not at it`)
       agree ||= same

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it, test } from 'vitest'
-import { findingDetectors } from '../../../src/check/findings/detectors.ts'
+import { allDetectors } from '../../../src/check/findings/detectors.ts'
 import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { createLatencyHistogram, recordDurationMs } from '../../../src/lab/staleness/histogram.ts'
@@ -46,7 +46,7 @@ const question = (trial: Trial, number: number): Trial => {
 
 /** A thousand runs that show some of what the checkers know. */
 const swept = (trial: Trial, from: number): Trial => {
-  const findings = findingDetectors.slice(from, from + 5).map(({ name }) => [name, { runs: 990, seed: 1 }])
+  const findings = allDetectors.slice(from, from + 5).map(({ name }) => [name, { runs: 990, seed: 1 }])
   const requests = createLatencyHistogram()
   recordDurationMs(requests, 1234)
   const runs = { count: 1000, findings: Object.fromEntries(findings), skipped: {}, readMs: requests, writeMs: requests }

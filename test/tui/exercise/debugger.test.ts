@@ -6,7 +6,7 @@ import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'
 import { toExerciseScenario } from '../../../src/exercise/run/scenario.ts'
 import { starterText } from '../../../src/exercise/workspace.ts'
 import { drawExerciseStage } from '../../../src/tui/exercise/exercise-stage.ts'
-import { textViewLines } from '../../../src/tui/exercise/reading.ts'
+import { textViewLines } from '../../../src/tui/exercise/text-views.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -31,10 +31,10 @@ const opened = async ({ size, theme, text = CODE, day = { faults: [crash] }, own
   const inspected = await runner.inspect(await runner.record(toExerciseScenario({ requests: [], ...day }, 1)))
   const replay = { ...inspected, rule: Object.keys(own.rules)[0] }
   const verdict = { status: 'failed', runs: 1, broken: {}, codeError: null, replays: [replay] }
-  const assignment = { exercise: own, file: 'mine.ts', seed: 1, runs: 1 }
+  const judgingSetup = { exercise: own, file: 'mine.ts', seed: 1, runs: 1 }
   return new Trial(course, size, theme)
-    .send({ type: 'exercise-opened', assignment })
-    .send({ type: 'exercise-judged', assignment, attempt: { version: 1, text, isStarter: false, verdict } })
+    .send({ type: 'exercise-opened', judgingSetup })
+    .send({ type: 'judging-progress', judgingSetup, attempt: { version: 1, text, isStarter: false, verdict } })
 }
 
 const textOf = trial => trial.rows.join('\n')

@@ -13,10 +13,10 @@ const source = exercise.files.starter
 const failed = await runJudgeJob({ kind: 'judge', exercise, source, seed: 1, runs: 40 })
 
 const judged = (trial, { verdict = failed, runs = exercise.runs, isStarter = false, text = source.text } = {}) => {
-  const assignment = { exercise, file: source.file, seed: 1, runs }
+  const judgingSetup = { exercise, file: source.file, seed: 1, runs }
   return trial
-    .send({ type: 'exercise-opened', assignment })
-    .send({ type: 'exercise-judged', assignment, attempt: { version: 1, text, isStarter, verdict } })
+    .send({ type: 'exercise-opened', judgingSetup })
+    .send({ type: 'judging-progress', judgingSetup, attempt: { version: 1, text, isStarter, verdict } })
 }
 
 const textOf = trial => trial.rows.join('\n')

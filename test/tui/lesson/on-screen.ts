@@ -1,5 +1,5 @@
 import { type Block, blockTexts } from '../../../src/course/lesson/prose.ts'
-import { takesWholeWidth } from '../../../src/course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../../src/course/lesson/summary-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { labKeyHints } from '../../../src/tui/lesson/lesson-footer.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
@@ -52,7 +52,7 @@ export const saidBy = (trial: Trial): readonly string[] => {
   }
   if (task.kind === 'puzzle') {
     const { puzzle } = task
-    if (task.isExplained) return [puzzle.why.works, puzzle.why.tempting, puzzle.why.production]
+    if (task.isShowingExplanation) return [puzzle.why.works, puzzle.why.tempting, puzzle.why.production]
     return [
       ...page.blocks.flatMap(phrasesOf),
       ...[puzzle, ...puzzle.steps, ...puzzle.scenarios].map(({ description }) => description),

@@ -3,7 +3,7 @@ import { allLessons } from '../../../src/course/catalogue/course.ts'
 import type { Goal } from '../../../src/lab/definition/lab.ts'
 import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
-import { stuckNotice } from '../../../src/tui/lesson/tips.ts'
+import { unreachedGoalNotice } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 import { follow } from './follow-advice.ts'
@@ -49,7 +49,7 @@ it('a wrong attempt does not explain a run that has the same keys but avoids its
   while (!currentPageOf(trial.lesson).keys.includes('h')) next(trial)
   const words = () => {
     const { session } = trial.lesson.running
-    return stuckNotice(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
+    return unreachedGoalNotice(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
   }
   trial.press('p w space').play().press('h')
   expect(words()).toMatch(/^Alice gave up before the partition healed/)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { generateQuizItem } from '../../../src/course/generated/generators.ts'
+import { generateQuizQuestion } from '../../../src/course/generated/generators.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -13,7 +13,7 @@ it.each([
 ])('a %s question shows its whole figure at 80x24, before and after any answer', (generatedKind, figure) => {
   for (let seed = 1; seed <= 12; seed++) {
     const source = { kind: 'generated', generatedKind, seed }
-    const item = generateQuizItem(generatedKind, seed)
+    const item = generateQuizQuestion(generatedKind, seed)
     const trial = new Trial(bundledCourse)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
     const before = stageOf(trial.send({ type: 'question-loaded', source, item }))

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lessonProgress } from '../../../src/course/learner/progress.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
-import { openAllQuestions } from '../../../src/tui/app/open.ts'
+import { openFullQuiz } from '../../../src/tui/app/open.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentQuizItem } from '../../../src/tui/quiz/quiz-state.ts'
 import { resolveQuestion } from '../../../src/tutor/resolve-question.ts'
@@ -16,7 +16,7 @@ const restarted = (trial: Trial) => {
   return trial
 }
 const beginAll = (id: string, trial = new Trial(course)) => {
-  const [model, [{ source }]] = openAllQuestions(trial.model, findTopic(course.index, id)!)
+  const [model, [{ source }]] = openFullQuiz(trial.model, findTopic(course.index, id)!)
   trial.model = model
   return trial.send({ type: 'question-loaded', source, item: resolveQuestion(course, source) })
 }

@@ -4,7 +4,7 @@ import { recommendationsOf } from '../../../src/cli/commands/progress/recommenda
 import { lessonProgress } from '../../../src/course/learner/progress.ts'
 import { routePages } from '../../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
-import { openHome } from '../../../src/tui/app/open-home.ts'
+import { openInitialScreen } from '../../../src/tui/app/open-home.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -34,7 +34,9 @@ it('resumes through "Continue", on home and after quitting', () => {
   expect(text(trial)).toMatch(/Continue The essentials.*page 4 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
-  expect(openHome(restarted(trial).model)[1]).toMatchObject([{ shouldShow: false, route: { page: pages[3]?.page } }])
+  expect(openInitialScreen(restarted(trial).model)[1]).toMatchObject([
+    { shouldShow: false, route: { page: pages[3]?.page } },
+  ])
   expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')
   expect(place(trial.choose('continue'))).toEqual(pages[3])
 })
@@ -94,8 +96,8 @@ it('is opened by its name, alone and in a group', async () => {
   const start = async (wanted: object) => (await resolveLearnTarget({ name: 'essentials', ...wanted }, course)).start
   expect(await start({})).toEqual({ kind: 'route', id: 'essentials' })
   expect(await start({ from: '2' })).toEqual({ kind: 'route', id: 'essentials', from: pages[3] })
-  expect(await start({ from: '2', pageName: 'the-wrong-gate' })).toMatchObject({ from: pages[4] })
-  await expect(start({ pageName: 'far-away' })).rejects.toThrow('has no page far-away')
+  expect(await start({ from: '2', pageIdOrNumber: 'the-wrong-gate' })).toMatchObject({ from: pages[4] })
+  await expect(start({ pageIdOrNumber: 'far-away' })).rejects.toThrow('has no page far-away')
   expect(await start({ isWorkshop: true })).toEqual({ kind: 'lesson', lesson: 'start/why-distribute' })
   const trial = new Trial(resolveChosenCourse('essentials', course))
     .openLesson('start/why-distribute')

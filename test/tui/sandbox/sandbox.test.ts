@@ -4,7 +4,7 @@ import { labOf } from '../../../src/course/loading/lab-runner.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundWork } from '../../../src/tui/app/model.ts'
-import { selectionChoices, selectionsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
+import { currentCommandMenuPage, selectionsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -47,8 +47,8 @@ test('everything that can be chosen shows its letter', () => {
 
 test('0 shows the rest of what can be done', () => {
   const trial = atRaft().press('enter')
-  const { choices } = selectionChoices(trial.sandbox)
-  const more = selectionChoices(trial.press('0').sandbox).choices
+  const { choices } = currentCommandMenuPage(trial.sandbox)
+  const more = currentCommandMenuPage(trial.press('0').sandbox).choices
   expect(choices).toHaveLength(9)
   expect(more.filter(choice => choices.some(({ label }) => label === choice.label))).toEqual([])
   trial.press('1')
@@ -62,7 +62,7 @@ const withTwoLeaders = (): Trial => {
   until('leads')
   const { session } = trial.sandbox.running
   const leader = session.servers.findIndex(node => session.view(node).authority !== undefined)
-  const cutOff = selectionChoices({
+  const cutOff = currentCommandMenuPage({
     ...trial.sandbox,
     selection: { type: 'node', node: session.servers[leader] ?? never() },
   })
@@ -94,7 +94,7 @@ test('the run survives when one leaves', () => {
 
 test('y copies the run whole and shows it from edge to edge', () => {
   const trial = atRaft().press('enter 1 y')
-  expect(trial.copied).toBe(trial.sandbox.running.session.code())
+  expect(trial.copied).toBe(trial.sandbox.running.session.runCode())
   expect(trial.rows.join('')).toContain(trial.copied)
 })
 
@@ -226,7 +226,7 @@ test('* looks for the nearest run with a finding, which takes the place of the o
   const trial = atRaft().press('p w *')
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
   const task = backgroundWork(trial.press('1').model)?.task
-  expect(task).toMatchObject({ finding: 'stale-read', requests: [], similarRuns: { inputs: { commands: [{}, {}] } } })
+  expect(task).toMatchObject({ finding: 'stale-read', requests: [], seedSweep: { inputs: { commands: [{}, {}] } } })
   trial.send({ type: 'search-progress', soFar: { status: '1,234 states so far', run: null, why: null } })
   expect(trial.rows.join('\n')).toContain('1,234 states so far')
   trial.send({ type: 'search-progress', soFar: { status: '', run: { seed: 7 }, why: null } })

@@ -51,7 +51,7 @@ describe('Unicode', () => {
   })
 
   it('is refused by --ascii, and assumed where no locale is set by custom', () => {
-    expect(detect({ LANG: 'C.UTF-8' }, { ascii: true }).unicode).toBe(false)
+    expect(detect({ LANG: 'C.UTF-8' }, { hasAsciiFlag: true }).unicode).toBe(false)
     expect(detect({}, { platform: 'darwin' }).unicode).toBe(true)
     expect(detect({}, { platform: 'win32' }).unicode).toBe(true)
   })

@@ -53,7 +53,9 @@ describe('in the room', () => {
     cpSync('test/trial-course/trial/again', join(folder, 'mine'), { recursive: true })
     const start = { name: join(folder, 'mine', 'lesson.md') } as const
     expect((await resolveLearnTarget(start, bundledCourse)).start.lesson).toBe('trial/again')
-    await expect(resolveLearnTarget({ ...start, pageName: '40' }, bundledCourse)).rejects.toThrow('has no page 40')
+    await expect(resolveLearnTarget({ ...start, pageIdOrNumber: '40' }, bundledCourse)).rejects.toThrow(
+      'has no page 40',
+    )
   })
 
   it('the run waits for the second vote, and both votes are stored', () => {

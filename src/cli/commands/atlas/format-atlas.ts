@@ -11,9 +11,9 @@ import {
   COMPARISON_METHOD_NOTE,
   comparisonHeading,
   explainPresetLabels,
-  MODEL_ASSUMPTIONS_NOTE,
   OVERLAPPING_REQUESTS_NOTE,
   presetsOf,
+  SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../../course/atlas/system.ts'
 import { plainText } from '../../../tui/line.ts'
 import { wrapText } from '../../../tui/wrap-text.ts'
@@ -60,7 +60,7 @@ const systemLines = (system: AtlasSystem): readonly string[] => [
   ),
   ...system.presets.flatMap(presetLines),
   ...section(ATLAS_HEADINGS.failure, system.failure.says, `Source: ${system.failure.source}`),
-  ...section(ATLAS_HEADINGS.leftOut, system.leftOut, '', MODEL_ASSUMPTIONS_NOTE),
+  ...section(ATLAS_HEADINGS.leftOut, system.leftOut, '', SIMULATION_ASSUMPTIONS_NOTE),
   ...(system.comparedWith === null
     ? []
     : section(
@@ -88,7 +88,7 @@ const systemListLines = (atlas: readonly AtlasSystem[]): readonly string[] => [
 ]
 
 const experimentJson = ({ session, results }: AtlasExperiment) => ({
-  code: session.code(),
+  code: session.runCode(),
   results: results.map(({ phase, request, gets, tookMs }) => ({ phase, request, gets, tookMs })),
 })
 

@@ -11,15 +11,15 @@ import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { displayedPageNumber, numberedPages } from '../../../course/workshop/counted-pages.ts'
-import { readingMinutes } from '../../../course/workshop/page-times.ts'
+import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
-import type { GroupMember } from '../../workshop/group.ts'
+import type { WorkshopParticipant } from '../../workshop/group.ts'
 import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionsIn } from './answers.ts'
-import type { CountPeople } from './headcount.ts'
+import type { PeopleCounter } from './headcount.ts'
 import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
 
-type PersonWithAnswers = GroupMember & { readonly answers: readonly GradedAnswer[] }
+type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly GradedAnswer[] }
 
 const roundToTenth = (minutes: number | null): number | null =>
   minutes === null ? null : Math.round(minutes * 10) / 10
@@ -81,7 +81,7 @@ const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress 
   }
 }
 
-const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: CountPeople) => {
+const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: PeopleCounter) => {
   const people = group.map(({ name, progress, events }) => ({
     name,
     ...reportedProgressIn(lesson, progress),
@@ -98,9 +98,8 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
     const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
     const cameThisFar = underWay.filter(({ furthest }) => furthest === index)
-    // `stopped` counts the people who gave up at this page's goal. Somebody who ran out of time with everybody else has
-    // not given up, so most of the group must have got further. Nor has somebody who followed the instructor to another
-    // lesson.
+    // People count as `stopped` (they gave up at this page's goal) only if most of the class got further and this is
+    // their latest lesson. Otherwise they may have run out of time, or followed the instructor to another lesson.
     const majorityWentOn = people.filter(({ furthest }) => furthest > index).length > people.length / 2
     return {
       id,
@@ -132,7 +131,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
     finished: countPeople(finished),
     underWay: countPeople(underWay),
     notStarted: countPeople(people.filter(({ status, page }) => status !== 'finished' && page === null)),
-    estimatedMinutes: readingMinutes(lesson),
+    estimatedMinutes: selfStudyMinutes(lesson),
     medianMinutes: roundToTenth(median(totals)),
     longestMinutes: roundToTenth(totals.length === 0 ? null : Math.max(...totals)),
     pages: pages.filter(({ position }) => position > 0),
@@ -144,8 +143,8 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
  * misconceptions, and its results in puzzles, exercises and incidents. With `withNames`, each count of people also
  * lists them. `--format json` prints the result as it is, so its fields must not change.
  */
-export const buildClassReport = (course: Course, people: readonly GroupMember[], withNames: boolean) => {
-  const countPeople: CountPeople = counted => ({
+export const buildClassReport = (course: Course, people: readonly WorkshopParticipant[], withNames: boolean) => {
+  const countPeople: PeopleCounter = counted => ({
     count: counted.length,
     ...(withNames && { names: counted.map(({ name }) => name) }),
   })

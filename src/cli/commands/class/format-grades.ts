@@ -11,10 +11,8 @@ import { toPrintableText } from '../../workshop/plain-text.ts'
 import type { Grade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/**
- * The minimum width of the remark beside a student's name and status. A very long name makes the row longer instead.
- */
-const MIN_REMARK_COLUMNS = 40
+/** The outcome beside a student's name gets at least this width, even if a long name then makes the row overflow. */
+const MIN_OUTCOME_COLUMNS = 40
 
 const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exercise, folder: string): string => {
   if (error !== null) return formatCodeError({ ...error, file: relative(folder, error.file) })
@@ -43,7 +41,7 @@ const exerciseSection = (exercise: Exercise, grades: readonly Grade[], folder: s
   const prefixes = formatTable(cells, ['left', 'left'])
   const indent = Math.max(...prefixes.map(prefix => stringWidth(prefix))) + 2
   const rows = grades.flatMap((grade, index) =>
-    wrapText(remarkOn(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_REMARK_COLUMNS)).map((line, row) => {
+    wrapText(remarkOn(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_OUTCOME_COLUMNS)).map((line, row) => {
       const prefix = row === 0 ? (prefixes[index] ?? '') : ''
       return prefix + ' '.repeat(indent - stringWidth(prefix)) + plainText(line)
     }),
@@ -78,12 +76,12 @@ export const formatGradesText = (
   return `${toPrintableText(sections.join('\n\n'), unicode)}\n`
 }
 
-/** The words that a spreadsheet accepts in a number, a date or a time, as in 1e5, Mar-1 and 9 pm. */
-const NUMERIC_WORDS = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m|e/gi
+/** Text with only these letters may still be converted by a spreadsheet, as 1e5, Mar-1 and 9 pm are. */
+const LETTERS_IN_NUMBERS_AND_DATES = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m|e/gi
 
 const spreadsheetWouldConvert = (text: string): boolean =>
   /^\s*(?:[=+\-@#]|(?:true|false)\s*$)/i.test(text.normalize('NFKC')) ||
-  (/\d/.test(text) && !/\p{L}/u.test(text.replace(NUMERIC_WORDS, '')))
+  (/\d/.test(text) && !/\p{L}/u.test(text.replace(LETTERS_IN_NUMBERS_AND_DATES, '')))
 
 /**
  * Formats text as a CSV cell. Text that a spreadsheet would convert to a formula, a number, a date or a boolean gets a

@@ -10,12 +10,12 @@ import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { isFolder, UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { CommandContext } from '../../context.ts'
-import { requireKnownName, requireLessonSource, trackAndLessonIds } from '../../names.ts'
+import { requireKnownName, requireLearnTarget, trackAndLessonIds } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
 import { formatProgressBar } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
-import { createGradingEntry, type Grade, type GradingEntry, gradeFromVerdict } from './grades.ts'
+import { type Grade, gradeFromVerdict, prepareForGrading, type SolutionToGrade } from './grades.ts'
 import { exerciseNamesOf } from './solution-name.ts'
 import { findSubmissions } from './submissions.ts'
 
@@ -26,7 +26,6 @@ interface GradeOptions {
   readonly runs: number | undefined
 }
 
-/** Removes exercises with a duplicate id, keeping the first. */
 const uniqueById = (exercises: readonly Exercise[]): readonly Exercise[] =>
   exercises.filter((exercise, index) => exercises.findIndex(({ id }) => id === exercise.id) === index)
 
@@ -34,15 +33,16 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
   uniqueById([...course.exercises(), ...(course.bundled?.exercises() ?? [])])
 
 /**
- * The exercises to grade for one value of `--about`. The value may name an exercise, a workshop file that assigns
- * exercises, or a track or lesson, which selects the exercises that follow its lessons.
+ * The exercises to grade for one value of `--about`, the option that limits what is graded. The value names an
+ * exercise, a workshop file that assigns exercises, or a track or lesson, which selects the exercises set after its
+ * lessons.
  */
 const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   const known = exercisesOf(course)
   const matching = known.filter(exercise => exerciseNamesOf(exercise).includes(name))
   if (matching.length > 0) return matching
   try {
-    requireLessonSource('track or lesson', name, course)
+    requireLearnTarget('track or lesson', name, course)
   } catch (error) {
     if (/[.:]/.test(name)) throw error
     const ids = [...known.map(({ id }) => id), ...trackAndLessonIds(course)]
@@ -64,18 +64,15 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
 const judgeCount = (): number =>
   Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / (2 * MAX_JUDGE_MEMORY_MB * 2 ** 20))))
 
-/**
- * Judges the entries that have a `source`, in parallel, and returns the grades of all entries in order. After ctrl+c,
- * the unfinished ones stay `unjudged`.
- */
+/** Judges the solutions in parallel, and returns each entry's grade. After ctrl+c, the rest stay `unjudged`. */
 const judgeAll = async (
-  entries: readonly GradingEntry[],
+  entries: readonly SolutionToGrade[],
   seed: number,
   runs: number | undefined,
   context: CommandContext,
 ): Promise<readonly Grade[]> => {
-  const grades = new Map<GradingEntry, Grade>()
-  const queue = entries.flatMap(entry => (entry.source === undefined ? [] : { entry, source: entry.source }))
+  const grades = new Map<SolutionToGrade, Grade>()
+  const queue = entries.flatMap(entry => (entry.codeToJudge === undefined ? [] : { entry, source: entry.codeToJudge }))
   const total = queue.length
   if (total === 0) return entries.map(({ grade }) => grade)
   const files = formatCount(new Set(queue.map(({ source }) => source.file)).size, 'file')
@@ -137,7 +134,7 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   for (const sentence of unreadable) context.warn(sentence)
   for (const file of unrecognisedFiles)
     context.warn(`skipped: ${quotedPath(file)} is not a .ts or .js file named after an exercise`)
-  const entries = students.flatMap(student => exercises.map(exercise => createGradingEntry(student, exercise)))
+  const entries = students.flatMap(student => exercises.map(exercise => prepareForGrading(student, exercise)))
   const grades = await judgeAll(entries, seed, runs, context)
   const print = {
     text: () => formatGradesText(grades, exercises, folder, context.unicode),

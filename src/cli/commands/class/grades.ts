@@ -13,9 +13,10 @@ export interface Grade {
   readonly student: string
   readonly exercise: string
   /**
-   * `error`: the code throws or hangs. `unusable`: the file or its folder cannot be read, or it does not compile.
-   * `untouched`: the file is still the starter code that the exercise begins with. `unjudged`: it has no verdict yet,
-   * or ctrl+c came first.
+   * - `error`: the code throws or hangs.
+   * - `unusable`: the file or its folder cannot be read, or the code does not compile.
+   * - `untouched`: the file is still the starter code. `missing`: there is no file.
+   * - `unjudged`: the judge has not finished, for example because the instructor pressed ctrl+c.
    */
   readonly status: 'passed' | 'failed' | 'error' | 'unusable' | 'untouched' | 'missing' | 'unjudged'
   readonly passed: boolean
@@ -28,21 +29,18 @@ export interface Grade {
   /** How many simulated runs the judge tried. */
   readonly runs: number
   /**
-   * Each rule, with the number of runs that broke it. Null unless the status is `passed` or `failed`, because code that
-   * did not run cannot be said to keep any rule.
+   * Each of the exercise's rules, where `broken` counts the runs that broke it. Null unless the status is `passed` or
+   * `failed`, because code that did not run cannot be said to keep any rule.
    */
   readonly rules: readonly { readonly id: string; readonly text: string; readonly broken: number }[] | null
   readonly error: CodeError | null
 }
 
-/**
- * A student's solution to one exercise, with its provisional grade. `source` is set if the solution still has to be
- * judged.
- */
-export interface GradingEntry {
+/** A student's solution to one exercise. If there is `codeToJudge`, `grade` is an `unjudged` placeholder. */
+export interface SolutionToGrade {
   readonly exercise: Exercise
   readonly grade: Grade
-  readonly source?: TextFile
+  readonly codeToJudge?: TextFile
 }
 
 const isStarter = (exercise: Exercise, text: string): boolean =>
@@ -51,11 +49,9 @@ const isStarter = (exercise: Exercise, text: string): boolean =>
 /**
  * Sorts a student's files so that the likeliest solution comes first. In order of priority, prefers a file that:
  * - has been edited;
- * - has only the exercise in its name;
- * - has a name that fits the fewest exercises (the parts of a multi-part project share a file name);
- * - is least deeply nested;
- * - is TypeScript;
- * - has the shortest path.
+ * - has nothing else in its name (pay-once.ts rather than pay-once-v2.ts);
+ * - is named after this project stage (one part of a multi-part exercise) rather than the whole project;
+ * - is least deeply nested, then is TypeScript, then has the shortest path.
  */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
   const penaltiesOf = ({ file, rest, exercises }: SubmittedFile): readonly number[] => {
@@ -75,14 +71,13 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
 }
 
 /**
- * Chooses and reads a student's file for an exercise, without running it. If there is nothing to judge, as with a
- * missing file, the entry has no `source` and its grade is final.
+ * Chooses and reads a student's file for an exercise, without running it. Without `codeToJudge`, the grade is final.
  */
-export const createGradingEntry = ({ name, files, folders, misnamed }: Student, exercise: Exercise): GradingEntry => {
+export const prepareForGrading = ({ name, files, folders, misnamed }: Student, exercise: Exercise): SolutionToGrade => {
   const isForExercise = ({ exercises }: SubmittedFile): boolean => exercises.includes(exercise)
   const [file = null, ...others] = rankCandidates(exercise, files.filter(isForExercise))
   const otherFiles = file === null ? misnamed.filter(isForExercise).map(submitted => submitted.file) : others
-  const entry = (status: Grade['status'], error: CodeError | null = null): GradingEntry => ({
+  const entry = (status: Grade['status'], error: CodeError | null = null): SolutionToGrade => ({
     exercise,
     grade: {
       student: name,
@@ -102,17 +97,17 @@ export const createGradingEntry = ({ name, files, folders, misnamed }: Student, 
     return entry('unusable', { file: unreadable, line: null, text: `this folder ${UNREADABLE_FOLDER_MESSAGE}` })
   }
   try {
-    const source = readSolution(file)
-    return isStarter(exercise, source.text) ? entry('untouched') : { ...entry('unjudged'), source }
+    const codeToJudge = readSolution(file)
+    return isStarter(exercise, codeToJudge.text) ? entry('untouched') : { ...entry('unjudged'), codeToJudge }
   } catch (error) {
     if (error instanceof UnusableCode) return entry('unusable', error.codeError)
     throw error
   }
 }
 
-/** Completes an entry's grade with the judge's verdict. An unfinished verdict leaves it `unjudged`. */
+/** The solution's grade, given the judge's verdict. It stays `unjudged` if the judge was interrupted. */
 export const gradeFromVerdict = (
-  { exercise, grade }: GradingEntry,
+  { exercise, grade }: SolutionToGrade,
   { status, runs, broken, codeError }: ExerciseVerdict,
 ): Grade => {
   if (status === 'judging') return grade

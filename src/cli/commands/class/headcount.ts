@@ -4,5 +4,5 @@ export interface Headcount {
   readonly names?: readonly string[]
 }
 
-/** Counts the given people, and lists their names too if the report shows names. */
-export type CountPeople = (people: readonly { readonly name: string }[]) => Headcount
+/** A function that counts people for the class report, and with `--names` also lists them. */
+export type PeopleCounter = (people: readonly { readonly name: string }[]) => Headcount

@@ -3,14 +3,18 @@ import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/in
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
-import type { GroupMember } from '../../workshop/group.ts'
-import type { CountPeople } from './headcount.ts'
+import type { WorkshopParticipant } from '../../workshop/group.ts'
+import type { PeopleCounter } from './headcount.ts'
 
 /**
- * A report on each puzzle that somebody has opened: who solved it, who needed tips, and the fewest moves that anybody
- * took.
+ * Reports on each puzzle that somebody has opened: who solved it, who needed tips, and the fewest moves that anybody
+ * took. A move is a command, such as a key press, or a changed knob.
  */
-export const puzzleReports = (lessons: readonly Lesson[], people: readonly GroupMember[], countPeople: CountPeople) =>
+export const puzzleReports = (
+  lessons: readonly Lesson[],
+  people: readonly WorkshopParticipant[],
+  countPeople: PeopleCounter,
+) =>
   lessons.flatMap(({ id, pages, puzzle: file }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
     const puzzle = file && labOf(file).puzzle
@@ -33,13 +37,13 @@ export const puzzleReports = (lessons: readonly Lesson[], people: readonly Group
   })
 
 /**
- * Reports on each exercise that somebody has attempted: who passed, and which rules were broken. An error in the code
- * counts as a broken rule. A rule has `stopped` the people who never passed and broke it in their last attempt.
+ * Reports on each exercise that somebody has attempted: who passed, and which rules were broken. For each rule,
+ * `stopped` counts those who never passed and broke it in their last attempt. An error in the code counts as a rule.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],
-  people: readonly GroupMember[],
-  countPeople: CountPeople,
+  people: readonly WorkshopParticipant[],
+  countPeople: PeopleCounter,
 ) =>
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
@@ -71,7 +75,7 @@ export const exerciseReports = (
  * A report on each incident that somebody has solved, from each person's first result. Progress has no record of
  * unsolved incidents.
  */
-export const incidentReports = (people: readonly GroupMember[], countPeople: CountPeople) => {
+export const incidentReports = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),
@@ -80,8 +84,7 @@ export const incidentReports = (people: readonly GroupMember[], countPeople: Cou
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // The only stored record of an incident is the summary that a learner can share ("... tips 0 ... fixed on try
-      // 1"), so the tries, the diagnosis and the tips are read from that text.
+      // Progress stores only the text from `formatIncidentResult`, so the tries, diagnosis and tips are read from that.
       const countMatching = (pattern: RegExp) =>
         countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {

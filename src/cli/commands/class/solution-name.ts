@@ -5,21 +5,18 @@ import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
 
 /** The parsed name of a submitted file, such as ada-pay-once.ts. */
 export interface ParsedFileName {
-  /** The exercises that the name fits. The parts of a multi-part project share a file name, so there can be several. */
+  /** The exercises that the name fits. There can be several, because the stages of a project share a file name. */
   readonly exercises: readonly Exercise[]
-  /** The rest of the name: "ada" in ada-pay-once.ts and pay-once_ada.js. Empty for pay-once.ts. */
+  /** What is left of the name, usually the student: "ada" in ada-pay-once.ts. Empty for pay-once.ts. */
   readonly rest: string
 }
 
-/**
- * The names by which a file may refer to an exercise: its file name (shared by all parts of a multi-part project) and
- * its id.
- */
+/** The names by which a file may refer to an exercise: its file name (shared by a project's stages) and its id. */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileName(exercise), exercise.id]
 
 /**
- * Matches the names of files that accompany a solution: tests, type declarations, netsplit's reference files and
- * backups (pay-once.old-1.ts).
+ * Matches the files that accompany a solution: tests, type declarations, backups (pay-once.old-1.ts), and the files
+ * that netsplit writes for the learner to read (pay-once.machines.ts).
  */
 const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
@@ -43,12 +40,9 @@ const restOf = (before: string, after: string): string => {
   return parts.join('-').normalize() || trimSeparators(after)
 }
 
-/**
- * A pattern that matches a name as whole words, in any case, with any separator or none. Ids contain no characters that
- * need escaping.
- */
-const patternOf = (name: string): RegExp =>
-  new RegExp(`(?<![\\p{L}\\p{N}])${name.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
+/** Matches an exercise's name as whole words, in any case, with any separator or none. Such names need no escaping. */
+const patternOf = (exerciseName: string): RegExp =>
+  new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
 /**
  * Returns a function that splits a file name such as ada-pay-once.ts into the exercise and the rest ("ada"). The
@@ -56,8 +50,7 @@ const patternOf = (name: string): RegExp =>
  * tests and backups.
  */
 export const createFileNameParser = (known: readonly Exercise[]): ((file: string) => ParsedFileName | null) => {
-  // The longest name wins, in case an instructor has exercises such as `cart` and `cart-2`, where one name contains the
-  // other.
+  // The longest name wins, because one may contain another, as with `cart` and `cart-2`.
   const patterns = [...new Set(known.flatMap(exerciseNamesOf))]
     .sort((a, b) => b.length - a.length)
     .map(name => ({
@@ -78,8 +71,8 @@ export const createFileNameParser = (known: readonly Exercise[]): ((file: string
 }
 
 /**
- * Whether a file that is not a solution may have been meant as one, such as ada.ts or ada-pay-once.docx. True for
- * everything except data files, Markdown, and companion files such as tests.
+ * Whether a file that was not recognised may have been meant as a solution, such as ada.ts (which names no exercise) or
+ * ada-pay-once.docx. True for everything except data files, Markdown, and companion files such as tests.
  */
 export const mayBeMisnamedSolution = (file: string): boolean =>
   !hasExtension(file, ['.json', '.jsonl', '.md', '.yaml', '.yml', '.csv']) &&

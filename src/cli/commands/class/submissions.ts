@@ -10,18 +10,16 @@ export interface SubmittedFile extends ParsedFileName {
   readonly file: string
 }
 
-interface Submitter {
+interface StudentSolutions {
   readonly name: string
   /** The student's solutions. Empty if the student's folder has none. */
   readonly files: readonly SubmittedFile[]
-  /**
-   * The folders that are named after the student. Empty if the student has no folder and is named only in file names.
-   */
+  /** The folders that are named after the student. Empty if only file names identify the student. */
   readonly folders: readonly string[]
 }
 
-/** One student, with the files that they submitted. */
-export interface Student extends Submitter {
+/** A student's solutions, plus the files that were probably meant as solutions. */
+export interface Student extends StudentSolutions {
   /** The student's files that are named after an exercise but have the wrong extension, such as pay-once.ts.txt. */
   readonly misnamed: readonly SubmittedFile[]
 }
@@ -37,16 +35,10 @@ export interface Submissions {
   readonly unrecognisedFiles: readonly string[]
 }
 
-/**
- * The result of treating a folder as a group's, in which each subfolder and each top-level solution belongs to a
- * student.
- */
-interface FolderAttribution extends Pick<Submissions, 'unrecognisedFiles'> {
-  readonly students: readonly Submitter[]
-  /**
-   * Whether a top-level solution has no student in its file name, as in pay-once.ts. That suggests that the whole
-   * folder belongs to one student.
-   */
+/** The students in a folder, assuming that each subfolder and each top-level solution belongs to one student. */
+interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
+  readonly students: readonly StudentSolutions[]
+  /** Whether a top-level file names no student, as with pay-once.ts. The whole folder is then probably one person's. */
   readonly hasAnonymousSolution: boolean
 }
 
@@ -57,7 +49,7 @@ interface FolderAttribution extends Pick<Submissions, 'unrecognisedFiles'> {
  *
  * The subfolder that netsplit itself creates (`EXERCISE_FOLDER`) is not a student's, so its files count as top-level.
  */
-const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]): FolderAttribution => {
+const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]): StudentsInFolder => {
   const submittedBelow = (path: string): readonly SubmittedFile[] =>
     submitted.filter(({ file }) => file.startsWith(join(path, '/')))
   const topLevelFiles = filesBelow(folder, 0)
@@ -84,16 +76,13 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   }
 }
 
-/**
- * Whether the folder holds the work of a group rather than of one student. The sign of a group is that several students
- * have solved the same exercise.
- */
-const isGroup = ({ students, hasAnonymousSolution }: FolderAttribution): boolean => {
+/** Two solutions to the same exercise under different names show that a folder is not just one student's. */
+const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   return !hasAnonymousSolution && new Set(solved).size < solved.length
 }
 
-const mergeByName = (students: readonly Submitter[]): readonly Submitter[] =>
+const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSolutions[] =>
   [...new Set(students.map(({ name }) => name))]
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(name => {
@@ -106,9 +95,11 @@ const mergeByName = (students: readonly Submitter[]): readonly Submitter[] =>
     })
 
 /**
- * Works out who submitted which files for the `known` exercises. If `folder` has no solutions of its own and every
- * subfolder holds a group, the students are looked for one level down. That happens after unpacking an archive, or with
- * one folder per class. With several classes, students are named CLASS/STUDENT.
+ * Works out who submitted which files for the `known` exercises.
+ *
+ * Normally each subfolder is one student's. But an unpacked archive, or a folder per class, adds a level. So if
+ * `folder` has no solutions of its own, and in every subfolder several students have solved the same exercise, the
+ * students are taken from one level down. With several classes, they are named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
   const readName = createFileNameParser(known)
@@ -117,23 +108,23 @@ export const findSubmissions = (folder: string, known: readonly Exercise[]): Sub
       const name = readName(file + extension)
       return name === null ? [] : { ...name, file }
     })
-  const withMisnamed = (owner: Submitter): Student => {
+  const withMisnamed = (owner: StudentSolutions): Student => {
     const others = owner.folders.flatMap(path => filesBelow(path)).filter(file => readName(file) === null)
     return { ...owner, misnamed: solutionsIn(others.filter(mayBeMisnamedSolution), '.ts') }
   }
   const topLevelSolutions = solutionsIn(filesBelow(folder, 0))
   const folders = foldersIn(folder).map(path => ({ path, files: solutionsIn(filesBelow(path)) }))
   const top = attributeToStudents(folder, [...topLevelSolutions, ...folders.flatMap(({ files }) => files)])
-  const groups = folders.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
-  if (topLevelSolutions.length > 0 || groups.length === 0 || !groups.every(isGroup))
+  const subfolders = folders.map(({ path, files }) => ({ path, ...attributeToStudents(path, files) }))
+  if (topLevelSolutions.length > 0 || subfolders.length === 0 || !subfolders.every(holdsSeveralStudents))
     return { students: mergeByName(top.students).map(withMisnamed), unrecognisedFiles: top.unrecognisedFiles }
-  const students = groups.flatMap(({ path, students }) => {
-    const group = basename(path)
-    const isClass = groups.length > 1 && !known.flatMap(exerciseNamesOf).includes(group)
-    return students.map(student => (isClass ? { ...student, name: `${group}/${student.name}` } : student))
+  const students = subfolders.flatMap(({ path, students }) => {
+    const subfolderName = basename(path)
+    const isClass = subfolders.length > 1 && !known.flatMap(exerciseNamesOf).includes(subfolderName)
+    return students.map(student => (isClass ? { ...student, name: `${subfolderName}/${student.name}` } : student))
   })
   return {
     students: mergeByName(students).map(withMisnamed),
-    unrecognisedFiles: groups.flatMap(({ unrecognisedFiles }) => unrecognisedFiles),
+    unrecognisedFiles: subfolders.flatMap(({ unrecognisedFiles }) => unrecognisedFiles),
   }
 }

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { formatCodeError, UnusableCode } from '../../../exercise/code/code-error.ts'
-import { DEFAULT_JUDGE_SEED, type ExerciseVerdict, NO_VERDICT } from '../../../exercise/judge/verdict.ts'
+import { DEFAULT_JUDGE_SEED, type ExerciseVerdict, PENDING_VERDICT } from '../../../exercise/judge/verdict.ts'
 import type { JudgingSetup } from '../../../exercise/judging-setup.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { foldedStoryOf } from '../../../exercise/replay/folded-story.ts'
@@ -26,7 +26,7 @@ const judgeFile = async ({ file, ...job }: JudgingSetup, context: CommandContext
     const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${formatCount(job.runs, 'run')}`)
     return await runJudgeJob({ kind: 'judge', ...job, source: readSolution(file) }, { onChange })
   } catch (error) {
-    if (error instanceof UnusableCode) return { ...NO_VERDICT, status: 'unusable', codeError: error.codeError }
+    if (error instanceof UnusableCode) return { ...PENDING_VERDICT, status: 'unusable', codeError: error.codeError }
     throw error
   } finally {
     show('')
@@ -47,18 +47,18 @@ const jsonStep = ({ atUs, text, line }: Pick<ReplayStep, 'atUs' | 'text' | 'line
   line,
 })
 
-/** The result of the check. `--json` prints it as it is, and the text output is made from it. */
+/** The data behind both the text output and `--json`. A rule's `broken` is the number of runs that broke it. */
 const resultOf = (
-  assignment: JudgingSetup,
+  setup: JudgingSetup,
   { status, runs, broken, codeError, replays: [replay] }: ExerciseVerdict,
   lessons: string | null,
 ) => ({
-  id: assignment.exercise.id,
-  file: assignment.file,
+  id: setup.exercise.id,
+  file: setup.file,
   passed: status === 'passed',
-  seed: assignment.seed,
+  seed: setup.seed,
   runs,
-  rules: Object.entries(assignment.exercise.rules).map(([id, text]) => ({ id, text, broken: broken[id] ?? 0 })),
+  rules: Object.entries(setup.exercise.rules).map(([id, text]) => ({ id, text, broken: broken[id] ?? 0 })),
   error: codeError,
   failure: replay?.rule
     ? {
@@ -66,7 +66,7 @@ const resultOf = (
         steps: replay.steps.filter(({ kind }) => kind !== 'change').map(jsonStep),
         story: foldedStoryOf(replay).map(jsonStep),
         swallowed: replay.swallowedError,
-        command: watchCommandLine(assignment, lessons),
+        command: watchCommandLine(setup, lessons),
       }
     : null,
 })
@@ -110,9 +110,9 @@ export const checkSolution = async (
   context: CommandContext,
 ): Promise<void> => {
   const { seed = DEFAULT_JUDGE_SEED, runs = exercise.runs, json } = options
-  const assignment = { exercise, file, seed, runs }
-  const verdict = await judgeFile(assignment, context)
-  const result = resultOf(assignment, verdict, context.courseFolder)
+  const setup = { exercise, file, seed, runs }
+  const verdict = await judgeFile(setup, context)
+  const result = resultOf(setup, verdict, context.courseFolder)
   if (json) context.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
   if (verdict.status === 'unusable' && verdict.codeError !== null)
     throw new UsageError(formatCodeError(verdict.codeError))

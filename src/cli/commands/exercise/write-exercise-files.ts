@@ -31,9 +31,8 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // The learner may have work on this exercise in another folder, and without a terminal could not be asked about it.
-  // The front of the recent list counts as the learner's choice, so the other folder goes ahead of the new one. The
-  // tutor will then still offer it.
+  // The tutor skips asking which folder to use if this one is first in the recent list. Nobody could be asked here, so
+  // a folder with newer work is put first, and the tutor will still ask next time.
   await recordRecentExerciseFolders(
     configDir,
     [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),

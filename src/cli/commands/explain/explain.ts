@@ -11,7 +11,7 @@ import type { CommandContext } from '../../context.ts'
 import { formatTable } from '../../format-table.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
 import {
-  type CoursePages,
+  type CourseToSearch,
   explanationOf,
   type FindingDefinition,
   findingDefinitionFor,
@@ -35,7 +35,7 @@ const unknownTermError = (query: string, course: Course): UsageError => {
  * The courses in which to look for the page that teaches a term. With `--lessons` (`folder`), the bundled course comes
  * second, because a custom course inherits its glossary.
  */
-const coursePagesOf = (course: Course, folder: string | null): readonly CoursePages[] => [
+const coursePagesOf = (course: Course, folder: string | null): readonly CourseToSearch[] => [
   { pages: allPagesOf(course), folder },
   ...(folder === null ? [] : [{ pages: allPagesOf(openCompiledCourse(contentFolder)), folder: null }]),
 ]

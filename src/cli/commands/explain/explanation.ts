@@ -1,9 +1,9 @@
-import { findingDetectors } from '../../../check/findings/detectors.ts'
+import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { blockTexts } from '../../../course/lesson/prose.ts'
 import { learnCommandLine } from '../../command-lines.ts'
 import { isSameTerm } from './find-entries.ts'
-import { findTeachingPage, type LessonPage } from './teaching-page.ts'
+import { findTeachingPage, type PageWithLesson } from './teaching-page.ts'
 
 /** A term in `netsplit explain --json`. This format is stable: fields may be added, but never changed. */
 export interface TermExplanation {
@@ -12,10 +12,7 @@ export interface TermExplanation {
   readonly aliases: readonly string[]
   readonly definition: string
   readonly example: string | null
-  /**
-   * The page that teaches the term, or null if no lesson does. `lesson` and `page` are ids, and `command` is the
-   * command line that opens the page.
-   */
+  /** The page that teaches the term, if any. `lesson` and `page` are ids, and `command` opens the page. */
   readonly taught: {
     readonly lesson: string
     readonly lessonTitle: string
@@ -28,28 +25,26 @@ export interface TermExplanation {
   readonly source: string | null
 }
 
-/** All pages of one course. */
-export interface CoursePages {
-  readonly pages: readonly LessonPage[]
-  /** The course's folder, as given to `--lessons`; null for the bundled course. */
+/** A course in which to look for the page that teaches a term. */
+export interface CourseToSearch {
+  readonly pages: readonly PageWithLesson[]
+  /** The value of `--lessons` for the command that opens a page; null for the bundled course. */
   readonly folder: string | null
 }
 
-/** The first of the page's paragraphs that links to the term. It stands in for an entry's missing example. */
-const findUsage = ({ page }: LessonPage, id: string): string | undefined =>
+/** The page's first paragraph that links to the term. It serves as the example if the glossary gives none. */
+const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
   [...page.blocks, ...page.more]
     .flatMap(blockTexts)
     .find(inlines => inlines.some(({ term }) => term === id))
     ?.map(({ text }) => text)
     .join('')
 
-/**
- * Builds the explanation of a glossary entry. `courses` are searched in order for a lesson page that teaches the term.
- */
+/** Explains a glossary entry. `courses` are searched in order for a lesson page that teaches the term. */
 export const explanationOf = (
   entry: GlossaryEntry,
   glossary: readonly GlossaryEntry[],
-  courses: readonly CoursePages[],
+  courses: readonly CourseToSearch[],
 ): TermExplanation => {
   const [found] = courses.flatMap(({ pages, folder }) => {
     const lessonPage = findTeachingPage(entry, pages)
@@ -87,6 +82,6 @@ export interface FindingDefinition {
  * the query names no finding, or if the entry itself defines the finding.
  */
 export const findingDefinitionFor = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
-  const detector = findingDetectors.find(({ name }) => name !== id && isSameTerm(name, query))
+  const detector = allDetectors.find(({ name }) => name !== id && isSameTerm(name, query))
   return detector === undefined ? null : { name: detector.name, definition: detector.definition }
 }

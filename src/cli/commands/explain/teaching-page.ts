@@ -6,12 +6,12 @@ import { linkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { isSameTerm } from './find-entries.ts'
 
-export interface LessonPage {
+export interface PageWithLesson {
   readonly lesson: Lesson
   readonly page: Page
 }
 
-export const allPagesOf = (course: Course): readonly LessonPage[] =>
+export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
   allLessons(course.index).flatMap(({ id }) => {
     const lesson = course.lesson(id)
     return lesson.pages.map(page => ({ lesson, page }))
@@ -23,8 +23,8 @@ export const allPagesOf = (course: Course): readonly LessonPage[] =>
  */
 export const findReferencedPage = (
   { page: name }: GlossaryEntry,
-  pages: readonly LessonPage[],
-): LessonPage | undefined => pages.find(({ lesson, page }) => `${lesson.id}#${page.id}` === name)
+  pages: readonly PageWithLesson[],
+): PageWithLesson | undefined => pages.find(({ lesson, page }) => `${lesson.id}#${page.id}` === name)
 
 /**
  * The page that teaches a term. In order of preference:
@@ -34,10 +34,14 @@ export const findReferencedPage = (
  * - one that links to it under "More", the page's further reading;
  * - any page with the term as its title.
  */
-export const findTeachingPage = (entry: GlossaryEntry, pages: readonly LessonPage[]): LessonPage | undefined => {
+export const findTeachingPage = (
+  entry: GlossaryEntry,
+  pages: readonly PageWithLesson[],
+): PageWithLesson | undefined => {
   const linking = pages.filter(({ page }) => linkTargetsOf([...page.blocks, ...page.more]).includes(entry.id))
   const linkingInProse = linking.filter(({ page }) => linkTargetsOf(page.blocks).includes(entry.id))
-  const hasTermAsTitle = ({ page }: LessonPage): boolean => isSameTerm(page.title, entry.term.replace(/ \(.*\)/, ''))
+  const hasTermAsTitle = ({ page }: PageWithLesson): boolean =>
+    isSameTerm(page.title, entry.term.replace(/ \(.*\)/, ''))
   return (
     findReferencedPage(entry, pages) ??
     linking.find(hasTermAsTitle) ??

@@ -1,11 +1,11 @@
 import type { FindingName } from '../../../check/finding.ts'
-import { findingDetectors } from '../../../check/findings/detectors.ts'
-import type { SlicedWork } from '../../../check/sliced-work.ts'
+import { allDetectors } from '../../../check/findings/detectors.ts'
+import type { InterruptibleWork } from '../../../check/interruptible-work.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import { countRequestOrders, type Exploration, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
-import { searchRequestsOf, searchStartUs } from '../../../lab/explore/requests.ts'
+import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
 import { printScript } from '../../../lab/language/script-text.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
@@ -18,59 +18,40 @@ import type { ResolvedRun } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 export interface ExploreCommandOptions {
-  /** The name of the finding to search for, such as `stale-read`. */
   readonly finding: string
-  /**
-   * Whether the user gave a run code. That one run is then shrunk to the steps that cause the finding, and no other
-   * runs are searched.
-   */
+  /** Whether the user gave a run code. That run is then shrunk to the steps that cause the finding, with no search. */
   readonly isRunCode: boolean
   /** The kinds of fault that the search may inject, as typed after `--faults`. `exploreLab` validates them. */
   readonly faults: readonly string[]
-  /** The most faults to inject in one run. */
   readonly maxFaults: number
   /** The most steps in one run. A step is one event, such as a request, a delivery or a timeout. */
   readonly maxSteps: number
-  /** Whether every message arrives before any timer fires (`--prompt`). */
+  /** Whether messages arrive promptly, before any timer fires (`--prompt`). */
   readonly deliversBeforeTimers: boolean
-  /**
-   * Whether to also count the possible orders of events (`--count`). The count assumes no faults, and that messages
-   * arrive before any timer fires.
-   */
+  /** Whether to also count the interleavings of events (`--count`), assuming no faults and prompt delivery. */
   readonly countOrders: boolean
 }
 
-/** The result of `netsplit explore`, which searches a lab's runs for one that shows a finding. */
+/** The result of `netsplit explore`, which searches a lab's runs for a finding, such as a stale read. */
 export interface ExploreReport {
   readonly lab: string
-  /** The finding that was searched for. */
   readonly finding: FindingName
-  /**
-   * Whether the user specified one particular run, so that there was nothing to search and that run was only shrunk.
-   */
+  /** Whether the user specified one particular run, which was shrunk instead of searching others. */
   readonly wasOnlyShrunk: boolean
   readonly exploredStates: number
-  /** The number of steps in the run that was found, or else in the longest run explored. */
+  /** The number of steps in the counterexample (`found`), or else in the longest run explored. */
   readonly depth: number
-  /**
-   * Whether the search was exhaustive: no run within the bounds shows the finding or, if one was found, no shorter run
-   * does.
-   */
+  /** Whether the search was exhaustive: within the bounds there is no counterexample, or none shorter than `found`. */
   readonly complete: boolean
   /**
-   * The result of `--count`: how many orders of events are possible in a fault-free run, and how many of them show the
-   * finding. Null if the orders were not counted, or there are too many.
+   * The result of `--count`. `orders` counts the interleavings of events in a fault-free run, and `showing` those in
+   * which `finding` occurs. Null if they were not counted, or there are too many.
    */
   readonly orderCounts: { readonly orders: number; readonly showing: number } | null
-  /** Why the search is incomplete. */
   readonly incompleteReason: string | null
-  /**
-   * Why the clients' requests can never produce the finding, such as "nobody reads". If set, the search was skipped.
-   */
+  /** Why the clients' requests can never produce `finding`, such as "nobody reads". If set, the search was skipped. */
   readonly whyImpossible: string | null
-  /**
-   * The counterexample, if there is one: a run that shows the finding that was searched for. `code` is its run code.
-   */
+  /** The counterexample, if there is one: a run in which `finding` occurs. `code` is its run code. */
   readonly found: {
     readonly code: string
     readonly commands: string
@@ -91,32 +72,34 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
 const MAX_STATES = 8_000_000
 
 /**
- * Decides between searching and shrinking. For a search, the result has the client `requests` to interleave. `requests`
- * is null if the user specified one particular run to shrink, by a run code or by commands that are timed or are not
- * requests.
+ * Decides between searching and shrinking. A search interleaves the client `requests`. A run code, a timed command or a
+ * command that is not a request describes one particular run, which can only be shrunk, so `requests` is then null.
  */
 const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
-  const requests = shrinkOnly ? null : searchRequestsOf(lab, commands)
+  const requests = shrinkOnly ? null : requestsToInterleave(lab, commands)
   if (requests !== null && startRun(lab, { settings }).workloadStates.length > 0)
     throw new UsageError(
       `the lab ${lab.id} has a workload that never stops, so its runs cannot all be searched; turn it off with a switch, as in --set load=off`,
     )
-  const choice: RunInputs = {
+  const inputs: RunInputs = {
     seed,
     settings,
     ...(requests === null ? { commands, untilUs: endUs ?? lab.untilUs } : {}),
   }
-  return { lab, choice, requests }
+  return { lab, inputs, requests }
 }
 
 /**
- * Returns the search of `netsplit explore` as a generator that yields regularly, so that the caller can enforce a time
- * limit. Throws UsageError for invalid options before the search starts.
+ * Prepares the search of `netsplit explore`, as a generator that the caller can stop at a time limit. Throws UsageError
+ * for invalid options before the search starts.
  */
-export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOptions): SlicedWork<ExploreReport> => {
-  const findings = findingDetectors.map(({ name }) => name)
+export const exploreLab = (
+  resolvedRun: ResolvedRun,
+  options: ExploreCommandOptions,
+): InterruptibleWork<ExploreReport> => {
+  const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
-  const { lab, choice, requests } = explorationInputOf(resolvedRun, options.isRunCode)
+  const { lab, inputs, requests } = explorationInputOf(resolvedRun, options.isRunCode)
   const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
   const toReport = (exploration: Exploration): ExploreReport => {
     const { states: exploredStates, depth, complete, found, incompleteReason } = exploration
@@ -134,7 +117,12 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
     }
     if (found === null) return { ...result, found: null }
     const { seed = lab.seed, settings = {}, commands = [], untilUs = null } = found
-    const run = runLab(lab, found, { findings: [finding], trace: true, narrating: true, incrementalChecks: false })
+    const run = runLab(lab, found, {
+      findings: [finding],
+      trace: true,
+      collectsDisplayData: true,
+      incrementalChecks: false,
+    })
     const occurrence = run.findings.find(countsAtEndOfRun)
     return {
       ...result,
@@ -147,10 +135,10 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
       },
     }
   }
-  if (requests === null) return mapSlicedWork(shortenCounterexample(lab, choice, finding), toReport)
+  if (requests === null) return mapInterruptibleWork(shortenCounterexample(lab, inputs, finding), toReport)
   const search = {
     lab,
-    choice,
+    inputs,
     atUs: searchStartUs(lab),
     finding,
     requests,
@@ -162,10 +150,10 @@ export const exploreLab = (resolvedRun: ResolvedRun, options: ExploreCommandOpti
   const orderCounts = options.countOrders ? countRequestOrders(search) : null
   const whyImpossible = describeMissingRequests(search)
   const work = whyImpossible === null ? explore(search) : noSearch()
-  return mapSlicedWork(work, exploration => ({ ...toReport(exploration), orderCounts, whyImpossible }))
+  return mapInterruptibleWork(work, exploration => ({ ...toReport(exploration), orderCounts, whyImpossible }))
 }
 
-function* noSearch(): SlicedWork<Exploration> {
+function* noSearch(): InterruptibleWork<Exploration> {
   const result = {
     states: 0,
     depth: 0,
@@ -179,7 +167,10 @@ function* noSearch(): SlicedWork<Exploration> {
   return result
 }
 
-function* mapSlicedWork<From, To>(work: SlicedWork<From>, transform: (value: From) => To): SlicedWork<To> {
+function* mapInterruptibleWork<From, To>(
+  work: InterruptibleWork<From>,
+  transform: (value: From) => To,
+): InterruptibleWork<To> {
   for (;;) {
     const { done, value } = work.next()
     if (done) return transform(value)

@@ -6,7 +6,7 @@ import { addLessonToCourse } from '../../../course/lesson/new-lesson.ts'
 import { readContentFile } from '../../../course/loading/read-content-file.ts'
 import { findFile } from '../../../files/list-files.ts'
 import { systemErrorCode } from '../../../files/read-file.ts'
-import { writeAtomically } from '../../../progress/write-atomically.ts'
+import { writeFileDurably } from '../../../progress/write-file-durably.ts'
 import { quotedPath, UsageError } from '../../usage-error.ts'
 
 /** The folder that a new lesson is copied from. The path is relative to the bundle in `dist/`. */
@@ -29,9 +29,9 @@ export const scaffoldLesson = async (folder: string, name: string): Promise<stri
     await mkdir(lessonFolder)
     for (const file of ['lesson.md', 'lab.yaml', 'quiz.yaml']) {
       const { text: contents } = readContentFile(TEMPLATE_FOLDER, file)
-      await writeAtomically(join(lessonFolder, file), contents.replace(/^id: .*$/m, `id: ${id}`))
+      await writeFileDurably(join(lessonFolder, file), contents.replace(/^id: .*$/m, `id: ${id}`))
     }
-    await writeAtomically(courseFile ?? join(folder, 'course.yaml'), text, hasCourse)
+    await writeFileDurably(courseFile ?? join(folder, 'course.yaml'), text, hasCourse)
   } catch (error) {
     await rm(lessonFolder, { recursive: true, force: true })
     const code = systemErrorCode(error)

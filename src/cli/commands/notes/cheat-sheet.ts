@@ -1,13 +1,13 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { type Block, type Inline, linkTargetsOf } from '../../../course/lesson/prose.ts'
-import { isTakeaway } from '../../../course/lesson/takeaway.ts'
+import { isSummaryPage } from '../../../course/lesson/summary-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 
-/** The blocks of a lesson's summary page ("To remember") or, if it has none, its `recap`. */
+/** The blocks of the lesson's "To remember" page or, if it has none, its `recap` sentence. */
 const summaryOf = ({ pages, recap }: Lesson): readonly Block[] => {
-  const blocks = pages.filter(isTakeaway).flatMap(page => page.blocks)
+  const blocks = pages.filter(isSummaryPage).flatMap(page => page.blocks)
   return blocks.length > 0 ? blocks : [{ kind: 'paragraph', text: [{ text: recap }] }]
 }
 

@@ -17,10 +17,10 @@ import {
   withSession,
 } from '../../../tui/stage/running-lab.ts'
 
-/** A run that the printed lessons of `netsplit notes --full` draw, because a reader cannot use the simulator. */
+/** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface DemoRun {
   readonly running: RunningLab
-  /** What was done on the reader's behalf, as phrases that follow "Here we", such as "let time run". */
+  /** What was done, for the printed caption: "let time run" becomes "Here we let time run." */
   readonly actionPhrases: readonly string[]
 }
 
@@ -92,15 +92,14 @@ export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Runni
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // A later page may restart this run, which replays its `script`. The restart must not replay the solution, so the
-  // original script is kept.
+  // A restart replays `script`, which in `opening` is the solution. A later page must restart without the solution.
   const running = withSession({ ...opening, script: pageRun.script }, session)
   return { running, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
 
 /**
- * The keys that a page's prose tells the learner to press, in order. Lessons set them in bold. Only the page's own
- * keys, space and u (undo) count, and a key followed by "twice" is listed twice.
+ * The keys that a page's prose sets in bold for the learner to press, in order. A key counts if it is in the page's
+ * `keys`, or is space or u (undo). A key followed by "twice" is listed twice.
  */
 const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
   blocks.flatMap(blockTexts).flatMap(inlines =>
@@ -112,29 +111,30 @@ const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
   )
 
 /**
- * Splits the key presses that a page asks for into demos, each of which is drawn separately. Space lets time run. If
- * the next key changes a knob that restarts the run, the result so far would be lost, so a new demo starts there. For
- * example, with such a knob on m, "w space m w space" becomes "w space" and "m w space".
+ * Splits a page's key presses into one list for each run to draw. Changing some knobs restarts the run, so doing that
+ * after space (which plays the run) starts a new list. With such a knob on m, "w space m w space" becomes "w space" and
+ * "m w space".
  */
-const splitIntoDemos = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
+const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
     lab.knobs.some(knob => knob.key === key && !knob.canChangeDuringRun)
   const starts = keyPresses.flatMap((key, index) =>
     index === 0 || (isRestartingKnob(key) && keyPresses[index - 1] === 'space') ? index : [],
   )
-  const demos = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
-  const firstDemoActions = demos[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // A later demo that only changes knobs means "change the setting and try again", so it repeats the other key presses
-  // of the first demo.
-  return demos.map((demo, index) => (index > 0 && demo.every(isRestartingKnob) ? [...demo, ...firstDemoActions] : demo))
+  const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
+  const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
+  // A later list with only restarting knobs means "change this and try again", so it repeats the first run's actions.
+  return keyLists.map((keys, index) =>
+    index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
+  )
 }
 
-const playDemo = (keys: readonly string[], from: RunningLab): DemoRun => {
+const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
   const presses: KeyPress[] = []
   let running = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
     const { lab, nowUs, settings } = running.session
-    // Play only half of the remaining time, to leave room for the keys that follow.
+    // Space plays the run, but only for half of the remaining time, to leave room for the keys that follow.
     if (key === 'space') running = playUntil(running, (nowUs + lab.untilUs) / 2)
     else running = key === 'u' ? restartLab(running, settings) : onLabKey(running, key).running
     presses.push({ letter: key, atUs: nowUs })
@@ -148,13 +148,12 @@ const playDemo = (keys: readonly string[], from: RunningLab): DemoRun => {
 }
 
 /**
- * Follows a page's instructions: presses the keys that its prose names, starting from `opening`, the run with which the
- * page opens. Returns one run for each result to draw, such as before and after changing a knob. If the prose names no
- * keys, the only result is `opening`.
+ * Presses the keys that a page's prose names, starting from `opening`, the run with which the page opens. Returns the
+ * runs to draw: normally one, and another each time that a knob restarts a played run. Without keys, returns `opening`.
  */
 export const runPageInstructions = (page: Page, opening: RunningLab): readonly DemoRun[] => {
   const runs: DemoRun[] = []
-  for (const keys of splitIntoDemos(keysNamedBy(page), opening.session.lab))
-    runs.push(playDemo(keys, runs.at(-1)?.running ?? opening))
+  for (const keys of splitKeysByRun(keysNamedBy(page), opening.session.lab))
+    runs.push(playKeys(keys, runs.at(-1)?.running ?? opening))
   return runs.length > 0 ? runs : [{ running: opening, actionPhrases: [] }]
 }

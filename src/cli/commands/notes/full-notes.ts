@@ -1,6 +1,6 @@
 import type { Course } from '../../../course/loading/load.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
-import type { NotesOptions } from './lesson-notes.ts'
+import type { LessonPrintOptions } from './lesson-notes.ts'
 import { renderNotesInParallel } from './parallel-notes.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { inlineCode, paragraphBlock } from './task-blocks.ts'
@@ -25,7 +25,7 @@ const preface = ({ now, note }: Glyphs): string =>
 export async function* renderFullNotes(
   course: Course,
   scope: string | null,
-  options: NotesOptions,
+  options: LessonPrintOptions,
 ): AsyncGenerator<string> {
   const sections = course.index.tracks.flatMap(({ id: track, title, about, lessons }) => {
     const selected = lessons.filter(({ id }) => [null, track, id].includes(scope))

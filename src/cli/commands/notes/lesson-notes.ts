@@ -1,9 +1,9 @@
 import { foldProgress } from '../../../course/learner/progress.ts'
-import { labViewNames } from '../../../course/lesson/lab-view.ts'
+import { shownNames } from '../../../course/lesson/lab-view.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ViewName } from '../../../course/lesson/page.ts'
 import type { Block, Inline } from '../../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../../course/lesson/takeaway.ts'
+import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
@@ -15,8 +15,8 @@ import {
   type TaskState,
   upcomingPredictionCommands,
 } from '../../../tui/lesson/lesson-state.ts'
+import { showsRun } from '../../../tui/stage/requested-panels.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
-import { showsRun } from '../../../tui/stage/wanted-panels.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { learnCommandLine } from '../../command-lines.ts'
 import { type DemoRun, runGoalSolution, runPageInstructions } from './demo-runs.ts'
@@ -33,36 +33,27 @@ import {
   withFullStop,
 } from './task-blocks.ts'
 
-export interface NotesOptions {
+export interface LessonPrintOptions {
   /** Whether the drawings of the runs may use non-ASCII characters. */
   readonly unicode: boolean
-  /** The value of `--lessons`, which the printed commands need too; null for the bundled course. */
+  /** The value of `--lessons`, to repeat in the printed `netsplit learn` commands; null for the bundled course. */
   readonly folder: string | null
 }
 
-/** The context for printing one page. A page's "picture" is the panels of its stage, drawn as text. */
-interface PageContext extends NotesOptions {
+interface PageContext extends LessonPrintOptions {
   readonly state: LessonState
   readonly theme: Theme
-  /**
-   * The panels printed so far in this lesson, so that none is printed twice. Maps a panel's text to the title of the
-   * page that it was printed on.
-   */
+  /** Maps the text of each panel printed in this lesson to its page's title, so that no panel is printed twice. */
   readonly printedPanels: Map<string, string>
 }
 
 const commandFor = ({ state, folder }: PageContext): Inline =>
   inlineCode(learnCommandLine(state.lesson.id, currentPageOf(state).id, folder))
 
-/**
- * Removes the time, such as "1.5 s", from a panel's heading, so that a panel is not printed again if only its time has
- * changed.
- */
+/** Removes the time ("1.5 s") from a panel's heading, so that a panel is not reprinted just for a new time. */
 const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
 
-/**
- * Prints a run: a caption such as "Here we let time run.", then those of its panels that have not been printed before.
- */
+/** A caption such as "Here we let time run.", then the picture: the run's panels as text, except repeated ones. */
 const pictureBlocks = (
   { running, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
@@ -82,9 +73,8 @@ const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[])
   pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
 
 /**
- * Prints a prediction's options, and the stage before the run starts. The panels that draw the run are normally still
- * empty then, so only fixed diagrams are printed. All panels are printed if some commands have already run, or if the
- * page shows the `logs` view.
+ * A prediction's options, and the stage before the run starts. The panels of the run are normally still empty, so only
+ * fixed diagrams are included, unless some commands have already run or the page shows the `logs` view.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
   const { views } = currentPageOf(context.state)
@@ -161,15 +151,14 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ views }) => labViewNames(views, 'panel'))
+    .flatMap(({ views }) => shownNames(views, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
-  // A prediction page needs the goals too, because it lists any knob that the learner may have changed to solve an
-  // earlier goal.
+  // A prediction page lists the knobs that the learner may have changed, and finds them in earlier goals' solutions.
   const needsGoals = ['goal', 'predict'].includes(currentPageOf({ lesson, page: index }).task.kind)
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }
 
-const pageParts = (lesson: Lesson, options: NotesOptions): readonly string[] => {
+const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string[] => {
   const [lab, progress, printedPanels] = [labOf(lesson.lab), foldProgress([]), new Map<string, string>()]
   const theme = createTheme({ colour: false, unicode: options.unicode })
   let previousRun: RunningLab | null = null
@@ -185,10 +174,8 @@ const pageParts = (lesson: Lesson, options: NotesOptions): readonly string[] => 
   })
 }
 
-/**
- * A complete lesson as Markdown, with pictures from its runs but without the answers to its questions and its puzzle.
- */
-export const renderLessonNotes = (lesson: Lesson, options: NotesOptions): string => {
+/** A whole lesson as Markdown, with pictures from its runs but without the answers to its questions and puzzle. */
+export const renderLessonNotes = (lesson: Lesson, options: LessonPrintOptions): string => {
   const sources = lesson.sources.map(({ cite, says }): readonly Inline[] => [
     { text: withFullStop(cite) },
     ...(says === undefined ? [] : [{ text: ' ' }, { text: `(${says})`, style: 'emphasis' as const }]),

@@ -3,10 +3,10 @@ import { parentPort, Worker, workerData } from 'node:worker_threads'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { memoizeOnDisk } from '../../../course/loading/read-lessons.ts'
 import { defaultPoolOptions } from '../../../tutor/parallel-sweep.ts'
-import { type NotesOptions, renderLessonNotes } from './lesson-notes.ts'
+import { type LessonPrintOptions, renderLessonNotes } from './lesson-notes.ts'
 
 /** Returns `renderLessonNotes` with a cache on disk, because a lesson's runs take a second or two. */
-const createCachedRenderer = (options: NotesOptions): ((lesson: Lesson) => string) => {
+const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) => string) => {
   const memoize = memoizeOnDisk(() => {})
   return lesson =>
     memoize('Printing a lesson', [JSON.stringify([lesson, options])], () => renderLessonNotes(lesson, options))
@@ -27,7 +27,7 @@ export const runNotesWorker = (): void => {
  */
 export async function* renderNotesInParallel(
   lessons: readonly Lesson[],
-  options: NotesOptions,
+  options: LessonPrintOptions,
 ): AsyncGenerator<string> {
   const { threads, program } = defaultPoolOptions()
   const workerCount = Math.min(threads, lessons.length)

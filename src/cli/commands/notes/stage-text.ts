@@ -3,7 +3,7 @@ import { type Line, plainText } from '../../../tui/line.ts'
 import { layoutOf } from '../../../tui/screen/layout.ts'
 import { storyForViews } from '../../../tui/stage/logs.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
-import { stageSlots, storyViewOf } from '../../../tui/stage/stage.ts'
+import { layOutStage, storyViewOf } from '../../../tui/stage/stage.ts'
 import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 
@@ -37,10 +37,10 @@ export const renderPanelsAsText = (
   const width = LAYOUT.stageColumns
   const fullStory = storyForViews(views, storyViewOf(running), running.session, theme)
   const isLong =
-    storyRows(fullStory, width, STORY_ROWS + 1, theme).filter(({ sentence }) => sentence).length <
+    storyRows(fullStory, width, STORY_ROWS + 1, theme).filter(({ storyLine }) => storyLine).length <
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
-  return stageSlots(running, LAYOUT, { views, story })
+  return layOutStage(running, LAYOUT, { views, story })
     .filter(({ panel }) => panel.kind !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
       textOf(panel.draw(width, panel.kind === 'story' ? STORY_ROWS + 2 : height, theme), theme),

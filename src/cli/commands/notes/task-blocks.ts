@@ -29,13 +29,10 @@ export const goalBlocks = ({ description, steps }: Goal): readonly Block[] => [
   ...listBlocks(steps.map(step => step.description)),
 ]
 
-/**
- * Prints a puzzle's goal, the scenarios in which the goal must hold, and the keys that the learner may press
- * (`letters`). Leaves out the tips, the solution and the explanation.
- */
-export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, letters: readonly string[]): readonly Block[] => {
+/** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */
+export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly string[]): readonly Block[] => {
   const scenarios = puzzle.scenarios.map(({ description }) => description)
-  const keyDescriptions = labKeyHints(lab, letters, {}).map(
+  const keyDescriptions = labKeyHints(lab, keyLetters, {}).map(
     ({ key, label, values }) => `${label} (${key})${values ? `: ${values.join(' / ')}` : ''}`,
   )
   return [

@@ -5,14 +5,12 @@ import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
 import type { Recommendations } from './recommendations.ts'
 
-/** Everything that `netsplit progress show` prints. */
 export interface ProgressSummary {
   readonly progress: Progress
   readonly recommendations: Recommendations
   readonly tracks: readonly TrackRow[]
-  /** The path of the progress file. `events` is the number of events in it. */
-  readonly path: string
-  readonly events: number
+  readonly progressFile: string
+  readonly eventCount: number
 }
 
 const CERTAINTY_LABELS = [
@@ -37,8 +35,13 @@ const weakTopicLines = ({ weakTopics }: Recommendations): readonly string[] => {
   return rows.length === 0 ? [] : ['Weak topics (latest answers, without retries)', ...rows.flat(), '']
 }
 
-/** The output of `netsplit progress show`. */
-export const formatProgress = ({ progress, recommendations, tracks, path, events }: ProgressSummary): string => {
+export const formatProgress = ({
+  progress,
+  recommendations,
+  tracks,
+  progressFile,
+  eventCount,
+}: ProgressSummary): string => {
   const tracksTable = tracks.map(({ title, lessons: rows }) => [
     sanitizeLine(title),
     `${rows.filter(row => row.status === 'finished').length} of ${rows.length} finished`,
@@ -71,7 +74,7 @@ export const formatProgress = ({ progress, recommendations, tracks, path, events
     'Confidence (first answers)',
     ...formatTable(calibration, ['left', 'left']),
     '',
-    `${formatCount(events, 'event')} in ${sanitizeLine(path)}${later}`,
+    `${formatCount(eventCount, 'event')} in ${sanitizeLine(progressFile)}${later}`,
     '',
   ].join('\n')
 }

@@ -6,10 +6,7 @@ import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
 /** The output of `netsplit progress --json`. This format is stable: fields may be added, but never changed. */
 export interface Recommendations {
-  /**
-   * The lesson or route that the home screen offers first. `netsplit learn` accepts its id. Null once everything is
-   * finished.
-   */
+  /** What the home screen offers first, or null once all is finished. `netsplit learn ID` opens it. */
   readonly next: { readonly id: string; readonly title: string } | null
   /** The lessons whose questions went badly, weakest first, judged by the latest answer to each question. */
   readonly weakTopics: readonly {

@@ -9,11 +9,11 @@ import type { ResolvedRun } from '../../resolve-run.ts'
 const CHECKER_STEP_BUDGET = 500_000
 
 /**
- * Simulates the run and returns the data of `netsplit run`. `--format json` prints every field except `story`, so
- * fields may be added, but never changed. That is why the findings keep the field name `phenomena`.
+ * Simulates the run and returns the data of `netsplit run`. `--format json` prints every field except `story`, and that
+ * format is stable: fields may be added, but never changed. `phenomena` is its name for the findings.
  */
 export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
-  const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, narrating: true })
+  const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null
     return { id, say: description, reached: reached !== null, atUs: reached?.atUs ?? null }

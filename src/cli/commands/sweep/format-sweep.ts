@@ -5,33 +5,30 @@ import { FINDING_SUMMARIES } from '../../../lab/story/default-sentences.ts'
 import type {
   FindingProportion,
   LatencyPercentiles,
+  NonLinearizableProportion,
   RunProportion,
-  ViolationProportion,
 } from '../../../lab/sweep/lab-runs.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { barText } from '../../../tui/stage/charts.ts'
 import { formatTable } from '../../format-table.ts'
 
-/** The output of `netsplit sweep LAB --format json`. This format is stable: fields may be added, but never changed. */
+/** The result of running a lab with many seeds, for `netsplit sweep LAB --format json`. Fields are only ever added. */
 export interface LabSweepReport {
   readonly lab: string
   /** The seed of the first run. Later runs count up from it. */
   readonly seed: number
-  /** The number of runs that were made, which is fewer than requested after ctrl+c. */
+  /** The total number of runs, one per seed. It is less than requested after ctrl+c. */
   readonly trials: number
   readonly findings: readonly FindingProportion[]
   /** The latency of successful reads, or null if none succeeded. */
   readonly readMs: LatencyPercentiles | null
   /** The latency of successful writes, or null if none succeeded. */
   readonly writeMs: LatencyPercentiles | null
-  /**
-   * The commands that some runs could not carry out, each with the number of those runs and the reason from one of
-   * them.
-   */
+  /** The commands that some runs could not carry out, with the number of such runs and the reason from one of them. */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
-  /** The fraction of runs whose history is not linearizable. Null if the lab does not check linearizability. */
-  readonly notLinearizable: ViolationProportion | null
+  /** The fraction of non-linearizable runs, with its confidence interval. Null if the lab does not check this. */
+  readonly notLinearizable: NonLinearizableProportion | null
 }
 
 /**
@@ -67,7 +64,7 @@ const latencyRow = (name: string, latency: LatencyPercentiles | null): readonly 
     ? [name, 'none']
     : [name, ...[latency.p50, latency.p90, latency.p99, latency.p999].map(ms => `${formatWithCommas(ms)} ms`)]
 
-const formatLinearizability = ({ runs, undecided }: ViolationProportion, trials: number): string =>
+const formatLinearizability = ({ runs, undecided }: NonLinearizableProportion, trials: number): string =>
   `Not linearizable: ${formatWithCommas(runs)} of ${formatWithCommas(trials)}.${undecided > 0 ? ` The checker could not decide ${formatWithCommas(undecided)}.` : ''}`
 
 const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, unicode: boolean): readonly string[] => {
@@ -168,8 +165,8 @@ const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): stri
   rows.map(row => `${row.map(cell => cell ?? '').join(',')}\n`).join('')
 
 /**
- * A row for each finding: how many `runs` showed it, their fraction `p` with its 95 % confidence interval (`lo` to
- * `hi`), and the first `seed` that shows it.
+ * A row for each finding: in how many `runs` it occurred out of all `trials`, that fraction `p` with its 95 %
+ * confidence interval (`lo` to `hi`), and the first `seed` that shows it.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([

@@ -4,12 +4,11 @@ import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
- * Throws UsageError if no client would send a request in the run, because `netsplit sweep` would spend minutes
- * repeating it and find nothing. The error suggests key presses for `--do`, so it is thrown only if the lab has a key
- * press that sends a request.
+ * Throws UsageError if no client would send a request, because `netsplit sweep` would run for minutes and find nothing.
+ * A lab with no key that sends a request is let through, since the error could suggest no remedy.
  */
-export const requireClientActivity = (lab: Lab, choice: RunInputs): void => {
-  const isIdle = [choice.commands ?? [], lab.script, startRun(lab, choice).workloadStates].every(
+export const requireClientActivity = (lab: Lab, inputs: RunInputs): void => {
+  const isIdle = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(
     ({ length }) => length === 0,
   )
   const requestKeys = lab.keys.filter(({ commands }) => commands.some(({ do: command }) => command.verb === 'request'))

@@ -1,7 +1,7 @@
 import { warsModelOfProfile } from '../../../lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
 import { findingProportions, latencyPercentilesOf, nonLinearizableProportion } from '../../../lab/sweep/lab-runs.ts'
-import { sweepRuns, sweepTrials } from '../../../tutor/parallel-sweep.ts'
+import { sweepRuns, sweepStalenessTrials } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
 import { isRunCode } from '../../names.ts'
@@ -19,7 +19,7 @@ import {
 } from './format-sweep.ts'
 import { requireClientActivity } from './require-activity.ts'
 
-/** A report in every format. A sweep has none if ctrl+c came before its first result. */
+/** A report in each format that `--format` can choose. */
 type FormattedReport = Record<'text' | 'json' | 'csv', string>
 
 /** Runs a sweep with a progress bar, and returns its final result, or the latest one if the user presses ctrl+c. */
@@ -47,8 +47,8 @@ const runWithProgress = async <Result extends { readonly count: number }>(
 }
 
 /**
- * Runs `netsplit sweep staleness`, which estimates from `trials` samples how soon reads see a write in a quorum store.
- * Returns its report in every format, or undefined if ctrl+c came before any result.
+ * Runs `netsplit sweep staleness`, a Monte Carlo estimate of how soon reads see a write in a quorum store. Returns
+ * undefined if ctrl+c came before any result.
  */
 export const sweepStaleness = async (
   options: QuorumStoreOptions,
@@ -57,7 +57,7 @@ export const sweepStaleness = async (
   io: Io,
 ): Promise<FormattedReport | undefined> => {
   const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
-  const last = await runWithProgress(signal => sweepTrials(store, { seed, count: trials }, signal), trials, io)
+  const last = await runWithProgress(signal => sweepStalenessTrials(store, { seed, count: trials }, signal), trials, io)
   if (last === undefined) return undefined
   const report = stalenessReport(last)
   return {
@@ -67,10 +67,7 @@ export const sweepStaleness = async (
   }
 }
 
-/**
- * Runs `netsplit sweep LAB` with `trials` seeds, and returns its report in every format. Undefined if ctrl+c came
- * before any result.
- */
+/** Runs `netsplit sweep LAB`: `trials` runs with consecutive seeds. Undefined if ctrl+c came before any result. */
 export const sweepLab = async (
   args: RunArguments,
   trials: number,

@@ -44,9 +44,8 @@ const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Go
   )
 
 /**
- * Describes the typical wrong attempts at a goal, for the instructor. Each description says what the learner does,
- * where key presses can express that, and why the attempt fails. An attempt that differs from the solution only in its
- * timing is called "The right keys at the wrong time".
+ * Describes the typical wrong attempts at a goal for the instructor: what the learner does, and why it fails. An
+ * attempt that differs from the solution only in its timing is called "The right keys at the wrong time".
  */
 export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: RunRecipe): string =>
@@ -55,8 +54,7 @@ export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly str
     commands.flatMap(scheduled => (page.keys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const setup = otherCommands(goal.solution)
   return mistakesOn(lab, page, goal).map(wrong => {
-    // A learner cannot reproduce another seed or extra commands by pressing this page's keys, so only the reason is
-    // given.
+    // If the attempt differs from the solution in more than this page's keys can reproduce, say only why it fails.
     if (wrong.seed !== goal.solution.seed || otherCommands(wrong).some(command => !setup.includes(command)))
       return wrong.because
     if (inputsWithoutTiming(wrong) !== inputsWithoutTiming(goal.solution))

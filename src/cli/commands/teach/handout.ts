@@ -8,10 +8,10 @@ import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
-  exampleGoToInput,
   formatFileNames,
   goToInputFor,
   pasteableCommand,
+  sampleGoToText,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -98,7 +98,7 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
     case 'incident':
       return [
         'You are on call. Quit with q, and paste this line:',
-        pasteableCommand({ ...workshop, lessons: null }, `incident ${activity.number}`),
+        pasteableCommand({ ...workshop, lessonsArgument: null }, `incident ${activity.number}`),
         checkbox(INCIDENT_TASK),
       ]
   }
@@ -107,7 +107,7 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = exampleGoToInput(plan)
+  const example = sampleGoToText(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(
@@ -132,7 +132,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
     wrapParagraph(
       'At the end, export your progress and, if you like, give the file to the leader. It contains every answer you have given in netsplit, with its time.',
     ),
-    pasteableCommand({ ...workshop, lessons: null }, 'progress export YOUR-NAME.jsonl'),
+    pasteableCommand({ ...workshop, lessonsArgument: null }, 'progress export YOUR-NAME.jsonl'),
     wrapParagraph('In a few days, retry the questions you got wrong:'),
     pasteableCommand(workshop, 'review'),
   ]

@@ -1,12 +1,7 @@
-/**
- * One entry in the printed notes for a workshop's instructor. The label, such as "Say" or "Tips", goes in the margin.
- */
+/** One entry in the instructor's printed notes. The label, such as "Say" or "Tips", goes in the margin. */
 export type InstructorNote = readonly [label: string, text: string]
 
-/**
- * Turns texts into consecutive entries of the instructor's notes under one heading, such as "Tips". Only the first
- * entry shows that label.
- */
+/** Turns texts into consecutive entries of the instructor's notes. Only the first shows the label. */
 export const labelledNotes = (label: string, texts: readonly string[]): readonly InstructorNote[] =>
   texts.map((text, index) => [index === 0 ? label : '', text])
 

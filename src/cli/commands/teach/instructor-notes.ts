@@ -7,10 +7,10 @@ import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './problem-notes.ts'
 import {
   activityTitle,
-  exampleGoToInput,
   formatFileNames,
   goToInputFor,
   pasteableCommand,
+  sampleGoToText,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -28,7 +28,7 @@ const GUIDANCE_BY_ACTIVITY = {
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
 
-const contingencyAdvice = ({ place, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
+const contingencyAdvice = ({ place, meaning }: ReturnType<typeof sampleGoToText>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
   'Catch up': `Every page in these notes has a number such as ${place}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
@@ -89,7 +89,7 @@ const slotNotes = (slot: WorkshopSlot, workshop: WorkshopContext): readonly stri
       ]
     case 'incident':
       return [
-        pasteableCommand({ ...workshop, lessons: null }, `incident ${slot.number}`),
+        pasteableCommand({ ...workshop, lessonsArgument: null }, `incident ${slot.number}`),
         instructorNotesForIncident(`${slot.number}`).map(formatNote).join('\n'),
       ]
     case 'break':
@@ -99,7 +99,7 @@ const slotNotes = (slot: WorkshopSlot, workshop: WorkshopContext): readonly stri
 
 const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
   if (handedOutFiles.length === 0) return ''
-  const renamed = handedOutFiles.filter(({ isRenamed }) => isRenamed)
+  const renamed = handedOutFiles.filter(({ needsRenaming }) => needsRenaming)
   const rename = renamed.length > 0 ? ` Rename what you hand out: the commands expect ${formatFileNames(renamed)}.` : ''
   const solutions = handedOutFiles.some(({ name }) => name.startsWith('exercises/'))
     ? ' Keep the folder "exercises" beside the workshop file. An exercise needs all its files, so the group gets its solution too.'
@@ -107,7 +107,7 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
   return ` They also need a copy of ${formatFileNames(handedOutFiles)}.${rename} Run all commands, including yours, in the folder that contains ${handedOutFiles.length > 1 ? 'them' : 'it'}.${solutions}`
 }
 
-/** The workshop instructor's notes as paragraphs of plain text: what to say and do on each page, with the answers. */
+/** The notes for a workshop's instructor ("leader" in print), as paragraphs: what to say and do, with the answers. */
 export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
   const { learnArgument, plan } = workshop
   const kinds = plan.slots.flatMap((slot): string[] =>
@@ -126,8 +126,8 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
-    pasteableCommand({ ...workshop, lessons: null }, 'atlas'),
+    ...Object.entries(contingencyAdvice(sampleGoToText(plan))).map(formatNote),
+    pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([
       'Say',
@@ -144,7 +144,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
     underlinedHeading(`${formatWorkshopTime(plan.minutes - ACTIVITY_MINUTES.closing)}  Closing`),
     formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
     ...plan.slots.flatMap(slot =>
-      slot.kind === 'lesson' && !slot.isPart ? formatNote(['Say', slot.lesson.recap]) : [],
+      slot.kind === 'lesson' && !slot.isPartialLesson ? formatNote(['Say', slot.lesson.recap]) : [],
     ),
     formatNote([
       'Do',

@@ -9,10 +9,7 @@ import { openPage } from '../../../tui/lesson/lesson-state.ts'
 import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
 
-/**
- * Guards against endless loops: the most times to press → while waiting for a line of the story, and the most actions
- * to take towards a goal.
- */
+/** Bounds each loop in this file that simulates key presses, in case what it waits for never happens. */
 const MAX_STEPS = 40
 
 const stepUntil = (from: RunningLab, storyText: string): RunningLab => {

@@ -10,21 +10,18 @@ import { findFile } from '../../../files/list-files.ts'
 export interface HandedOutFile {
   /** The name under which to hand the file out. The commands in the handout refer to this name. */
   readonly name: string
-  /**
-   * Whether the instructor has to rename the file first, for example because its original name would not work in every
-   * shell.
-   */
-  readonly isRenamed: boolean
+  /** Whether `name` differs from the original's, which for example might not work in every shell. */
+  readonly needsRenaming: boolean
 }
 
 /**
- * The files that a workshop's participants need, and the arguments that open the workshop from the folder with those
- * files. Nothing here reveals where the instructor keeps the originals.
+ * The files that a workshop's participants need, and the arguments that open the workshop beside those files. These are
+ * printed in the handout, so they never include the instructor's own folder paths.
  */
 export interface WorkshopMaterials {
   readonly handedOutFiles: readonly HandedOutFile[]
-  /** The value of `--lessons`, quoted for the shell if necessary; null for the bundled course. */
-  readonly lessons: string | null
+  /** The folder to pass to `--lessons`, quoted for the shell if necessary; null for the bundled course. */
+  readonly lessonsArgument: string | null
   /** The argument of `netsplit learn` that opens the workshop, quoted for the shell if necessary. */
   readonly learnArgument: string
 }
@@ -38,10 +35,7 @@ export interface WorkshopMaterials {
  */
 const UNSAFE_IN_FILE_NAME = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 
-/**
- * Quotes a word for sh, cmd.exe and PowerShell alike, if it needs it. Double quotes are the only kind that all three
- * understand.
- */
+/** Quotes a word if necessary. Double quotes are the only kind that sh, cmd.exe and PowerShell all understand. */
 const quotePortably = (word: string): string => (/^(\.\/|[a-z])[\w./:-]*$/i.test(word) ? word : `"${word}"`)
 
 interface MaterialsRequest {
@@ -50,8 +44,8 @@ interface MaterialsRequest {
   /** The value of `--lessons`; null for the bundled course. */
   readonly folder: string | null
   /**
-   * The part of the course that the workshop covers, in the notation of `formatSelection`. For example, `1c.3-5` is the
-   * core pages of lesson 1 and all of lessons 3 to 5. Undefined if nothing is left out.
+   * What the workshop covers, in the notation of `formatSelection`: `1c.3-5` is lesson 1 cut down to its core pages
+   * (those for a short workshop), and all of lessons 3 to 5. Undefined if nothing is left out.
    */
   readonly selection: string | undefined
   /**
@@ -62,8 +56,8 @@ interface MaterialsRequest {
 }
 
 /**
- * Works out which files the instructor has to hand out, and under which names. `toPrintable` converts text as the
- * handout does, for example to ASCII, so that the file names match the printed commands.
+ * Works out which files the instructor has to hand out, and under which names. The handout's commands name these files
+ * and may be printed in ASCII, so `toPrintable` applies the same conversion to the names.
  */
 export const workshopMaterialsOf = (
   { name: target, folder, selection: plannedSelection, exercises = [] }: MaterialsRequest,
@@ -77,35 +71,37 @@ export const workshopMaterialsOf = (
   const filesByPath = new Map<string, HandedOutFile>()
 
   const handOut = (path: string): string => {
-    // A home folder's name would reveal its owner.
+    // The handout prints this name, and a home folder's name would reveal the instructor's user name.
     const preferredName = path === homedir() ? 'my-lessons' : toPortableName(basename(path)) || 'my-lessons'
     const isTaken = [...filesByPath].some(
       ([otherPath, { name }]) => otherPath !== path && name.toLowerCase() === preferredName.toLowerCase(),
     )
     const name = isTaken ? `other-${preferredName}` : preferredName
-    filesByPath.set(path, { name, isRenamed: name !== basename(path) })
+    filesByPath.set(path, { name, needsRenaming: name !== basename(path) })
     return name
   }
 
   const argumentFor = (path: string): string => {
-    // A lesson within a course uses the glossary and the misconceptions of that course, so the whole course is handed
-    // out.
+    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. Only that
+    // folder can be renamed, so the track and lesson folders within it must already have portable names.
     const courseFolder = join(path, '..', '..')
     const inner = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
     if (isInCourse && inner.every(name => toPortableName(name) === name))
       return [handOut(courseFolder), ...inner].join('/')
     const name = handOut(path)
-    // If the folder is named like a track, route or lesson, `netsplit learn` would open that instead. The prefix ./
-    // prevents this.
+    // Without ./, `netsplit learn` would open the track, route or lesson that has this name as its id.
     return isId(name) ? `./${name}` : name
   }
 
-  const lessons = folder === null ? null : quotePortably(handOut(resolve(folder)))
+  const lessonsArgument = folder === null ? null : quotePortably(handOut(resolve(folder)))
   const argument = isId(base) ? base : argumentFor(resolve(contentPathOf(base)))
   return {
-    handedOutFiles: [...filesByPath.values(), ...exercises.map(id => ({ name: `exercises/${id}`, isRenamed: false }))],
-    lessons,
+    handedOutFiles: [
+      ...filesByPath.values(),
+      ...exercises.map(id => ({ name: `exercises/${id}`, needsRenaming: false })),
+    ],
+    lessonsArgument,
     learnArgument: quotePortably(selection === undefined ? argument : `${argument}:${selection}`),
   }
 }

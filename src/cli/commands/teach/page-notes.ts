@@ -17,7 +17,7 @@ import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.
 import { describeKeysToGoal } from './keys-to-goal.ts'
 import { instructorNotesForIncident } from './problem-notes.ts'
 
-/** The text of the blocks without styles: one string for each paragraph, list item, table cell or line of code. */
+/** The blocks as plain text: one string for each paragraph, list item, table cell or line of code. */
 export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =>
   blocks.flatMap(block =>
     block.kind === 'code' ? block.lines : blockTexts(block).map(spans => spans.map(({ text }) => text).join('')),

@@ -17,7 +17,7 @@ export const instructorNotesForExercise = (exercise: Exercise): readonly Instruc
   ]
 }
 
-/** What an instructor needs to teach an incident: its cause, the tips and the questions to ask. */
+/** What an instructor needs to teach an incident: its cause, the tips that learners get, and questions to ask. */
 export const instructorNotesForIncident = (id: string): readonly InstructorNote[] => {
   const incident = incidentOf(id)
   const { cause, affectedDb } = incident

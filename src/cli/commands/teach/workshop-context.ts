@@ -9,14 +9,9 @@ export interface WorkshopContext extends WorkshopMaterials {
   readonly title: string
   readonly plan: WorkshopPlan
   readonly misconceptions: Misconceptions
-  /**
-   * The command with which participants start netsplit, such as "node netsplit" (`--launch`). Null for plain
-   * "netsplit".
-   */
+  /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
-  /**
-   * How many progress files from an earlier workshop were given with `--times`, to measure how long each page takes.
-   */
+  /** How many progress files from an earlier workshop `--times` supplied, to measure how long each page takes. */
   readonly pastProgressFileCount: number
 }
 
@@ -24,8 +19,8 @@ export interface WorkshopContext extends WorkshopMaterials {
  * A command line for participants to paste, such as "node netsplit --lessons my-course review" for the `args` "review".
  * Print it on a line of its own, so that it is never wrapped.
  */
-export const pasteableCommand = ({ launchCommand, lessons }: WorkshopContext, args: string): string =>
-  `  ${launchCommand ?? 'netsplit'}${lessons === null ? '' : ` --lessons ${lessons}`} ${args}`
+export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
+  `  ${launchCommand ?? 'netsplit'}${lessonsArgument === null ? '' : ` --lessons ${lessonsArgument}`} ${args}`
 
 /** Lists the names of handed-out files for a sentence: `"a" and "b"`. */
 export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): string =>
@@ -42,11 +37,8 @@ export const goToInputFor = (activity: Activity): string =>
       ? `e${activity.number}`
       : ''
 
-/**
- * An example for explaining the @ ("go to") key: what to type to reach a place in this workshop, such as "2.5", and its
- * meaning, "lesson 2, page 5".
- */
-export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
+/** An example of what to type after the @ ("go to") key, such as "2.5", and its meaning, "lesson 2, page 5". */
+export const sampleGoToText = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
   const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.position
@@ -59,7 +51,7 @@ export const activityTitle = (activity: Activity): string => {
     case 'lesson': {
       const [from, to] = [activity.pages[0]?.position, activity.pages.at(-1)?.position]
       const pages = from === to ? `page ${from}` : `pages ${from}-${to}`
-      return activity.isPart ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
+      return activity.isPartialLesson ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
     }
     case 'puzzle':
       return `Puzzle: ${activity.lesson.puzzle && labOf(activity.lesson.puzzle).puzzle?.description}`

@@ -71,7 +71,7 @@ export const legacyLabSchema = labSchema
 
 /** A lab in the legacy file format. */
 export type LegacyLab = z.infer<typeof legacyLabSchema>
-/** What a knob value changes in a legacy lab. */
+/** The overrides that a legacy lab applies while a knob has a certain value. */
 export type LegacyPatch = z.infer<typeof patch>
-/** The run of a goal, prediction or claim in a legacy lab. */
+/** How a legacy lab file describes a run, such as a goal's solution: knob settings and a script (`do`). */
 export type LegacyRun = z.infer<typeof run>

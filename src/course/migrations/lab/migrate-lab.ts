@@ -1,36 +1,30 @@
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { MigrationLog, type MigrationNote, mapValues } from '../migration-log.ts'
-import { expandNodePatterns, legacyNodesOf, migrateCluster, migratedRoleName } from './cluster.ts'
 import { type LegacyLab, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
+import { expandNodePatterns, legacyNodesOf, migratedRoleName, migrateNodesAndControls } from './nodes-and-controls.ts'
 import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
 import type { UnsupportedInputs } from './unsupported-inputs.ts'
 
-/**
- * What was lost or changed when a lab file was migrated from the legacy format. It is stored with the lab's definition.
- */
+/** What was lost or changed when a lab file was migrated from the legacy format. */
 export interface MigrationReport {
   readonly unsupportedInputs: UnsupportedInputs
   readonly notes: readonly MigrationNote[]
 }
 
-/** The YAML of a lab, ready to be validated in the current format. */
+/** The YAML of a lab after any migration, ready to be validated in the current format. */
 export interface LabSource {
-  /**
-   * The lab in the current format. After a migration, its line numbers still refer to the file as its author wrote it.
-   */
+  /** Even after a migration, its line numbers refer to the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
   readonly migration?: MigrationReport
 }
 
-/** A lab migrated from the legacy lab-file format, with the details that are needed to migrate its lesson. */
+/** A migrated lab. It keeps the original, whose goals and predictions are needed to migrate the lesson's pages. */
 export interface MigratedLab extends LabSource {
   readonly migration: MigrationReport
   readonly legacyLab: LegacyLab
-  /**
-   * The goals, predictions and claims (statements verified by simulation) that needed a feature netsplit has removed.
-   */
+  /** Why each goal, prediction or claim that needs a removed feature was dropped. */
   readonly droppedTasks: DroppedTaskReasons
 }
 
@@ -45,8 +39,8 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // A client can be located next to a node (`at` in the lab file). It then inherits that node's links, and reaches the
-  // node itself over a low-latency link. Listing both as endpoints would override that link, so leave the client out.
+  // A client that is `at` a node inherits that node's links, and reaches the node over a low-latency link. A `links`
+  // entry between two nodes of the same place would override that link, so leave such clients out.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -65,11 +59,11 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
 }
 
 /**
- * Builds the `cards` templates that reproduce a legacy card: the node's value for each data key in use, and the facts
- * that the lab file's `show` lists for the node's role.
+ * Builds the `cards` templates that reproduce a legacy card: a line for each data key in use, and one for each fact (a
+ * labelled value that the protocol reports) that `show` lists for the node's role.
  *
- * A legacy card had no line for a missing value. To hide such lines, the lab's table of display texts (`words`) maps
- * `no NAME` to the empty string.
+ * A card shows a missing `x` as the text "no x", if the lab's text replacements (`words`) have that entry. Legacy cards
+ * left such a line out, so the text is replaced with ''.
  */
 const migrateCards = (lab: LegacyLab): object => {
   const scripts = [
@@ -119,9 +113,7 @@ const migratePrices = ({ prices }: LegacyLab, log: MigrationLog): object | undef
   return mapValues(prices.of, ({ say: _, ...price }) => price)
 }
 
-/**
- * Migrates a lab file from the legacy format to the current one. Throws ContentError if it is not a valid legacy file.
- */
+/** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
 export const migrateLab = (source: YamlFile): MigratedLab => {
   const lab = validateYaml(source, legacyLabSchema)
   const log = new MigrationLog(source)
@@ -129,7 +121,7 @@ export const migrateLab = (source: YamlFile): MigratedLab => {
   for (const [at, { say, out }] of lamps.entries())
     log.note('display', ['lamps', at], `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`)
   if (lab.cards.length > 0) log.note('display', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
-  const { fields, unsupportedInputs } = migrateCluster(lab, log)
+  const { fields, unsupportedInputs } = migrateNodesAndControls(lab, log)
   const tasks = migrateTasks(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({
     ...rest,

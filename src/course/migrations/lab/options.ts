@@ -2,15 +2,13 @@ import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { protocolsByName } from '../../../protocols/registry.ts'
 
-/** The options that a protocol no longer has, grouped by what happens to a legacy lab that sets them. */
+/** The options that a protocol no longer has. Legacy labs may still set them. */
 interface RemovedOptions {
-  /**
-   * Options that have become constants, each with its value. A lab that sets a different value runs with the constant.
-   */
+  /** Options that have become constants, with their values. Any other value is overridden, with a notice. */
   readonly nowConstant?: ProtocolConfig
-  /** Options that controlled a removed feature, each with the only value that is still supported. */
-  readonly removedFeatures?: ProtocolConfig
-  /** Options that merely tuned a removed feature. They are dropped silently. */
+  /** Options that enabled a removed feature, with the only value that still works. Any other value is refused. */
+  readonly onlySupportedValues?: ProtocolConfig
+  /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */
   readonly ignored?: readonly string[]
   readonly renamed?: Readonly<Record<string, string>>
 }
@@ -21,55 +19,55 @@ const tcp = { nowConstant: { rtoMs: 300, tries: 5 }, ignored: ['baseMtu'] }
 const REMOVED_OPTIONS: Readonly<Record<string, RemovedOptions>> = {
   client: {
     nowConstant: retry,
-    removedFeatures: { failover: true, followRedirects: true, pipeline: true, stampWrites: false },
+    onlySupportedValues: { failover: true, followRedirects: true, pipeline: true, stampWrites: false },
   },
-  server: { removedFeatures: { acknowledge: true } },
-  service: { nowConstant: retry, removedFeatures: { failover: true } },
+  server: { onlySupportedValues: { acknowledge: true } },
+  service: { nowConstant: retry, onlySupportedValues: { failover: true } },
   balancer: { nowConstant: { fall: 2, rise: 2 } },
-  connection: { removedFeatures: { breaks: 0, reconnect: true } },
+  connection: { onlySupportedValues: { breaks: 0, reconnect: true } },
   'log-shipping': { nowConstant: { askMs: 100, heartbeatMs: 100, suspectMs: 500, countMs: 250 } },
   domain: {
     nowConstant: { hourMs: 1000, timeoutMs: 500, supportFromH: 9, supportToH: 17, dashboardH: 6 },
-    removedFeatures: { frozenUntilH: 0, rolledBack: false, pinned: false, firstH: 0 },
+    onlySupportedValues: { frozenUntilH: 0, rolledBack: false, pinned: false, firstH: 0 },
     ignored: ['firstFor'],
     renamed: { ruleFromH: 'newDefaultH' },
   },
   'on-call': { nowConstant: { key: 'probe', hourMs: 1000, timeoutMs: 500, failures: 2 } },
-  'lease-holder': { removedFeatures: { guardMs: 0 } },
-  middlebox: { removedFeatures: { saysTooBig: true, clampsMss: false } },
-  'web-client': { ...tcp, removedFeatures: { probeMs: 0, retriesReset: true, detects: false, probing: false } },
-  'web-server': { ...tcp, removedFeatures: { probing: false } },
+  'lease-holder': { onlySupportedValues: { guardMs: 0 } },
+  middlebox: { onlySupportedValues: { saysTooBig: true, clampsMss: false } },
+  'web-client': { ...tcp, onlySupportedValues: { probeMs: 0, retriesReset: true, detects: false, probing: false } },
+  'web-server': { ...tcp, onlySupportedValues: { probing: false } },
   quorum: { nowConstant: { probeMs: 200, handoffMs: 200 } },
   'primary-backup': {
-    removedFeatures: { declaredDead: [], epoch: 0, order: [], successor: 'next', shipMs: 0 },
+    onlySupportedValues: { declaredDead: [], epoch: 0, order: [], successor: 'next', shipMs: 0 },
     ignored: ['surveyMs'],
   },
-  generals: { removedFeatures: { commander: '' } },
-  'secure-client': { removedFeatures: { trust: [] } },
-  'secure-server': { removedFeatures: { validate: false, alarmAfter: 0 }, ignored: ['most'] },
-  api: { nowConstant: { deltaBytes: 300 }, removedFeatures: { limitBytesPerS: 0 }, ignored: ['limitBurstBytes'] },
+  generals: { onlySupportedValues: { commander: '' } },
+  'secure-client': { onlySupportedValues: { trust: [] } },
+  'secure-server': { onlySupportedValues: { validate: false, alarmAfter: 0 }, ignored: ['most'] },
+  api: { nowConstant: { deltaBytes: 300 }, onlySupportedValues: { limitBytesPerS: 0 }, ignored: ['limitBurstBytes'] },
   'api-client': {
     nowConstant: { localNs: 100, handshakes: 2 },
-    removedFeatures: { coalesce: false, screenful: 0 },
+    onlySupportedValues: { coalesce: false, screenful: 0 },
     ignored: ['distinct'],
   },
-  edge: { removedFeatures: { revalidate: true, coalesce: true } },
+  edge: { onlySupportedValues: { revalidate: true, coalesce: true } },
   bulk: { nowConstant: { pieceBytes: 64_000, burstBytes: 64_000, resendMs: 2000 } },
   locator: {
     nowConstant: { renewMs: 10_000 },
-    removedFeatures: { cache: 'ttl', keepStale: false, pool: 'none' },
+    onlySupportedValues: { cache: 'ttl', keepStale: false, pool: 'none' },
     ignored: ['maxAgeMs'],
     renamed: { finds: 'discovery', checks: 'verify' },
   },
   instance: { nowConstant: { beatMs: 5000 } },
   'name-registry': { nowConstant: { negativeTtlMs: 60_000, tickMs: 4000, misses: 2 }, renamed: { list: 'keptBy' } },
-  chain: { removedFeatures: { giveUp: 0 } },
-  pbft: { removedFeatures: { f: null } },
+  chain: { onlySupportedValues: { giveUp: 0 } },
+  pbft: { onlySupportedValues: { f: null } },
   'pbft-client': { nowConstant: { retries: 'unlimited' } },
-  raft: { nowConstant: { clockDriftBound: 1.1 }, removedFeatures: { leaseMs: null } },
+  raft: { nowConstant: { clockDriftBound: 1.1 }, onlySupportedValues: { leaseMs: null } },
   'relayed-raft': {
     nowConstant: { clockDriftBound: 1.1, relayHelloMs: 40, relayDeafMs: 110 },
-    removedFeatures: { leaseMs: null },
+    onlySupportedValues: { leaseMs: null },
   },
 }
 
@@ -97,10 +95,7 @@ interface MigratedOption {
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-/**
- * Whether the legacy `order` option of primary-backup lists the nodes sorted by name. Backups now always take over in
- * that order, so no other value is supported.
- */
+/** Whether primary-backup's legacy `order` is sorted by name, now the only order in which backups become primary. */
 const isSortedByName = (order: Json): boolean =>
   `${listOf(order)
     .map(String)
@@ -108,7 +103,7 @@ const isSortedByName = (order: Json): boolean =>
 
 const migrateRemovedOption = (protocol: string, option: string, value: Json): MigratedOption | undefined => {
   if (REMOVED_PROTOCOLS.includes(protocol)) return {}
-  const { nowConstant = {}, removedFeatures = {}, ignored = [], renamed = {} } = REMOVED_OPTIONS[protocol] ?? {}
+  const { nowConstant = {}, onlySupportedValues = {}, ignored = [], renamed = {} } = REMOVED_OPTIONS[protocol] ?? {}
   if (Object.hasOwn(renamed, option)) return { entry: [renamed[option] ?? option, RENAMED_VALUES.get(value) ?? value] }
   if (Object.hasOwn(nowConstant, option))
     return nowConstant[option] === value
@@ -116,9 +111,9 @@ const migrateRemovedOption = (protocol: string, option: string, value: Json): Mi
       : {
           behaviourChange: `${protocol} no longer has the option ${option}; it is ${nowConstant[option]} instead of ${value}`,
         }
-  if (!Object.hasOwn(removedFeatures, option)) return ignored.includes(option) ? {} : undefined
+  if (!Object.hasOwn(onlySupportedValues, option)) return ignored.includes(option) ? {} : undefined
   const matchesCurrentBehaviour =
-    option === 'order' ? isSortedByName(value) : `${removedFeatures[option]}` === `${value}`
+    option === 'order' ? isSortedByName(value) : `${onlySupportedValues[option]}` === `${value}`
   return matchesCurrentBehaviour ? {} : { missingFeature: `the option ${option} of ${protocol}` }
 }
 

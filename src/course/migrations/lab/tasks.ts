@@ -5,10 +5,7 @@ import type { LegacyLab, LegacyRun } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { type UnsupportedInputs, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
 
-/**
- * Why each goal, prediction or claim was dropped by the migration. A key is the kind and the id, as in `prediction
- * who-wins`.
- */
+/** Why the migration dropped each goal, prediction or claim, keyed by kind and id, as in `prediction who-wins`. */
 export type DroppedTaskReasons = Map<string, string>
 
 const migrateRun = (run: LegacyRun): LegacyRun => ({ ...run, do: run.do && migrateScript(run.do) })
@@ -17,8 +14,8 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
 
 /**
- * Migrates a lab's predictions, goals and claims (statements verified by simulation), and returns them as `fields` of
- * the new lab file. Any that use an unsupported knob value or lab key are dropped, and listed in `droppedTasks`.
+ * Migrates a lab's tasks, which here means its predictions, goals and claims, into `fields` of the new lab file. Tasks
+ * that use an unsupported knob value or key binding are dropped, and listed in `droppedTasks`.
  */
 export const migrateTasks = (
   lab: LegacyLab,

@@ -9,20 +9,18 @@ export interface OriginalKnob {
   readonly values: readonly string[]
 }
 
-/**
- * The knob values and lab keys of a legacy lab that no longer work, because they depend on a feature that netsplit has
- * removed.
- */
+/** The knob values and key bindings ("inputs") of a legacy lab that the migration dropped for a removed feature. */
 export interface UnsupportedInputs {
-  /** Maps each unsupported knob value (`pool=kept`) or lab key (`k`) to the removed feature that it depends on. */
+  /** The removed feature that each dropped knob value (`pool=kept`) or key binding (`k`) needs. */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
-   * The original definitions of the knobs that lost values. They tell which value a key press in a legacy run selected.
+   * The knobs from which values were dropped, with all their values. Pressing a knob's key cycles through its values,
+   * so the full list is needed to tell which value a press in an old run selected.
    */
   readonly originalKnobs: readonly OriginalKnob[]
 }
 
-/** A sentence such as "the key k needs fixed backoff, which netsplit no longer has". */
+/** The message for a part of a legacy lab (`what`, such as "the key k") that needs a removed feature. */
 export const removedFeatureMessage = (what: string, feature: string): string =>
   `${what} needs ${feature}, which netsplit no longer has`
 
@@ -30,10 +28,8 @@ const timeOf = ({ when }: ScheduledCommand): number =>
   when.type === 'at' ? when.atUs : when.type === 'soon' ? 0 : Number.MAX_SAFE_INTEGER
 
 /**
- * Explains why a run of a legacy lab no longer works, or returns undefined if it still does. A run no longer works if
- * it uses an unsupported knob value or lab key.
- *
- * Pressing a knob's key selects the knob's next value, so a run can reach an unsupported value without naming it.
+ * Explains why a run of a legacy lab no longer works, or returns undefined if it uses no dropped knob value or key
+ * binding. Pressing a knob's key selects its next value, so a run can reach a dropped value without naming it.
  */
 export const whyLegacyRunIsUnsupported = (
   { removedFeatureByInput, originalKnobs }: UnsupportedInputs,

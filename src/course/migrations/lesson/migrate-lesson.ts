@@ -13,7 +13,9 @@ import { MigrationLog, type MigrationNote } from '../migration-log.ts'
 import { migrateMisconceptions } from './misconceptions.ts'
 import { migratePages, plainParagraph } from './pages.ts'
 
-const headSchema = frontMatterSchema.omit({ teaches: true }).extend({ covers: z.array(z.string()).default([]) })
+const legacyFrontMatterSchema = frontMatterSchema
+  .omit({ teaches: true })
+  .extend({ covers: z.array(z.string()).default([]) })
 
 const itemSchema = z.looseObject({
   stem: z.string(),
@@ -41,9 +43,9 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks 
 /**
  * Moves the texts of a legacy lesson's predictions to where the current format keeps them:
  * - The text of a quiz question about a prediction (`stem`) goes into the prediction's own question (`ask`).
- * - The explanations of the options go into the "More" section of the page that reveals the answer.
+ * - The explanations of the options go into the expandable "More" section of the page that reveals the answer.
  *
- * It also removes any misconceptions listed for the correct option.
+ * It also clears the correct option's misconceptions, which are the beliefs behind a wrong answer.
  */
 const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson => {
   const lab = labOf(lesson.lab)
@@ -65,9 +67,8 @@ const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson 
 }
 
 /**
- * Returns a function that simulates a claim (a statement in a lesson) and gives one of its statistics, such as
- * `percent`. If the claim was dropped by the migration or no longer holds, the function adds to `remarks` and returns a
- * placeholder, so that the lesson still loads.
+ * Wraps `labRunner.measure` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
+ * false. The wrapper then returns a placeholder, and adds an explanation for the learner to `remarks`.
  */
 const measureClaimOrPlaceholder =
   (labRunner: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
@@ -97,18 +98,16 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
 }
 
 /**
- * Migrates a lesson in the legacy format, given its front matter (`head`), lab and quiz. The lab and quiz are converted
- * at once. The pages are converted later, when `loadLesson` calls the methods of the result.
- *
- * Anything that cannot be migrated is listed in the first page's "More" section, which the learner can expand.
+ * Migrates a lesson in the legacy format. The lab and quiz are converted at once, and the pages when `loadLesson` calls
+ * the methods of the result. Whatever cannot be migrated is listed in the first page's "More" section.
  */
 export const migrateLesson = (
-  head: YamlFile,
+  frontMatterYaml: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
   labRunner: LabRunner,
 ): LessonSource => {
-  const { covers, ...written } = validateYaml(head, headSchema)
+  const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
   const lab = migrateLab(labFile)
   const { items } = validateYaml(quiz, z.strictObject({ items: z.array(itemSchema) }))

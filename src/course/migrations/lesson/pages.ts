@@ -66,28 +66,19 @@ const setupOf = (knobs: object = {}): string =>
     .map(pair => pair.join('='))
     .join(' ')
 
-/**
- * A page's task (what the learner does on it, such as predicting or reaching a goal), with the text, space and lab
- * setup that it needs.
- */
+/** What the learner does on a page, such as predicting or reaching a goal, and what the page needs for that. */
 interface MigratedTask {
   readonly task: PageTask
   /** Text to append to the page's prose. */
   readonly blocks?: readonly Block[]
-  /** How many screen rows the task takes up. Splitting a long page has to leave room for them. */
+  /** The rows that the goals or options take up. They stay free when a page that is too long is split. */
   readonly screenRows?: number
   /** The knob settings with which the page's run starts, as `name=value` pairs. */
-  readonly start?: string
-  /**
-   * The view that a legacy prediction asked for in its `watch` field. The value `numbers` selects the lab's bar charts;
-   * any other value gives the default views.
-   */
+  readonly knobSettings?: string
+  /** A legacy prediction's `watch` field: `numbers` puts the bar charts on the stage instead of the story. */
   readonly legacyView?: unknown
-  /**
-   * The lab keys that the task may need. Some are guessed from the words of a goal's tips, so not all are real lab
-   * keys.
-   */
-  readonly candidateLabKeys?: readonly string[]
+  /** The keyboard keys that the task may need, mixed with words from its tips. `keyboardKeysToOffer` filters them. */
+  readonly keyboardKeyCandidates?: readonly string[]
 }
 
 const READ: PageTask = { kind: 'read' }
@@ -119,11 +110,11 @@ const migratePredictionTask = (
     task: { kind: 'predict', prediction: id },
     blocks: [plainParagraph(ask)],
     screenRows,
-    start: setupOf(run?.knobs),
+    knobSettings: setupOf(run?.knobs),
   }
 }
 
-const candidateLabKeysOfGoal = (
+const keyboardKeyCandidatesOf = (
   { solution, tips = [] }: LegacyLab['goals'][number],
   { knobs }: LegacyLab,
 ): readonly string[] => {
@@ -133,7 +124,7 @@ const candidateLabKeysOfGoal = (
       command.verb === 'key' ? command.key : command.verb === 'set' ? (knobs[command.knob]?.key ?? []) : [],
     ),
     ...Object.keys(run.knobs ?? {}).flatMap(name => knobs[name]?.key ?? []),
-    // Tips name keys as single letters. "a", "A" and "I" are more likely to be words.
+    // Any word of a tip may name a key, except "a", "A" and "I". Words that the lab does not bind are dropped later.
     ...`${tips}`.split(/[\s,.;:()]+/).filter(word => !/^[aAI]$/.test(word)),
   ]
 }
@@ -148,8 +139,8 @@ const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, droppedTasks }: M
       .filter(goal => !runnable.includes(goal))
       .map(({ id, say }) => plainParagraph(`The goal "${say}" cannot be run: ${droppedTasks.get(`goal ${id}`)}.`)),
     screenRows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
-    start: setupOf(runnable[0]?.knobs),
-    candidateLabKeys: runnable.flatMap(goal => candidateLabKeysOfGoal(goal, legacyLab)),
+    knobSettings: setupOf(runnable[0]?.knobs),
+    keyboardKeyCandidates: runnable.flatMap(goal => keyboardKeyCandidatesOf(goal, legacyLab)),
   }
 }
 
@@ -159,13 +150,10 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
   return { task: page.kind === 'quiz' ? { kind: 'questions' } : READ }
 }
 
-/**
- * The lab keys to list in a migrated page's footer: those that its prose mentions or its task needs. Legacy pages had
- * no such list. Pressing `?` shows the lab's other keys.
- */
-const labKeysToOffer = (
+/** The keys for a migrated page's footer, which legacy pages did not list: those that its prose or its task uses. */
+const keyboardKeysToOffer = (
   page: LegacyPage,
-  { candidateLabKeys = [] }: MigratedTask,
+  { keyboardKeyCandidates = [] }: MigratedTask,
   { legacyLab, migration }: MigratedLab,
 ): readonly string[] => {
   const works = (name: string): boolean => !Object.hasOwn(migration.unsupportedInputs.removedFeatureByInput, name)
@@ -174,9 +162,8 @@ const labKeysToOffer = (
   )
   const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
-  const wanted = [...new Set([...candidateLabKeys, ...mentioned])].filter(key => letters.includes(key))
-  // If neither the goal nor the prose suggests a key, offer the lab's first five. The lesson format allows five per
-  // page.
+  const wanted = [...new Set([...keyboardKeyCandidates, ...mentioned])].filter(key => letters.includes(key))
+  // If nothing suggests a key for a goal, offer the lab's first five, which is the limit for a page.
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 
@@ -188,14 +175,14 @@ const isWide = (block: Block): boolean =>
 
 const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'number'>[] => {
   const migrated = migrateTask(page, lab)
-  const setup = page.start ?? migrated.start ?? null
+  const setup = page.start ?? migrated.knobSettings ?? null
   const why = whyLegacyRunIsUnsupported(
     lab.migration.unsupportedInputs,
     {},
     parseLegacyScript(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
   )
   const setupWarning = why === undefined ? [] : [plainParagraph(`The lab cannot be set up for this page: ${why}.`)]
-  const keys = labKeysToOffer(page, migrated, lab)
+  const keys = keyboardKeysToOffer(page, migrated, lab)
   const taskOn = migrated.task.kind === 'answer' || migrated.task.kind === 'read' ? 'first' : 'last'
   const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
   const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.screenRows ?? 0, taskOn)

@@ -53,8 +53,8 @@ const splitToFit = (block: Block, rows: number): readonly Block[] => {
 /**
  * Distributes blocks over pages of `rows` rows each, and splits a block that is taller than a page if it can.
  *
- * The task, such as a goal or a prediction, takes up `taskRows` rows on the first or the last page, as `taskOn` says.
- * If it is on the last, the pages are filled backwards.
+ * A goal or prediction takes up `taskRows` rows on the first or the last page, as `taskOn` says. Filling starts from
+ * that page, so that the task shares it with as much of the adjoining text as fits.
  */
 export const paginateBlocks = (
   blocks: readonly Block[],

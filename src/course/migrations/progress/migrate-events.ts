@@ -3,13 +3,10 @@ import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
 import { OLD_PAGE_REDIRECTS } from './old-pages.ts'
 import { CHANGED_QUESTIONS } from './old-questions.ts'
 
-// Legacy progress events refer to lessons that have since been rewritten. They are migrated when they are read, never
-// on disk, so it does not matter whether they come from a progress.json, the journal or an export.
+// Progress events in the legacy format refer to lessons that have since been rewritten. They are migrated when they are
+// read, never on disk, so it does not matter whether they come from a progress.json, the journal or an export.
 
-/**
- * The lesson that now holds each goal, prediction or question that moved when its old lesson was split in two. A key is
- * `OLD_LESSON_ID TASK_ID`.
- */
+/** The new lesson of each goal, prediction or question whose old lesson was split, keyed by `OLD_LESSON ITS_ID`. */
 const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['failures/byzantine longest-chain', 'failures/proof-of-work'],
   ['fallacies/secure own-room', 'fallacies/behind-the-firewall'],
@@ -21,7 +18,7 @@ const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
 /** Only legacy events have the field `by`, which held the id of the installation. */
 const isLegacyEvent = (event: ProgressEvent): boolean => 'by' in event
 
-const taskIdOf = (event: ProgressEvent): string =>
+const goalOrQuestionIdOf = (event: ProgressEvent): string =>
   'goal' in event ? event.goal : 'prediction' in event ? event.prediction : 'item' in event ? event.item : ''
 
 /**
@@ -34,7 +31,7 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
   // started (`position`) or finished carry over.
   if (event.lesson === RETIRED_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
-  const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${taskIdOf(event)}`) ?? event.lesson
+  const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
   // The question's options have changed, so the stored indexes would point at options that the learner never chose.
   // Drop them, but keep whether the answer was right.
   if (event.kind === 'answered' && CHANGED_QUESTIONS.get(event.lesson)?.includes(event.item))
@@ -43,10 +40,10 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
 }
 
 /**
- * The current id of the page that a `position` event refers to. It differs from `event.page` only for a legacy event.
+ * The current id of the page that a `position` event (saved whenever the learner opens a page) refers to.
  *
- * `migrateEvent` does not translate the page id, because these events are also used to measure reading times, and the
- * time for an old page does not apply to its replacement.
+ * `migrateEvent` does not translate legacy page ids, because these events are also used to measure reading times, and
+ * the time for an old page does not apply to its replacement.
  */
 export const pageToReopen = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page

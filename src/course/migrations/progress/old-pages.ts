@@ -1,9 +1,9 @@
 /**
- * Where to resume a lesson whose saved position is the id of a legacy page. It maps lesson id → current page id → the
- * legacy pages that redirect to it, as a space-separated list of prefixes of their ids.
+ * Which legacy pages each current page replaces, for resuming a lesson: lesson id → current page id → legacy pages.
+ * These are separated by spaces, and named by the first words of their ids: `quiz` matches `quiz-anything`.
  *
- * The table was written by this rule: a legacy page redirects to the current page with the same task or subject. If
- * there is none, it shares the target of the preceding legacy page. Redirects to the start of a lesson are not listed.
+ * A legacy page redirects to the current page with the same task or subject, or else to the same page as its
+ * predecessor. Redirects to the start of a lesson are not listed.
  */
 export const OLD_PAGE_REDIRECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {

@@ -1,7 +1,4 @@
-/**
- * The questions whose options have been added to, removed or reordered since legacy progress events recorded answers to
- * them, by lesson id.
- */
+/** The questions whose options were added to, removed or reordered after the legacy format, by lesson id. */
 export const CHANGED_QUESTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['cap/availability', ['which-line']],
   ['cap/consistency', ['legal-pairs', 'stale-line']],

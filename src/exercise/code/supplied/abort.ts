@@ -1,10 +1,7 @@
 import type { RealmHost } from './realm-host.ts'
 
-/**
- * Gives the realm (the `node:vm` context of an exercise's code) minimal versions of `Event`, `EventTarget` and
- * `DOMException`.
- */
-export const installEvents = ({ define }: RealmHost): void => {
+/** Gives the exercise's `node:vm` context minimal versions of `Event`, `EventTarget` and `DOMException`. */
+export const installDomEventClasses = ({ define }: RealmHost): void => {
   type Listener = ((event: RealmEvent) => unknown) | { handleEvent(event: RealmEvent): unknown }
   class RealmEvent {
     readonly type: string
@@ -50,10 +47,7 @@ export const installEvents = ({ define }: RealmHost): void => {
   define(globalThis, { Event: RealmEvent, EventTarget: RealmEventTarget, DOMException: Exception })
 }
 
-/**
- * Gives the realm (the `node:vm` context of an exercise's code) `AbortController` and `AbortSignal`, with timeouts in
- * simulated time. It must run after `installEvents`.
- */
+/** Adds `AbortController` and `AbortSignal`, in simulated time. It must run after `installDomEventClasses`. */
 export const installAbort = ({ currentRuntime, define }: RealmHost): void => {
   const abort = (signal: Signal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')) => {
     if (signal.aborted) return signal

@@ -37,14 +37,13 @@ export const sealAndSnapshotBuiltIns = (): (() => void) => {
       .filter(key => Object.getOwnPropertyDescriptor(object, key)?.writable)
       .map(key => ({ object, key, value: object[key] })),
   )
-  // Restores the original values.
   return () => {
     // An index loop, because the array iterator may be one of the things to restore.
     for (let index = 0; index < originals.length; index++) {
       const { object, key, value } = originals[index]!
       if (object[key] !== value) object[key] = value
     }
-    // Reset RegExp.$1 and its relatives, which hold the latest match.
+    // Reset RegExp.$1 and its relatives, or the latest match would leak into the next run.
     ;/^/.test('')
   }
 }

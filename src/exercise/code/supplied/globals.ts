@@ -1,7 +1,7 @@
 import type { RealmHost } from './realm-host.ts'
 
 /** Gives the realm timers, `Date` and `performance.now` that follow the running machine's simulated clocks. */
-export const installTime = ({ currentRuntime, define }: RealmHost): void => {
+export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): void => {
   const createTimerFunction =
     (repeats: boolean) =>
     (action: (...values: unknown[]) => unknown, ms: unknown = 0, ...values: unknown[]): number =>
@@ -9,12 +9,12 @@ export const installTime = ({ currentRuntime, define }: RealmHost): void => {
         ? currentRuntime().startTimer(ms, () => action(...values), repeats)
         : currentRuntime().halt('A timer takes a function first; to wait, use "await machine.sleep(ms)".')
   const stop = (id: number): void => currentRuntime().stopTimer(id)
-  // A timer is a number, as in a browser, but people call `.unref()` on it as in Node. That can be a no-op, because no
-  // timer keeps a run alive.
-  function itself(this: number): number {
+  // Timers are numbers, as in a browser, but people call `.unref()` on them as in Node. No timer keeps a run alive, so
+  // `ref` and `unref` need only return the timer.
+  function returnThis(this: number): number {
     return this
   }
-  define(Number.prototype, { ref: itself, unref: itself })
+  define(Number.prototype, { ref: returnThis, unref: returnThis })
   Date.now = () => currentRuntime().dateMs()
   Object.assign(globalThis, {
     Date: new Proxy(Date, {
@@ -32,11 +32,8 @@ export const installTime = ({ currentRuntime, define }: RealmHost): void => {
   })
 }
 
-/**
- * Removes sources of nondeterminism other than clocks, timers and random numbers. Date formatting defaults to simulated
- * time, `Atomics.wait` is disabled, and garbage collection cannot be observed.
- */
-export const removeOtherNondeterminism = ({ currentRuntime, define }: RealmHost): void => {
+/** Makes date formatting default to simulated time, disables `Atomics.wait`, and hides garbage collection. */
+export const makeIntlAtomicsAndGcDeterministic = ({ currentRuntime, define }: RealmHost): void => {
   const formats = Intl.DateTimeFormat.prototype
   const { formatToParts } = formats
   const formatOf = Object.getOwnPropertyDescriptor(formats, 'format')!.get!
@@ -69,9 +66,7 @@ export const removeOtherNondeterminism = ({ currentRuntime, define }: RealmHost)
 }
 
 // cspell:ignore yxxx
-/**
- * Makes the realm's `Math.random` and `crypto` take their numbers from the run's seed, so that runs are reproducible.
- */
+/** Makes `Math.random` and `crypto` take their numbers from the run's seed, so that runs are reproducible. */
 export const installSeededRandomness = ({ currentRuntime }: RealmHost): void => {
   Math.random = () => currentRuntime().random()
   const randomDigit = (placeholder: string): string =>

@@ -1,11 +1,16 @@
 import { type Context, runInContext } from 'node:vm'
-import { installAbort, installEvents } from './abort.ts'
-import { installConsoleAndClone, installSeededRandomness, installTime, removeOtherNondeterminism } from './globals.ts'
+import { installAbort, installDomEventClasses } from './abort.ts'
 import {
-  installEagerIteratorHelpers,
+  installConsoleAndClone,
+  installSeededRandomness,
+  installSimulatedTime,
+  makeIntlAtomicsAndGcDeterministic,
+} from './globals.ts'
+import {
   installLazyIteratorHelpers,
   installSetMethods,
   installStaticMethods,
+  installTerminalIteratorHelpers,
   removeUnsupportedBuiltIns,
 } from './language.ts'
 import { findModuleFactory, toImportableModule } from './node-modules.ts'
@@ -14,15 +19,15 @@ import { installTextEncoding } from './text.ts'
 
 const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
-  removeOtherNondeterminism,
+  makeIntlAtomicsAndGcDeterministic,
   installStaticMethods,
   installSetMethods,
   installLazyIteratorHelpers,
-  installEagerIteratorHelpers,
-  installTime,
+  installTerminalIteratorHelpers,
+  installSimulatedTime,
   installSeededRandomness,
   installConsoleAndClone,
-  installEvents,
+  installDomEventClasses,
   installAbort,
   installTextEncoding,
 ]

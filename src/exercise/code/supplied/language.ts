@@ -1,12 +1,8 @@
 import type { RealmHost } from './realm-host.ts'
 
-// Polyfills for what Node 20 lacks. Newer versions get the polyfills too, so that a verdict cannot depend on the
-// version.
+// Polyfills for what Node 20 lacks. Newer versions get them too, so that a verdict cannot depend on the version.
 
-/**
- * Gives the realm `Map.groupBy`, `Object.groupBy`, `Array.fromAsync`, `Error.isError`, `Promise.try` and
- * `Promise.withResolvers`.
- */
+/** Polyfills the static methods that Node 20 lacks, such as `Map.groupBy` and `Promise.withResolvers`. */
 export const installStaticMethods = ({ define, isError }: RealmHost): void => {
   type Callback = (value: unknown, index: number) => unknown
   const groupBy = (items: Iterable<unknown>, keyOf: Callback): Map<unknown, unknown[]> => {
@@ -44,7 +40,7 @@ export const installStaticMethods = ({ define, isError }: RealmHost): void => {
   })
 }
 
-/** Gives the realm's sets `union`, `intersection` and the other set operations. */
+/** Polyfills `union`, `intersection` and the other set operations. */
 export const installSetMethods = ({ define }: RealmHost): void => {
   type AnySet = Set<unknown>
   const requireSetLike = (other: AnySet): AnySet => {
@@ -75,7 +71,7 @@ export const installSetMethods = ({ define }: RealmHost): void => {
 type Items = Iterable<unknown>
 type Visitor = (value: unknown, index: number) => unknown
 
-/** Gives the realm's iterators the helpers that return another iterator, such as `map` and `take`. */
+/** Polyfills the iterator helpers that return another iterator, such as `map` and `take`. */
 export const installLazyIteratorHelpers = ({ define }: RealmHost): void =>
   define(Object.getPrototypeOf(Object.getPrototypeOf([].values())), {
     *map(this: Items, change: Visitor) {
@@ -104,10 +100,8 @@ export const installLazyIteratorHelpers = ({ define }: RealmHost): void =>
     },
   })
 
-/**
- * Gives the realm's iterators the helpers that consume them, such as `find` and `toArray`, and adds `Iterator.from`.
- */
-export const installEagerIteratorHelpers = ({ define }: RealmHost): void => {
+/** Polyfills the iterator helpers that consume the iterator, such as `find` and `toArray`, and `Iterator.from`. */
+export const installTerminalIteratorHelpers = ({ define }: RealmHost): void => {
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   const findFirst = (items: Items, predicate: Visitor): [unknown] | null => {
     let index = 0
@@ -163,8 +157,7 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(RegExp, 'escape')
   remove(Uint8Array, 'fromBase64 fromHex')
   remove(Uint8Array.prototype, 'setFromBase64 setFromHex toBase64 toHex')
-  // These symbols cannot be deleted from newer versions of Node. To make all versions alike, add them to the older
-  // ones.
+  // These symbols cannot be deleted from newer versions of Node, so add them to older ones to make all alike.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol(`Symbol.${name}`) })
 }

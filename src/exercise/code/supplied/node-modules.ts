@@ -36,7 +36,7 @@ const timersModule = (): object => ({
 
 const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   type Options = { readonly signal?: AbortSignal | undefined }
-  // `wait` calls this before its timer starts, so that the error's stack trace has the learner's line.
+  // `wait` creates this error in advance, while the learner's call is still on the stack for the stack trace.
   const abortError = (): Error =>
     Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' })
   const wait = (ms: unknown = 1, value?: unknown, { signal }: Options = {}): Promise<unknown> =>
@@ -73,10 +73,7 @@ const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   }
 }
 
-/**
- * Node's `assert` does the comparing, but the errors are created here, because Node's messages change from version to
- * version.
- */
+/** Node's `assert` does the comparing, but its messages vary by version and a run must not, so they are replaced. */
 const assertModule = (host: RealmHost, name: string): object => {
   class AssertionError extends Error {
     override readonly name = 'AssertionError'
@@ -115,9 +112,7 @@ const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object
   'timers/promises': timerPromisesModule,
 }
 
-/**
- * The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each, not the original.
- */
+/** The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each. */
 export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
 /**

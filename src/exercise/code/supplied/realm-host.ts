@@ -10,7 +10,7 @@ import { inspect, types } from 'node:util'
  * delegate to the runtime of whichever machine is running.
  */
 export interface MachineRuntime {
-  /** Whether the machine runs the learner's solution, rather than code that the exercise provides. */
+  /** Whether the machine runs the learner's code, rather than code that the exercise provides. */
   readonly isSolution: boolean
   /** The machine's wall clock, as `Date.now` returns it. */
   dateMs(): number
@@ -25,14 +25,12 @@ export interface MachineRuntime {
   halt(text: string): never
 }
 
-/**
- * Loads modules lazily. Few solutions need them, and a new judge process starts each time the learner saves their file.
- */
+/** For loading `assert` and `crypto` on demand. Few solutions need them, and every save starts a new process. */
 const lazyRequire = createRequire(import.meta.url)
 
 /**
- * Creates the bridge from the sandboxed exercise code (the realm) to Node.js. `currentRuntime` returns the runtime of
- * the simulated machine that is running, and throws if none is.
+ * Creates the object through which code in the exercise's `node:vm` context reaches Node.js and the simulation.
+ * `currentRuntime` returns the runtime of the simulated machine that is running, and throws if none is.
  */
 export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   currentRuntime,
@@ -51,8 +49,5 @@ export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),
 })
 
-/**
- * What functions inside the realm (the `node:vm` context of exercise code) may use of Node.js and of the simulated
- * machine that is running.
- */
+/** The bridge from the exercise's `node:vm` context (the realm) to Node.js and to the running machine. */
 export type RealmHost = ReturnType<typeof createRealmHost>

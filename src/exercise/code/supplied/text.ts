@@ -1,11 +1,8 @@
 import type { RealmHost } from './realm-host.ts'
 
-/**
- * Defines `TextEncoder`, `TextDecoder`, `atob` and `btoa` in the realm, the `node:vm` context in which exercise code
- * runs.
- */
+/** Defines `TextEncoder`, `TextDecoder`, `atob` and `btoa` in the exercise's `node:vm` context. */
 export const installTextEncoding = (host: RealmHost): void => {
-  // Replaces the host's errors with the realm's, because `instanceof Error` is false in the realm for a host error.
+  // Replaces Node's errors, because `instanceof Error` is false for an error from outside this `node:vm` context.
   const attempt = <Result>(action: () => Result, createError: () => Error): Result => {
     try {
       return action()

@@ -3,7 +3,7 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
 import type { Recorder } from '../recorder.ts'
-import { type ScenarioFault, waitsForOpportunity } from '../scenario.ts'
+import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
 import type { Simulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { FaultSampler } from './fault-sampler.ts'
@@ -37,11 +37,12 @@ export class FaultInjector {
     this.#onCrash = onCrash
   }
 
-  /** Schedules the faults that strike at a fixed time, and ignores the others. */
+  /** Schedules the faults with a fixed time. `FaultSampler` and `NoteTriggeredFaults` see to the others. */
   schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
-      if (waitsForOpportunity(fault)) continue
-      // Inject a clock fault at time 0 at once. If it were scheduled, the machine would boot with the correct time.
+      if (isTriggeredFault(fault)) continue
+      // A clock that is wrong from the start cannot wait to be scheduled, or the machine would boot with the right
+      // time.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)
       else this.#simulation.at(fault.atMs ?? 0, () => this.inject(fault))
     }
@@ -49,10 +50,11 @@ export class FaultInjector {
 
   /**
    * Called after each action of a machine, such as a send. If that triggers a crash or pause, the fault is injected
-   * once the current event is over. `type` is the type of the message or note, the key of a write, or '' for a sync.
+   * once the current event is over. `typeOrKey` is a message's or `world.note`'s type, a disk key, or '' for a disk
+   * sync.
    */
-  afterAction(machine: string, action: MachineFault['after'], type: string): void {
-    const fault = this.#sampler.faultAfter(machine, action, type)
+  afterAction(machine: string, action: MachineFault['after'], typeOrKey: string): void {
+    const fault = this.#sampler.faultAfter(machine, action, typeOrKey)
     if (fault !== undefined) this.#simulation.at(this.#simulation.nowMs, () => this.inject(fault))
   }
 
@@ -79,7 +81,7 @@ export class FaultInjector {
       this.#log.addAndExtendRun(fault, forMs)
       this.#recorder?.recordScenarioInput('event', machines[0] ?? '', type, body)
       for (const machine of machines)
-        simulation.deliverScenarioInput(machine, { rootCause: type, type, body, done: () => {} })
+        simulation.deliverScenarioInput(machine, { correlationId: type, type, body, done: () => {} })
     }
     return undefined
   }
@@ -88,11 +90,11 @@ export class FaultInjector {
     const { kind, machine, forMs = Infinity } = fault
     const node = nodeId(machine)
     if (!this.#simulation.apply({ act: kind, node })) return undefined
-    this.#recorder?.recordStatus(machine, kind === 'crash' ? 'down' : 'paused')
+    this.#recorder?.recordStatusChange(machine, kind === 'crash' ? 'down' : 'paused')
     if (kind === 'crash') this.#onCrash(machine)
     return this.#undoAfter(fault, forMs, () => {
       if (this.#simulation.apply(kind === 'crash' ? { act: 'restart', node, disk: 'kept' } : { act: 'resume', node }))
-        this.#recorder?.recordStatus(machine, 'up')
+        this.#recorder?.recordStatusChange(machine, 'up')
     })
   }
 
@@ -105,7 +107,7 @@ export class FaultInjector {
     this.#simulation.apply(action)
     this.#recorder?.recordLinkChange(machines, from, oneWay ? 'can no longer send to' : 'can no longer reach')
     return this.#undoAfter({ ...fault, from }, forMs, () => {
-      // Cuts can overlap, and a link stays down until the last of them ends.
+      // Cuts can overlap on a link, so heal everything and then reapply the cuts that are still in force.
       this.#cuts.delete(action)
       this.#simulation.apply({ act: 'heal' })
       for (const other of this.#cuts) this.#simulation.apply(other)
@@ -115,7 +117,7 @@ export class FaultInjector {
 
   /** Logs a fault that has started, and schedules `undo` for its end. */
   #undoAfter(fault: Fault, forMs: number, undo: () => void): EndFault {
-    const entry = this.#log.open(fault, forMs)
+    const entry = this.#log.add(fault, forMs)
     const cancel = this.#simulation.at(entry.endMs, undo)
     return () => {
       if (this.#simulation.nowMs >= entry.endMs) return

@@ -7,30 +7,23 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/**
- * Replaces the placeholders `$0`, `$1` and so on in a fault with the machines at those indexes of `machines`, wrapping
- * around.
- */
+/** Replaces `$0`, `$1` and so on in a fault with the entries of `machines`, wrapping around. */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
   JSON.parse(
     JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
   )
 
 /**
- * Injects the faults that have a `when` trigger, such as "crash `$0` once it is elected". The trigger is a note, a fact
- * that the exercise's code records about a machine, and `$0` stands for that machine. Such faults hit whatever the
- * solution's timing is.
+ * Injects the faults that have a `when` trigger, such as "crash `$0` once it is elected", and so do not depend on the
+ * solution's timing. The trigger is a `world.note` about a machine, and `$0` stands for that machine.
  *
- * Faults with the same `when.turn` form a turn, and strike together. Turns happen in order, and each waits for a new
- * note. If shrinking removes a turn, the later ones move up.
+ * Faults come in waves, numbered by `when.turn`: crash the first leader, say, and then cut off the second. Each wave
+ * waits for a new note, and its faults strike together. If shrinking removes a wave, the later ones move up.
  */
 export class NoteTriggeredFaults {
   #waiting: readonly NoteTriggeredFault[]
-  /**
-   * Functions that end the latest faults with `when.untilNextTurn`. They are called when the next group of faults
-   * strikes.
-   */
-  #endOnNextTurn: (() => void)[] = []
+  /** Ends each fault of the latest wave that lasts only until the next wave (`when.untilNextTurn`). */
+  #endOnNextWave: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: Simulation
   readonly #injector: FaultInjector
@@ -53,9 +46,8 @@ export class NoteTriggeredFaults {
   }
 
   /**
-   * Called when the exercise's code records a note (a fact such as an election) about `machine`. If the next group of
-   * faults is waiting for this type of note, the group strikes, and the previous group's `untilNextTurn` faults end.
-   * Notes before the group's `atMs` or after the exercise's period of faults (`stormMs`) are ignored.
+   * Called for each `world.note`, such as "elected", about `machine`. Starts the next wave of faults if it is waiting
+   * for this type of note, its `atMs` has come, and the time at which the exercise's faults stop (`stormMs`) has not.
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
@@ -66,8 +58,8 @@ export class NoteTriggeredFaults {
     this.#waiting = this.#waiting.slice(due.length)
     this.#log.deterministicFaults.push(...due)
     const targets = this.#peersStartingWith(machine)
-    const [previous, endings] = [this.#endOnNextTurn, [] as (() => void)[]]
-    this.#endOnNextTurn = endings
+    const [previous, endings] = [this.#endOnNextWave, [] as (() => void)[]]
+    this.#endOnNextWave = endings
     simulation.at(simulation.nowMs + Math.min(...due.map(({ when }) => when.waitMs ?? 0)), () => {
       for (const end of previous) end()
     })
@@ -78,10 +70,7 @@ export class NoteTriggeredFaults {
       })
   }
 
-  /**
-   * The machines that run the same code as `machine`, in the order of exercise.yaml, rotated so that `machine` comes
-   * first.
-   */
+  /** The machines that run the same code as `machine`, in the order of exercise.yaml, rotated to start with it. */
   #peersStartingWith(machine: string): readonly string[] {
     const { machines } = this.#exercise
     const group = Object.keys(machines).filter(id => machines[id]?.runs === machines[machine]?.runs)

@@ -8,8 +8,8 @@ import type { NoteLog } from '../note-log.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
 import type { MachineDisk } from './disk.ts'
+import type { MachineProcess } from './machine-process.ts'
 import type { MachineMessaging } from './messaging.ts'
-import type { RunningCode } from './running-code.ts'
 import type { MachineTimers } from './timers.ts'
 
 /** How long `machine.call` waits for a reply, unless it is given `timeoutMs`. */
@@ -23,7 +23,7 @@ const EPOCH_MS = Date.UTC(2030, 0, 1)
  * `setTimeout` and `Date.now` delegate to them.
  */
 export const createMachineRuntime = (
-  code: RunningCode,
+  code: MachineProcess,
   timers: MachineTimers,
   random: SeededRandom,
   recorder: Recorder | null,
@@ -49,7 +49,7 @@ export const createMachineRuntime = (
  * type-checked.
  */
 export const createMachineApi = (
-  code: RunningCode,
+  code: MachineProcess,
   peers: readonly string[],
   messaging: MachineMessaging,
   timers: MachineTimers,
@@ -57,7 +57,7 @@ export const createMachineApi = (
   recorder: Recorder | null,
 ): Machine => {
   const { id, realm } = code
-  const { wrapInRealm, parse } = realm.natives
+  const { wrapInRealm, parse } = realm.intrinsics
   const checkArguments = (isValid: boolean, usage: string): void => {
     if (!isValid) code.halt(`The arguments are wrong; write machine.${usage}.`)
   }
@@ -84,14 +84,14 @@ export const createMachineApi = (
       checkArguments(typeof errorCode === 'string', "refuse('code', details)")
       return messaging.createError(errorCode, details, `${id} refuses with "${errorCode}"`, code.line())
     }),
-    sleep: wrapInRealm(ms => new realm.natives.Promise<void>(resolve => timers.start(ms, resolve, false))),
+    sleep: wrapInRealm(ms => new realm.intrinsics.Promise<void>(resolve => timers.start(ms, resolve, false))),
     every: wrapInRealm((ms, action) => {
       checkArguments(typeof action === 'function', 'every(ms, () => { ... })')
       timers.start(ms, action, true)
     }),
     show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.monitor, [text]))),
     inspect: wrapInRealm(state => {
-      code.inspector = state
+      code.inspectCallback = state
     }),
   }
 }
@@ -99,8 +99,8 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * A hint to append to the error message about a malformed reply, or ''. If the replying machine made a call at the same
- * instant, it has probably replied with that call's promise instead of awaiting it.
+ * A hint to append to the error about a malformed reply, or ''. An awaited call takes time. So if the machine made a
+ * call at the very instant of its reply, it has probably forgotten an `await`.
  */
 const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): string => {
   const unawaited = calls.find(
@@ -111,13 +111,10 @@ const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): stri
     : ''
 }
 
-/**
- * A machine's handlers for the scenario's requests and events, by type. The exercise's machines.ts registers them with
- * `world.on`.
- */
+/** A machine's handlers for client requests and custom faults, by type. Its code registers them with `world.on`. */
 export type ScenarioInputHandlers = Map<string, (body: unknown) => unknown>
 
-/** The parts of a run that are visible to the machines that the exercise provides, but not to the solution. */
+/** The parts of a run that the exercise's own machines, such as clients, can reach, and the solution cannot. */
 interface WorldAccess {
   readonly solutionFile: string
   readonly setup: unknown
@@ -127,12 +124,12 @@ interface WorldAccess {
 }
 
 /**
- * Creates the `world` argument of a machine that the exercise provides, such as a client. Through it, the machine
- * receives the scenario's requests, records facts for the rules (`note`), and rejects malformed messages from the
- * solution (`complain`, `expect`). The type is the `World` of `netsplit.d.ts`, not the simulator's.
+ * Creates `world`, the privileged API that only the exercise's own machines get (the `World` of `netsplit.d.ts`, not
+ * the simulator's). Through it, a machine receives the scenario's requests, records what happened for the correctness
+ * checks (`note`), and rejects malformed messages from the solution (`complain`, `expect`).
  */
 export const createWorldApi = (
-  code: RunningCode,
+  code: MachineProcess,
   messaging: MachineMessaging,
   handlers: ScenarioInputHandlers,
   access: WorldAccess,
@@ -144,7 +141,7 @@ export const createWorldApi = (
   let setup: unknown
   return {
     get setup() {
-      setup ??= realm.natives.parse(JSON.stringify(access.setup))
+      setup ??= realm.intrinsics.parse(JSON.stringify(access.setup))
       return setup
     },
     now: () => simulation.nowMs,

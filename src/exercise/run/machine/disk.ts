@@ -3,24 +3,24 @@ import { type DiskContents, diskPropertyOf } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
-import type { RunningCode } from './running-code.ts'
+import type { MachineProcess } from './machine-process.ts'
 
 /** The disk of one machine. The simulator decides what a crash leaves of its contents. */
 export class MachineDisk {
   /**
-   * The pending syncs, oldest first. The simulator merges all syncs requested during one event into one. `outbox` tells
-   * the events apart, because each event has its own.
+   * The pending syncs, oldest first. The simulator merges all syncs requested during one event. It creates a new
+   * `outbox` for each event, so comparing outboxes shows whether two syncs are merged.
    */
-  readonly #syncs: { readonly outbox: unknown; readonly rootCause: string; readonly waiting: (() => void)[] }[] = []
+  readonly #syncs: { readonly outbox: unknown; readonly correlationId: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents
-  readonly #code: RunningCode
+  readonly #code: MachineProcess
   readonly #simulation: Simulation
   readonly #injector: FaultInjector
   readonly #recorder: Recorder | null
 
   constructor(
     contents: DiskContents,
-    code: RunningCode,
+    code: MachineProcess,
     simulation: Simulation,
     injector: FaultInjector,
     recorder: Recorder | null,
@@ -34,7 +34,7 @@ export class MachineDisk {
 
   get(key: string): Data {
     const json = this.#contents[diskPropertyOf(key)]
-    return json === undefined ? undefined : this.#code.realm.natives.parse(json)
+    return json === undefined ? undefined : this.#code.realm.intrinsics.parse(json)
   }
 
   set(key: string, value: unknown): void {
@@ -52,10 +52,10 @@ export class MachineDisk {
     const code = this.#code
     code.spend('syncs')
     const line = code.line()
-    return new code.realm.natives.Promise<void>(resolve => {
+    return new code.realm.intrinsics.Promise<void>(resolve => {
       const { outbox } = code
       if (this.#syncs.at(-1)?.outbox !== outbox)
-        this.#syncs.push({ outbox, rootCause: this.#simulation.rootCause, waiting: [] })
+        this.#syncs.push({ outbox, correlationId: this.#simulation.correlationId, waiting: [] })
       this.#syncs.at(-1)?.waiting.push(() => {
         if (code.isSolution) this.#recorder?.recordSync(code.id, line)
         resolve()
@@ -66,8 +66,8 @@ export class MachineDisk {
 
   /** Completes the oldest pending sync, on the simulator's `synced` event. */
   finishSync(): void {
-    const { rootCause, waiting } = this.#syncs.shift()!
-    this.#simulation.rootCause = rootCause
+    const { correlationId, waiting } = this.#syncs.shift()!
+    this.#simulation.correlationId = correlationId
     this.#injector.afterAction(this.#code.id, 'sync', '')
     for (const done of waiting) done()
   }

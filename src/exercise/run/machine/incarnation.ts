@@ -14,13 +14,13 @@ import type { MachineEventHandler } from '../sim-spec.ts'
 import type { ScenarioInput, Simulation } from '../simulation.ts'
 import { createMachineApi, createMachineRuntime, createWorldApi, type ScenarioInputHandlers } from './api.ts'
 import { MachineDisk } from './disk.ts'
+import { MachineProcess } from './machine-process.ts'
 import { MachineMessaging } from './messaging.ts'
 import type { Quota } from './quota.ts'
-import { RunningCode } from './running-code.ts'
 import { MachineTimers } from './timers.ts'
 
-/** What the machines of a run share. */
-interface Environment {
+/** The parts of a run that all its machines share. */
+interface RunEnvironment {
   readonly program: CompiledExercise
   readonly scenario: ExerciseScenario
   readonly simulation: Simulation
@@ -38,18 +38,18 @@ interface Environment {
  * event to one of them or to the machine's code.
  */
 export class MachineIncarnation implements MachineEventHandler {
-  readonly #environment: Environment
+  readonly #environment: RunEnvironment
   readonly #peers: readonly string[]
-  readonly #code: RunningCode
+  readonly #code: MachineProcess
   readonly #timers: MachineTimers
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
   readonly #runtime: MachineRuntime
   readonly #scenarioInputHandlers: ScenarioInputHandlers = new Map()
 
-  constructor(environment: Environment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
+  constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
     const { program, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
-    const code = new RunningCode(id, program, simulation, quota, lineFinder)
+    const code = new MachineProcess(id, program, simulation, quota, lineFinder)
     this.#environment = environment
     this.#peers = peers
     this.#code = code
@@ -92,7 +92,7 @@ export class MachineIncarnation implements MachineEventHandler {
   #start(): void {
     const { program, scenario, simulation, network, notes, recorder } = this.#environment
     const code = this.#code
-    simulation.rootCause = code.id
+    simulation.correlationId = code.id
     const name = code.isSolution ? 'default' : program.exercise.machines[code.id]!.runs
     const exported = code.module.evaluate()
     const main = exported?.[name] ?? exported
@@ -106,15 +106,15 @@ export class MachineIncarnation implements MachineEventHandler {
     const onStarted = (): void => {
       code.isStarting = false
     }
-    code.realm.natives.runAsync(() => main(machine, world), onStarted, code.fail)
+    code.realm.intrinsics.runAsync(() => main(machine, world), onStarted, code.fail)
   }
 
-  #handleScenarioInput({ rootCause, type, body = {}, done }: ScenarioInput): void {
+  #handleScenarioInput({ correlationId, type, body = {}, done }: ScenarioInput): void {
     const code = this.#code
-    const { runAsync, parse } = code.realm.natives
+    const { runAsync, parse } = code.realm.intrinsics
     const handler =
       this.#scenarioInputHandlers.get(type) ?? code.halt(`${code.id} has no world.on('${type}', ...); add it.`)
-    this.#environment.simulation.rootCause = rootCause
+    this.#environment.simulation.correlationId = correlationId
     runAsync(() => handler(parse(JSON.stringify(body))), done, code.fail)
   }
 }

@@ -7,8 +7,8 @@ import type { Network } from '../network.ts'
 import { CallExchange, ExercisePacket } from '../packet.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
-import { callErrorSiteOf, createCallError, uncaughtErrorOf } from './call-error.ts'
-import type { RunningCode } from './running-code.ts'
+import { callErrorReportOf, createCallError, uncaughtErrorOf } from './call-error.ts'
+import type { MachineProcess } from './machine-process.ts'
 import type { MachineTimers } from './timers.ts'
 
 interface Handler {
@@ -17,8 +17,8 @@ interface Handler {
 }
 
 /**
- * Sends and receives the messages of one running machine: one-way sends, calls, and replies. A reply is either an
- * answer (a result) or a refusal (an error from `machine.refuse`).
+ * Sends and receives the messages of one running machine: one-way sends, calls, and replies. In the exercise API, a
+ * successful reply is an `answer`, and an error reply (from `machine.refuse`) is a `refusal`.
  */
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
@@ -28,7 +28,7 @@ export class MachineMessaging {
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
   readonly #earlyMessages: ExercisePacket[] = []
-  readonly #code: RunningCode
+  readonly #code: MachineProcess
   readonly #timers: MachineTimers
   readonly #program: CompiledExercise
   readonly #simulation: Simulation
@@ -36,7 +36,7 @@ export class MachineMessaging {
   readonly #recorder: Recorder | null
 
   constructor(
-    code: RunningCode,
+    code: MachineProcess,
     timers: MachineTimers,
     program: CompiledExercise,
     simulation: Simulation,
@@ -51,12 +51,9 @@ export class MachineMessaging {
     this.#recorder = recorder
   }
 
-  /**
-   * Sends a message without waiting for a reply. The arguments come from unchecked code, which is halted if they are
-   * wrong.
-   */
+  /** Transmits a one-way message or a call's request. Halts the calling code if the arguments are invalid. */
   send(kind: 'call' | 'send', to: unknown, type: unknown, body: unknown = {}): ExercisePacket {
-    const code: RunningCode = this.#code
+    const code: MachineProcess = this.#code
     const { machines } = this.#program.exercise
     if (typeof to !== 'string' || !Object.hasOwn(machines, to)) {
       const name = toShortLine(String(to), 40)
@@ -68,22 +65,19 @@ export class MachineMessaging {
     return this.#transmit(kind, to, type, code.serialize(body, 'The message', type), code.line(type), null)
   }
 
-  /**
-   * Sends a call and resolves with the result. It rejects with a `CallError` after a timeout, or if the receiver
-   * replies with an error (`machine.refuse`).
-   */
+  /** Sends a call and resolves with the result. Rejects with a `CallError` after a timeout or an error reply. */
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#code
     const request = this.send('call', to, type, body)
     const exchange = new CallExchange(request)
     this.#network.calls.push(exchange)
-    return new realm.natives.Promise((resolve, reject) => {
+    return new realm.intrinsics.Promise((resolve, reject) => {
       const end = (reply: ExercisePacket | null): void => {
         this.#pendingCalls.delete(request)
         this.#timers.stop(timer)
         exchange.end(this.#simulation.nowMs, reply)
         if (reply === null) this.#recorder?.recordTimeout(request)
-        const answer = reply === null ? { code: 'timeout' } : realm.natives.parse(reply.json)
+        const answer = reply === null ? { code: 'timeout' } : realm.intrinsics.parse(reply.json)
         const ending = reply === null ? 'times out' : `is refused with "${answer?.code}"`
         if (reply?.kind === 'answer') resolve(answer)
         else
@@ -94,10 +88,7 @@ export class MachineMessaging {
     })
   }
 
-  /**
-   * Creates the error for a timeout or refusal that arises now, at `line` of this machine's file; see
-   * `createCallError`.
-   */
+  /** Creates the error for a timeout or refusal that arises now, at `line` of this machine's file. */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
     const { realm, module } = this.#code
     return createCallError(realm, code, details, { file: module.file, line, text, atMs: this.#simulation.nowMs })
@@ -125,8 +116,8 @@ export class MachineMessaging {
     const { realm, isStarting } = this.#code
     const handler = this.handlers.get(packet.type)
     if (handler !== undefined)
-      realm.natives.runAsync(
-        () => handler.handle(realm.natives.parse(packet.json), packet.from),
+      realm.intrinsics.runAsync(
+        () => handler.handle(realm.intrinsics.parse(packet.json), packet.from),
         (answer = {}) =>
           this.#reply(
             packet,
@@ -142,19 +133,16 @@ export class MachineMessaging {
 
   #handleFailure(packet: ExercisePacket, error: unknown): void {
     const { id } = this.#code
-    const site = callErrorSiteOf(error)
-    const { code = 'timeout', details } = site === undefined ? {} : (error as Partial<CallError>)
-    if (site === undefined) this.#reportThrown(error)
+    const report = callErrorReportOf(error)
+    const { code = 'timeout', details } = report === undefined ? {} : (error as Partial<CallError>)
+    if (report === undefined) this.#reportThrown(error)
     // The handler has made a call that timed out, and has not caught the error. That call may still have taken effect,
     // so send no reply: a refusal would claim that nothing had happened.
-    else if (code === 'timeout') this.#recorder?.recordSentence(id, `leaves ${packet.type} unanswered`, site.line)
-    else this.#reply(packet, 'refusal', { code, details }, site.line)
+    else if (code === 'timeout') this.#recorder?.recordSentence(id, `leaves ${packet.type} unanswered`, report.line)
+    else this.#reply(packet, 'refusal', { code, details }, report.line)
   }
 
-  /**
-   * Reports an error that a handler has thrown. A TypeError right after making a call suggests a missing `await`, so
-   * the report then includes a hint.
-   */
+  /** Reports a handler's exception. A TypeError at the instant of a `machine.call` suggests a missing `await`. */
   #reportThrown(error: unknown): void {
     const { realm, module } = this.#code
     const { text, ...location } = uncaughtErrorOf(error, realm, module.file)
@@ -208,7 +196,7 @@ export class MachineMessaging {
       type,
       json,
       atMs: this.#simulation.nowMs,
-      rootCause: this.#simulation.rootCause,
+      correlationId: this.#simulation.correlationId,
       line,
       call,
     })

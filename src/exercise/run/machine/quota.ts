@@ -37,11 +37,11 @@ export class Quota {
     this.#simulation = simulation
   }
 
-  /** Adds `amount` to what has been used. Returns an error message if that exceeds the limit, and otherwise null. */
+  /** Adds `amount` to what has been used. Returns an error message if the total exceeds the limit, otherwise null. */
   spend(resource: QuotaResource, amount: number): string | null {
     this.used[resource] += amount
-    // Send the watchdog a heartbeat. Recording thousands of messages or log lines is slow, and should end in a quota
-    // error rather than be mistaken for a hang.
+    // Recording thousands of messages or log lines is slow. Send a heartbeat for every thousandth, so that a flood ends
+    // in a quota error rather than being killed as a hang.
     if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limit, message] = LIMITS[resource]
     const max = limit * this.#simulation.limitMultiplier

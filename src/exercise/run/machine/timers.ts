@@ -1,17 +1,14 @@
 import { toShortLine } from '../../code/code-error.ts'
 import type { Simulation } from '../simulation.ts'
-import type { RunningCode } from './running-code.ts'
+import type { MachineProcess } from './machine-process.ts'
 
-/** Per machine, including the timeouts of its calls. More are reported as a flood, probably from a missing `await`. */
+/** A machine with more pending timers and calls than this is halted, as its code probably lacks an `await`. */
 const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /**
-   * The `Simulation.rootCause` when the timer was set. Whatever the timer's action does is attributed to the same
-   * cause.
-   */
-  readonly rootCause: string
+  /** Identifies the client request or other origin that led to the timer. The timer's action inherits it. */
+  readonly correlationId: string
   readonly everyMs: number | null
 }
 
@@ -19,22 +16,22 @@ interface Timer {
 export class MachineTimers {
   readonly #pending = new Map<number, Timer>()
   #lastId = 0
-  readonly #code: RunningCode
+  readonly #code: MachineProcess
   readonly #simulation: Simulation
 
-  constructor(code: RunningCode, simulation: Simulation) {
+  constructor(code: MachineProcess, simulation: Simulation) {
     this.#code = code
     this.#simulation = simulation
   }
 
-  /** Sets a timer and returns its id. `ms` comes from unchecked code, which is halted if it is not a number. */
+  /** Sets a timer and returns its id. Halts the calling code if `ms` is not a number. */
   start(ms: unknown, action: () => unknown, repeats: boolean): number {
     if (typeof ms !== 'number' || Number.isNaN(ms))
       return this.#code.halt(`A time must be a number of milliseconds, but this one is ${toShortLine(String(ms), 40)}.`)
     if (this.#pending.size >= MAX_PENDING_TIMERS)
       this.#code.halt('The code floods the machine with over 5,000 calls and timers at once; is an "await" missing?')
     const id = ++this.#lastId
-    this.#pending.set(id, { action, rootCause: this.#simulation.rootCause, everyMs: repeats ? ms : null })
+    this.#pending.set(id, { action, correlationId: this.#simulation.correlationId, everyMs: repeats ? ms : null })
     this.#arm(id, ms)
     return id
   }
@@ -45,11 +42,11 @@ export class MachineTimers {
 
   /** Runs the timer's action, on the simulator's `timer` event. */
   fire(id: number): void {
-    const { action, rootCause, everyMs } = this.#pending.get(id)!
-    this.#simulation.rootCause = rootCause
+    const { action, correlationId, everyMs } = this.#pending.get(id)!
+    this.#simulation.correlationId = correlationId
     if (everyMs === null) this.#pending.delete(id)
     else this.#arm(id, everyMs)
-    this.#code.realm.natives.runAsync(action, () => {}, this.#code.fail)
+    this.#code.realm.intrinsics.runAsync(action, () => {}, this.#code.fail)
   }
 
   #arm(id: number, ms: number): void {

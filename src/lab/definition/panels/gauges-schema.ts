@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { QUANTITY_UNITS } from '../../panels/format-quantity.ts'
-import { NEUTRAL_COLOURS } from '../../panels/label.ts'
+import { CATEGORICAL_COLOURS } from '../../panels/label.ts'
 import type { DeepReadonly } from '../deep-readonly.ts'
 import { liveLabelSchema } from './live-label-schema.ts'
 
@@ -27,7 +27,7 @@ const amount = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a non-negative number, a measure, {events}, {bytes}, {of, per, minus, when}, or a list of these',
 })
 
-const tint = z.enum([...NEUTRAL_COLOURS, 'plain', 'old', 'ok', 'bad', 'lit'])
+const tint = z.enum([...CATEGORICAL_COLOURS, 'plain', 'old', 'ok', 'bad', 'lit'])
 
 const part = z.strictObject({
   name: z.string().min(1).describe('What the legend calls it.'),
@@ -60,15 +60,12 @@ export const gaugesPanelSchema = z.strictObject({
   caption: liveLabelSchema.describe('A sentence below the gauges.').optional(),
 })
 
-/**
- * One operand of a gauge's amount, as written in a lab file: a number, a measure, or a running total of events or
- * bytes.
- */
+/** An unparsed number for a gauge: a constant, a metric such as `latency of bob`, or a total of events or bytes. */
 export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
  * A quantity on a gauge, as written in a lab file. It is one of:
  * - a single operand, such as a number or a measure;
- * - the formula `of / per - minus`, optionally restricted by the condition `when`;
+ * - `{of, per, minus, when}`, which means `of / per - minus` while the condition `when` holds;
  * - a list of these, where the first that applies and has a value is used.
  */
 export type GaugeAmountDefinition = DeepReadonly<z.infer<typeof amount>>

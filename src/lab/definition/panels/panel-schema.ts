@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { DeepReadonly } from '../deep-readonly.ts'
-import { chainPanelSchema } from './chain-schema.ts'
+import { blockchainPanelSchema } from './chain-schema.ts'
 import { gaugesPanelSchema } from './gauges-schema.ts'
 import { gossipPanelSchema } from './gossip-schema.ts'
 import { electionPanelSchema, logsPanelSchema, votesPanelSchema } from './logs-schema.ts'
@@ -8,7 +8,7 @@ import { quorumPanelSchema } from './quorum-schema.ts'
 import { requestsPanelSchema } from './requests-schema.ts'
 import { breakerPanelSchema, workersPanelSchema } from './service-schemas.ts'
 import { statesPanelSchema } from './states-schema.ts'
-import { stillPanelSchema } from './still-schema.ts'
+import { staticPanelSchema } from './still-schema.ts'
 import { tablePanelSchema } from './table-schema.ts'
 import { timelinePanelSchema } from './timeline-schema.ts'
 import { treePanelSchema } from './tree-schema.ts'
@@ -25,7 +25,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   requestsPanelSchema,
   treePanelSchema,
   statesPanelSchema,
-  chainPanelSchema,
+  blockchainPanelSchema,
   breakerPanelSchema,
   workersPanelSchema,
   waterfallPanelSchema,
@@ -34,9 +34,9 @@ export const panelSchema = z.discriminatedUnion('kind', [
   electionPanelSchema,
   votesPanelSchema,
   quorumPanelSchema,
-  stillPanelSchema,
+  staticPanelSchema,
 ])
 
-/** A panel as a lab file writes it, with its conditions and measures still as text. */
+/** A panel as a lab file writes it. Its conditions and metrics, such as `latency of bob`, are still unparsed. */
 export type PanelDefinition = DeepReadonly<z.infer<typeof panelSchema>>
 export type PanelDefinitionOf<Kind extends PanelDefinition['kind']> = Extract<PanelDefinition, { readonly kind: Kind }>

@@ -1,7 +1,6 @@
 import * as z from 'zod'
 
-/** A panel that shows a fixed text diagram, like a still picture, whatever the run does. */
-export const stillPanelSchema = z.strictObject({
+export const staticPanelSchema = z.strictObject({
   kind: z.literal('still').describe('A fixed diagram of something that does not run.'),
   title: z.string().min(1).describe('The heading.'),
   lines: z.array(z.string()).min(1).describe('The diagram, line by line.'),

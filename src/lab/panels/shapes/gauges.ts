@@ -6,27 +6,18 @@ export interface GaugePart {
   readonly tint?: LabelColour | undefined
   /** The part's name in the legend. Within a `GaugesShape`, parts with the same name have the same fill pattern. */
   readonly name?: string | undefined
-  /**
-   * The amount with its unit, for a screen reader. The legend has one entry per name, so it shows the amount only if no
-   * other gauge has a part of this name.
-   */
-  readonly value?: string | undefined
+  /** The amount with its unit, such as `1.2 MB`, for the legend and for screen readers. */
+  readonly amountText?: string | undefined
 }
 
-/** A quantity against its limit. */
+/** A horizontal bar that shows a quantity, and optionally a limit that the quantity should stay below. */
 export interface Gauge {
   readonly label: Label
   /** Drawn end to end. A part above zero is always visible, however small. */
   readonly parts: readonly GaugePart[]
-  /**
-   * Whether to name the bar's segments with lines that point at them, instead of a legend. The legend is still used if
-   * the names do not fit, or if another gauge needs it.
-   */
+  /** Whether to name the parts with callout lines instead of a legend, if they fit and no other gauge has names. */
   readonly hasPointers?: boolean | undefined
-  /**
-   * The amount that fills the width, unless the parts or the limit exceed it. Gauges with the same `max` can be
-   * compared by eye.
-   */
+  /** The amount that fills the width, unless the parts or the limit exceed it. Equal values give equal scales. */
   readonly max: number
   /** A line across the bar with its meaning below it, such as `budget $300`. */
   readonly limit?: { readonly amount: number; readonly label: string } | undefined
@@ -36,10 +27,7 @@ export interface Gauge {
   readonly note?: Label | undefined
 }
 
-/**
- * Gauges, one below the other. If they do not all fit, those with text that is `bad` or highlighted have priority, and
- * the rest are only counted.
- */
+/** A stack of gauges. If some must give way to "and 3 more", those with `bad` or `highlight` text are kept first. */
 export interface GaugesShape {
   readonly kind: 'gauges'
   readonly gauges: readonly Gauge[]

@@ -2,21 +2,15 @@ import type { Label } from '../label.ts'
 
 /** The content of one place in a grid: a cell of the body, or the head of a row or a column. */
 export interface GridCell extends Label {
-  /**
-   * Draws the text on a solid background. This marks data, such as a log entry, as opposed to a remark such as "on its
-   * way".
-   */
+  /** Draws the text on a solid background, which sets data such as a log entry apart from remarks. */
   readonly filled?: boolean | undefined
-  /** With `filled`: draws a dashed outline instead, for data that is not final, such as an uncommitted entry. */
+  /** Draws a `filled` cell with a dashed outline and no background, for data such as an uncommitted entry. */
   readonly tentative?: boolean | undefined
-  /** A second line, which moves beside the first if there are too few rows. An empty one still reserves its space. */
+  /** A second line of text, or a suffix if the panel is short of rows. An empty text still reserves the space. */
   readonly detail?: Label | undefined
 }
 
-/**
- * One row of a `GridShape`. `head` is drawn at its left, and `cells` has an entry for each column, undefined where it
- * is empty.
- */
+/** One row of a `GridShape`. `head` is the row header, and `cells` has an entry for each column. */
 export interface GridRow {
   readonly head: GridCell
   readonly cells: readonly (GridCell | undefined)[]
@@ -27,7 +21,7 @@ export interface GridRow {
    * nothing moves when a box appears. Undefined reserves nothing.
    */
   readonly framed?: boolean | undefined
-  /** An arrow down to the next row and one back up, each with a label. */
+  /** A request to the next row and its response, drawn as two labelled arrows between the rows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 
@@ -46,16 +40,12 @@ export interface GridShape {
   /** A vertical line to the right of column `after`. The label says what lies to its left. */
   readonly divider?: { readonly after: number; readonly label: Label } | undefined
   /**
-   * Set if the columns are in order, like a log. They then scroll instead of wrapping.
-   *
-   * `focus` is the index of the column to keep in view. It defaults to the first of `frame.columns`, or else to the
-   * last column. `earlier` and `later` count the columns that exist before and after those in `columns`.
+   * Set if the columns form a sequence, like a log. They then scroll instead of shrinking to fit. `focus` is the column
+   * to keep in view (default: the first boxed by `frame`, or else the last). `earlier` and `later` count the columns
+   * that are left out before and after `columns`.
    */
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined
-  /**
-   * Minimum widths of the row heads, the cells and the notes, where there is room, so that columns stay in place while
-   * their contents change.
-   */
+  /** `headWidth`, `cellWidth` and `noteWidth` are minimums, where there is room, so that columns stay in place. */
   readonly headWidth?: number | undefined
   readonly cellWidth?: number | undefined
   readonly noteWidth?: number | undefined

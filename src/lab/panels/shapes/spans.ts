@@ -1,11 +1,11 @@
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Label } from '../label.ts'
 
-/** An interval of time. Its text is drawn inside the bar, or next to it if the bar is too short. */
+/** A labelled interval of time. The label is drawn inside the bar, or next to it if the bar is too short. */
 export interface SpanBar extends Label {
   readonly fromUs: number
   readonly toUs: number
-  /** It has not ended yet, and gets an arrowhead. */
+  /** Whether the interval has yet to end. An open bar gets an arrowhead. */
   readonly isOpen?: boolean | undefined
   /** Drawn as a line instead of a block, for less important intervals. */
   readonly isThin?: boolean | undefined
@@ -24,10 +24,10 @@ export interface SpanBar extends Label {
 /** The kinds of symbol that can mark a moment on a time axis. */
 export const MARK_SYMBOLS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
-/** Something that happens at one moment. Its text is shown where there is room. */
-export interface SpanMark extends Label {
+/** A symbol for something that happens at one moment. Its label is shown where there is room. */
+export interface PointMark extends Label {
   readonly atUs: number
-  /** Which symbol to draw. It is called `sign` because lab files use that word. */
+  /** Which symbol to draw, from the lab file's key `sign`. */
   readonly sign: (typeof MARK_SYMBOLS)[number]
 }
 
@@ -36,21 +36,19 @@ export interface SpanRow {
   readonly label: Label
   /** Sorted by start time. Bars that overlap are drawn one below the other. */
   readonly bars: readonly SpanBar[]
-  readonly marks?: readonly SpanMark[] | undefined
+  readonly marks?: readonly PointMark[] | undefined
 }
 
-/** A vertical line through all rows, such as a deadline. `atUs` is `Infinity` while its time is not known yet. */
-export interface SpanRule extends Label {
+/** A vertical line through all rows, such as a deadline. `atUs` is `Infinity` until the time is known. */
+export interface VerticalLine extends Label {
   readonly atUs: number
 }
 
-/**
- * A vertical line between two bars, which shows that one ended before the other started. `text` is not shown on an axis
- * that is drawn to scale.
- */
-export interface SpanGap {
+/** A vertical line between two bars, which shows that one ended before the other started. */
+export interface PrecedenceLine {
   readonly earlierBar: SpanBar
   readonly laterBar: SpanBar
+  /** Written on an `OrderAxis`, such as `Alice is done`. A `TimeAxis` needs the space for its ticks. */
   readonly text: string
 }
 
@@ -59,30 +57,28 @@ export interface TimeAxis {
   readonly kind: 'time'
   readonly fromUs: number
   readonly toUs: number
-  /**
-   * A duration that several bars share. If possible, this duration gets a whole number of screen columns, so that
-   * rounding does not make those bars look unequal.
-   */
+  /** The length of bars that must look equal despite rounding. If possible, it gets a whole number of columns. */
   readonly unitUs?: number | undefined
-  /** If set, the axis has a break at `toUs`: it skips ahead from there, and ends at this later time. */
+  /** If set, the axis is to scale only up to `toUs`. A break (`//`) follows, and then this time at the right edge. */
   readonly endAfterBreakUs?: number | undefined
 }
 
-/** An axis that shows only which bars precede or overlap which. */
+/** An axis that is not to scale: it shows the order of the bars' starts and ends, but not their durations. */
 export interface OrderAxis {
   readonly kind: 'order'
-  /** The axis's caption, such as `time`. Without one, the axis numbers the bars as steps. */
+  /** A caption, such as `time`. Without one, the axis is labelled `step 1`, `step 2` and so on, one for each bar. */
   readonly text?: string | undefined
 }
 
-/** Bars and marks on a time axis. */
+/** A Gantt chart: rows of time spans (bars) and point marks above a shared axis. */
 export interface SpansShape {
   readonly kind: 'spans'
   /** A `TimeAxis` draws durations to scale. An `OrderAxis` makes each bar as wide as its text. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
-  readonly rules?: readonly SpanRule[] | undefined
-  readonly gap?: SpanGap | undefined
+  /** Vertical lines through all rows. */
+  readonly rules?: readonly VerticalLine[] | undefined
+  readonly gap?: PrecedenceLine | undefined
   /** Whether each row takes a single line of the screen, with no blank line between rows. */
   readonly isDense?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */

@@ -3,7 +3,6 @@ import type { Label } from '../label.ts'
 /** One state in the diagram of a state machine. */
 export interface StateBox {
   readonly name: string
-  /** `row` and `column` place the box in the diagram. Both count from 0. */
   readonly row: number
   readonly column: number
   readonly notes: readonly Label[]

@@ -4,9 +4,6 @@ import type { Label } from '../label.ts'
 export interface TextShape {
   readonly kind: 'text'
   readonly lines: readonly (readonly Label[])[]
-  /**
-   * For a diagram made of characters: the description that a screen reader gets instead. Lines with an `alt` are never
-   * wrapped.
-   */
+  /** For a diagram made of characters: what a screen reader gets instead. Setting it also turns wrapping off. */
   readonly alt?: string
 }

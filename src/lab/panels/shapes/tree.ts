@@ -5,14 +5,14 @@ export interface TreeNode {
   readonly id: string
   /** The ids of its parents, which come before it in `TreeShape.nodes`: none for a root, several for a merge. */
   readonly parents: readonly string[]
-  /** The label's colour also applies to the line that leads to the node, if the label is dimmed or highlighted. */
+  /** A tint of `dim` or `highlight` marks a path through the tree, so it also colours the line from the parent. */
   readonly label: Label
   /** Labels the line that leads here, such as the answer to the parent's question. */
   readonly edge?: Label | undefined
   readonly notes: readonly Label[]
 }
 
-/** A hierarchy drawn from the top down: a decision tree, or versions and their merge. */
+/** A hierarchy drawn from the top down, such as a decision tree. Branches may rejoin, as versions do in a merge. */
 export interface TreeShape {
   readonly kind: 'tree'
   readonly nodes: readonly TreeNode[]
@@ -23,23 +23,18 @@ export interface BranchNode {
   readonly label: Label
   /** The node is on an abandoned branch, and is drawn hollow and faint. */
   readonly isDropped?: boolean | undefined
-  /**
-   * Two annotations that point at the node. A node that has either stays visible when a long series of nodes is
-   * collapsed into a count.
-   */
+  /** A callout above the node. A node with a callout stays visible when its neighbours are collapsed into a count. */
   readonly labelAbove?: Label | undefined
   readonly labelBelow?: Label | undefined
 }
 
-/** One row of a `BranchesShape`: consecutive nodes, from the root or a fork to a leaf. */
+/** One row of a `BranchesShape`: consecutive tree nodes, from the root or a fork to a leaf. */
 export interface TreeBranch {
-  /**
-   * The branch that it forks from, as an index into `BranchesShape.branches`. That branch comes earlier in the list.
-   */
+  /** The index in `BranchesShape.branches` of the branch from which this one forks. Parents come first there. */
   readonly parent?: number | undefined
   /** The depth of the branch's first node in the tree. The root has depth 0. */
   readonly startDepth: number
-  /** Never empty. The root of the tree is drawn as plain text, unlike the other nodes. */
+  /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
   readonly nodes: readonly BranchNode[]
   readonly caption: Label
 }

@@ -12,50 +12,48 @@ import type { Label } from '../label.ts'
 import type { BranchNode, TreeBranch } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
 
-/**
- * An abandoned branch is hidden once it is this many blocks behind the longest published chain. A branch that holds a
- * payment stays, to show that the payment was undone.
- */
+/** An abandoned branch without payments is hidden once it is this many blocks behind the longest published chain. */
 const HIDE_WHEN_BLOCKS_BEHIND = 3
 
-/** A server of the blockchain, with its view of the chain. */
+/** A server of the blockchain, with its copy of the chain. */
 type Peer = BlockchainDetails & { readonly id: NodeId }
-/** Consecutive blocks of one chain, oldest first. */
-type Path = readonly BlockDetails[]
+/** Oldest block first. */
+type ChainSegment = readonly BlockDetails[]
 
 /**
- * For each merchant, the id of its chain's tip when it last delivered goods. A merchant is a server that does not mine,
- * and delivers once a payment to it has enough confirmations.
+ * For each merchant, the id of its chain's tip when it last handed over goods. A merchant is a server that does not
+ * mine, and hands over goods once a payment has enough confirmations.
  */
-type Deliveries = Readonly<Record<string, string>>
+type TipsAtGoodsDelivery = Readonly<Record<string, string>>
 
 interface BlockchainView {
-  readonly deliveries: Deliveries
+  readonly deliveries: TipsAtGoodsDelivery
   readonly peers: readonly Peer[]
   /** The height of the longest chain that has been published, as opposed to mined in secret. */
   readonly height: number
-  pathTo(id: string): Path
+  pathTo(id: string): ChainSegment
   name(id: string): string
 }
 
-/** How many blocks two paths have in common at their start. */
-const sharedLength = (a: Path, b: Path): number => a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
+/** How many blocks two segments have in common at their start. */
+const sharedLength = (a: ChainSegment, b: ChainSegment): number =>
+  a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
 
 /**
- * The paths to draw, from the genesis block to each leaf of the block tree. An abandoned branch that is far behind is
- * left out, unless it holds a payment, which the panel shows as undone.
+ * The chains to draw, from the genesis block to each leaf of the block tree. A stale fork is left out, unless it holds
+ * a payment: the panel shows that the reorganisation reverted it.
  *
- * The paths are sorted by the miner of their first block after the fork, with attackers last. A branch thus keeps its
- * row as it grows.
+ * Forks are ordered by who mined their first block: as in `peers`, but attackers last. So a growing fork keeps its row.
  */
 const visiblePathsOf = (
   blocks: readonly BlockDetails[],
   { peers, height, pathTo }: BlockchainView,
-): readonly Path[] => {
+): readonly ChainSegment[] => {
   const parents = new Set(blocks.map(({ parent }) => parent))
   const live = peers.flatMap(({ tip, secretTip }) => [tip, secretTip ?? tip]).map(pathTo)
   const miners = peers.toSorted((a, b) => Number(a.isAttacker) - Number(b.isAttacker)).map(({ id }): string => id)
-  const rank = (path: Path, otherPath: Path): number => miners.indexOf(path[sharedLength(path, otherPath)]?.miner ?? '')
+  const rank = (path: ChainSegment, otherPath: ChainSegment): number =>
+    miners.indexOf(path[sharedLength(path, otherPath)]?.miner ?? '')
   return blocks
     .filter(({ id }) => !parents.has(id))
     .map(({ id }) => pathTo(id))
@@ -71,12 +69,12 @@ const visiblePathsOf = (
 
 const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
 
-/**
- * The caption of a branch. Returns undefined for an abandoned branch, which holds no peer's tip.
- *
- * `ownBlocks` are the blocks that belong to this branch alone, and `isForked` says whether other branches are shown.
- */
-const captionOf = (ownBlocks: Path, isForked: boolean, { peers, height, name }: BlockchainView): Label | undefined => {
+/** The caption of a branch, given the blocks that belong to it alone. Undefined if the branch is abandoned. */
+const captionOf = (
+  ownBlocks: ChainSegment,
+  isForked: boolean,
+  { peers, height, name }: BlockchainView,
+): Label | undefined => {
   const leaf = ownBlocks.at(-1)!
   const lead = leaf.height - height
   const owner = peers.find(({ secretTip }) => secretTip === leaf.id)
@@ -115,7 +113,7 @@ const nodeOf = (
 }
 
 const branchesOf = (
-  paths: readonly Path[],
+  paths: readonly ChainSegment[],
   blockchain: BlockchainView,
   pageContext: PanelPageContext,
 ): readonly TreeBranch[] => {
@@ -137,15 +135,15 @@ const branchesOf = (
 }
 
 /** The status of the payments to a merchant, as the merchant sees it. */
-const saleOf = (
-  { id, delivered, requiredConfirmations, confirmationsByPayment }: Peer,
+const paymentStatusLabel = (
+  { id, fulfilledPayments, requiredConfirmations, confirmationsByPayment }: Peer,
   blocks: readonly BlockDetails[],
 ): Label => {
   const payments = blocks.flatMap(block => block.payments).filter(({ value }) => value === id)
-  const sales = payments.filter(({ op }) => delivered.includes(op))
+  const sales = payments.filter(({ op }) => fulfilledPayments.includes(op))
   if (sales.some(({ op }) => confirmationsByPayment[op] === undefined))
     return { text: 'delivered, but the coin is gone', tint: 'bad' }
-  const pending = payments.find(({ op }) => !delivered.includes(op) && confirmationsByPayment[op] !== undefined)
+  const pending = payments.find(({ op }) => !fulfilledPayments.includes(op) && confirmationsByPayment[op] !== undefined)
   if (pending)
     return {
       text: `has ${confirmationsByPayment[pending.op]} of ${formatCount(requiredConfirmations, 'confirmation')}`,
@@ -171,7 +169,7 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
 }
 
 /** Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. */
-export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, Deliveries> = (
+export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, TipsAtGoodsDelivery> = (
   definition,
   lab,
   path,
@@ -184,13 +182,13 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
     observe: (deliveries, { effects }, run) => {
       const note = effects.find(effect => effect.type === 'note' && effect.text === 'delivers')
       if (note?.type !== 'note') return deliveries
-      const peer = run.details(note.node).blockchain
-      // A merchant writes `delivers` to the trace for every payment that it sees confirmed, whoever the payee is. The
-      // panel marks a delivery only if the merchant itself was paid.
-      const isPaidToMerchant = peer?.blocks.some(({ payments }) =>
-        payments.some(({ op, value }) => op === peer.delivered.at(-1) && value === note.node),
+      const merchant = run.details(note.node).blockchain
+      // The protocol traces `delivers` (hands over the goods) for every payment that a merchant sees confirmed, without
+      // checking the payee. The panel marks only the deliveries that this merchant was paid for.
+      const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
+        payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
       )
-      return peer && isPaidToMerchant ? { ...deliveries, [note.node]: peer.tip } : deliveries
+      return merchant && isPaidToMerchant ? { ...deliveries, [note.node]: merchant.tip } : deliveries
     },
     picture: (run, pageContext, deliveries = {}) => {
       const peers = run.servers.flatMap(id => {
@@ -199,7 +197,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       })
       const byId = new Map(peers.flatMap(peer => peer.blocks.map(block => [block.id, block] as const)))
       const blocks = [...byId.values()]
-      const pathTo = (id: string): Path => {
+      const pathTo = (id: string): ChainSegment => {
         const found: BlockDetails[] = []
         for (let block = byId.get(id); block; block = byId.get(block.parent)) found.push(block)
         return found.reverse()
@@ -220,7 +218,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
         }))
       const sales = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
-        .map(peer => [{ text: `${name(peer.id)} ` }, saleOf(peer, blocks)])
+        .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks)])
       const ids = peers.map(({ id }) => id)
       const links = definition.network ? [networkLine(ids, run, pageContext)] : []
       return {

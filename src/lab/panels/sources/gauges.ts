@@ -8,23 +8,21 @@ import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import { compileGaugeAmount, type EventIncrement, type GaugeCompileContext } from '../gauge-amount.ts'
-import { colourOfTint, NEUTRAL_COLOURS } from '../label.ts'
+import { CATEGORICAL_COLOURS, colourOfTint } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/**
- * The running totals that the gauges show, such as the bytes delivered so far. There is one for each `EventIncrement`.
- */
+/** Sums over the events so far, such as the bytes delivered: one for each of `GaugeCompileContext.increments`. */
 type RunningTotals = readonly number[]
-/** A value that is computed from the current state of the run each time that the panel is drawn. */
+/** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
 
-interface Reading {
+interface GaugeWithScaleKey {
   readonly gauge: Gauge
-  /** A key made of the gauge's unit and declared `max`. Gauges with the same key are drawn to the same scale. */
-  readonly scale: string
+  /** The gauge's unit and declared `max`. Gauges with the same key are drawn to the same scale. */
+  readonly scaleKey: string
 }
 
 const format = (amount: number, unit: ChartUnit = 'count'): string => formatQuantity(amount, unit).replace(/\.00$/, '')
@@ -52,17 +50,14 @@ const compileParts = (
       return {
         name,
         amount,
-        tint: colourOfTint(tint) ?? colourOf(name) ?? NEUTRAL_COLOURS[index],
-        value: format(amount, definition.unit),
+        tint: colourOfTint(tint) ?? colourOf(name) ?? CATEGORICAL_COLOURS[index],
+        amountText: format(amount, definition.unit),
       }
     })
   }
 }
 
-/**
- * For a gauge that is over its limit: splits its single unnamed part at the limit, and makes the excess red. Named
- * parts are left as they are.
- */
+/** Splits a one-part bar at the limit, and makes the excess red. Named parts keep their colours from the legend. */
 const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugePart[] =>
   parts.flatMap(part =>
     part.name === undefined
@@ -78,7 +73,7 @@ const compileGauge = (
   lab: Lab,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): Evaluator<Reading | undefined> => {
+): Evaluator<GaugeWithScaleKey | undefined> => {
   const { unit = 'count', limitLabel = 'limit' } = definition
   const text = (key: 'label' | 'value' | 'note'): LiveLabel =>
     compileLiveLabel(definition[key], lab, [...path, key], context.wildcardValue)
@@ -102,14 +97,14 @@ const compileGauge = (
       value: readingOf(run, pageContext) ?? { text: reading, tint: isOver ? 'bad' : 'strong' },
       note: definition.note === undefined ? undefined : (noteOf(run, pageContext) ?? { text: '' }),
     }
-    return { gauge, scale: `${unit} ${max}` }
+    return { gauge, scaleKey: `${unit} ${max}` }
   }
 }
 
-const toSharedScales = (readings: readonly Reading[]): readonly Gauge[] => {
+const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[] => {
   const scales = new Map<string, number>()
-  for (const { gauge, scale } of readings) scales.set(scale, Math.max(gauge.max, scales.get(scale) ?? 0))
-  return readings.map(({ gauge, scale }) => ({ ...gauge, max: scales.get(scale)! }))
+  for (const { gauge, scaleKey } of readings) scales.set(scaleKey, Math.max(gauge.max, scales.get(scaleKey) ?? 0))
+  return readings.map(({ gauge, scaleKey }) => ({ ...gauge, max: scales.get(scaleKey)! }))
 }
 
 /**

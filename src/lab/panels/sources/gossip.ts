@@ -9,9 +9,7 @@ import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Label } from '../label.ts'
 
-/**
- * A message from an informed node: one that has the update being gossiped, according to the panel's `knows` condition.
- */
+/** A message from a node that has the update being gossiped, according to the panel's `knows` condition. */
 interface GossipMessage {
   readonly from: NodeId
   readonly to: NodeId
@@ -36,10 +34,7 @@ interface Lane {
 }
 
 const INITIAL_SPREAD: Spread = { informed: [], origins: [], messages: [] }
-/**
- * Once this many messages have been recorded, further messages to nodes that already have the update are left out. This
- * keeps the diagram short.
- */
+/** To keep the diagram short, messages to nodes that already have the update are left out beyond this count. */
 const MESSAGE_SOFT_LIMIT = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly Label[] = [
@@ -49,21 +44,18 @@ const LEGEND: readonly Label[] = [
 ]
 
 /**
- * The round to which a new message from `sender` belongs. Nodes do not gossip in lockstep, so a new round starts when a
- * node sends a second time, or passes on what it learnt in this round.
+ * The round in which to draw a new message from `sender`. Nodes do not gossip in lockstep, so the panel starts a new
+ * round whenever the sender has already sent a message, or only just learnt the update, in the current one.
  */
 const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   const last = earlier.at(-1)?.round ?? 1
-  const isBusy = earlier.some(
+  const startsNewRound = earlier.some(
     ({ from, to, round, informsReceiver }) => round === last && (from === sender || (to === sender && informsReceiver)),
   )
-  return isBusy ? last + 1 : last
+  return startsNewRound ? last + 1 : last
 }
 
-/**
- * Assigns each node the screen column of its lane. The diagram's first line lists the nodes' names, and a lane runs
- * down from the middle of each name.
- */
+/** Assigns each node the screen column of its lane, which runs down from the middle of its name in the first line. */
 const lanesOf = (nodes: readonly NodeId[], displayName: (node: NodeId) => string): readonly Lane[] =>
   nodes.map((node, index) => {
     const left = nodes.slice(0, index).reduce((sum, earlier) => sum + displayName(earlier).length + 1, 0)
@@ -91,10 +83,7 @@ const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRoun
   ]
 }
 
-/**
- * Creates the data source of a panel that shows how an update spreads by gossip. Each node has a vertical lane, and
- * each message is an arrow between two lanes.
- */
+/** Creates the data source of a panel that shows an update spreading by gossip, as arrows between nodes' lanes. */
 export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, Spread> = (
   { title, nodes, knows },
   lab,

@@ -1,6 +1,6 @@
 import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { type Label, type LabelColour, NEUTRAL_COLOURS } from '../label.ts'
+import { CATEGORICAL_COLOURS, type Label, type LabelColour } from '../label.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
@@ -8,7 +8,7 @@ export interface NodeLog extends LogDetails {
   readonly node: NodeId
   /** Such as `leader`, or `down`. */
   readonly role: string
-  /** Whether cut links keep the node from reaching a majority of the servers, itself included. Crashes do not count. */
+  /** Whether cut links separate the node from a majority of the servers. A crashed server counts as reachable. */
   readonly isCutOff?: boolean
   readonly tint?: LabelColour | undefined
 }
@@ -28,13 +28,12 @@ interface TermColour {
   readonly tint: LabelColour
 }
 
-/** What the logs panel draws: the nodes' current logs, and what it has recorded from earlier events. */
+/** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
 export interface ClusterLogs {
   readonly logs: readonly NodeLog[]
-  /** From `recordLogCommits`. The logs alone are not enough, because a node forgets its commit index in a crash. */
+  /** The latest entries that any node has committed. The logs cannot tell, since a crash resets the commit index. */
   readonly commits: readonly Commit[]
-  /** The colour of each term, from `recordTermColours`. */
-  readonly terms: readonly TermColour[]
+  readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
   readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
   /** The text to show for an entry, such as `x=1`. */
@@ -48,9 +47,9 @@ interface LogCaption extends Label {
 /** Only the latest commits and terms are kept, because a panel's state must be bounded. */
 const MAX_COMMITS = 64
 const MAX_TERMS = 64
-/** The most log indexes that the grid holds. The renderer shows as many of them as fit. */
+/** The grid is a window of at most this many log indexes. The renderer shows as many of them as fit. */
 const MAX_COLUMNS = 16
-const TERM_COLOURS: readonly LabelColour[] = [...NEUTRAL_COLOURS, 'plain']
+const TERM_COLOURS: readonly LabelColour[] = [...CATEGORICAL_COLOURS, 'plain']
 
 const entryAt = (log: LogDetails, index: number): LogEntryDetails | undefined => log.entries[index - log.firstIndex]
 const lastIndex = (log: LogDetails): number => log.firstIndex + log.entries.length - 1
@@ -76,14 +75,14 @@ export const recordLogCommits = (commits: readonly Commit[], log: LogDetails): r
 }
 
 /**
- * Adds the term of the log's last entry to `terms`, with the next colour, if it is later than all of them. A term thus
- * gets a colour only once it has an entry. Returns the same array if nothing is new.
+ * Returns `termColours` with the next colour assigned to the term of the log's last entry, if that term is the highest
+ * yet. A term without entries thus uses up no colour. Returns the same array if nothing is new.
  */
-export const recordTermColours = (terms: readonly TermColour[], log: LogDetails): readonly TermColour[] => {
-  const [term = 0, last] = [log.entries.at(-1)?.term, terms.at(-1)]
-  if (term <= (last?.term ?? 0)) return terms
+export const recordTermColours = (termColours: readonly TermColour[], log: LogDetails): readonly TermColour[] => {
+  const [term = 0, last] = [log.entries.at(-1)?.term, termColours.at(-1)]
+  if (term <= (last?.term ?? 0)) return termColours
   const next = last === undefined ? 0 : TERM_COLOURS.indexOf(last.tint) + 1
-  return [...terms, { term, tint: TERM_COLOURS[next % TERM_COLOURS.length]! }].slice(-MAX_TERMS)
+  return [...termColours, { term, tint: TERM_COLOURS[next % TERM_COLOURS.length]! }].slice(-MAX_TERMS)
 }
 
 /**
@@ -128,8 +127,8 @@ const conflictCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption 
 }
 
 /**
- * A caption that says how many logs hold the next entry to be committed or, if all are committed, the last entry. A
- * committed no-op gets no caption.
+ * A caption that counts the copies of the first uncommitted entry. If all entries are committed, it counts the copies
+ * of the last one, unless that is a no-op.
  */
 const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>
@@ -154,12 +153,16 @@ const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCapti
   return { index: last.index, text: `${describeSpread(last.index, last.entry)}, ${verdict} committed` }
 }
 
-const cellOf = ({ commits, terms, entryText }: ClusterLogs, log: NodeLog, index: number): GridCell | undefined => {
+const cellOf = (
+  { commits, termColours, entryText }: ClusterLogs,
+  log: NodeLog,
+  index: number,
+): GridCell | undefined => {
   if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
   const entry = entryAt(log, index)
   if (entry === undefined) return index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined
   const conflicts = commits.some(commit => commit.index === index && commit.entry.term !== entry.term)
-  const tint = conflicts ? 'bad' : terms.find(({ term }) => term === entry.term)?.tint
+  const tint = conflicts ? 'bad' : termColours.find(({ term }) => term === entry.term)?.tint
   return {
     text: entryText(entry),
     detail: { text: `term ${entry.term}` },
@@ -176,8 +179,8 @@ const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: Nod
 })
 
 /**
- * Builds a grid of logs aligned by index, with a colour for each term. A caption below the grid explains what is
- * happening at the most interesting index.
+ * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
+ * that applies: a lost commit, a refused vote, a conflicting entry, or the progress of replication.
  */
 export const createLogsGrid = (cluster: ClusterLogs): GridShape => {
   const { logs, commits } = cluster

@@ -38,7 +38,7 @@ const tailOf = (node: NodeId, { term, firstIndex, entries }: LogDetails): Tail =
   return { node, lastIndex: firstIndex + length - 1, entries: entries.slice(Math.max(0, length - MAX_ENTRIES), length) }
 }
 
-/** Keeps the latest vote that was refused because of the log, and the latest that was granted. */
+/** The panel's state is at most two votes: the latest granted, and the latest refused for an out-of-date log. */
 const observe = (
   before: readonly Vote[] | undefined,
   { cause, effects, atUs }: TraceEvent,

@@ -8,20 +8,20 @@ import { requireProtocolInLab } from '../require-protocol.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { type ClusterLogs, createLogsGrid, type NodeLog, recordLogCommits, recordTermColours } from './logs-grid.ts'
 
-type Observed = Pick<ClusterLogs, 'commits' | 'terms' | 'refusedVote'>
+type Observed = Pick<ClusterLogs, 'commits' | 'termColours' | 'refusedVote'>
 
-const NOTHING_YET: Observed = { commits: [], terms: [] }
+const NOTHING_YET: Observed = { commits: [], termColours: [] }
 
 const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, run: RunView): Observed | undefined => {
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
   if (log === undefined) return before
   const observed = before ?? NOTHING_YET
-  const [commits, terms] = [recordLogCommits(observed.commits, log), recordTermColours(observed.terms, log)]
+  const [commits, termColours] = [recordLogCommits(observed.commits, log), recordTermColours(observed.termColours, log)]
   if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === 'refuses a vote'))
-    return { commits, terms, refusedVote: { voter: cause.node, candidate: cause.message.from } }
-  // A new commit means that the election is over. Dropping `refusedVote` stops the caption from explaining that vote.
-  if (commits !== observed.commits) return { commits, terms }
-  return terms === observed.terms ? before : { ...observed, terms }
+    return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
+  // A new commit means that the election is over, so `refusedVote` is left out, which removes its caption.
+  if (commits !== observed.commits) return { commits, termColours }
+  return termColours === observed.termColours ? before : { ...observed, termColours }
 }
 
 /** The Raft log of every server that has one. For a node that is down, it is what its disk holds. */
@@ -38,10 +38,7 @@ export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readon
   })
 }
 
-/**
- * The text of a log entry: its command, such as `x=1`, or with the style `client` the name of the client that sent it.
- * An entry without a command is a `no-op`.
- */
+/** A log entry as text: `no-op` or a command such as `x=1`. The style `client` gives the sender's name instead. */
 export const formatLogEntry = (
   { command }: LogEntryDetails,
   { history, lab }: RunView,
@@ -54,10 +51,7 @@ export const formatLogEntry = (
   return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 
-/**
- * Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. A node that is down
- * shows what its disk holds, and a node that cannot reach a majority is marked "cut off".
- */
+/** Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. */
 export const createLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, Observed> = (
   { title = 'logs', entries },
   lab,

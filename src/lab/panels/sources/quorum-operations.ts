@@ -6,23 +6,18 @@ import type { RunView } from '../../run/run-view.ts'
 
 /** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
 export interface QuorumOperation {
-  /**
-   * A copy of the client's request, taken when it reached the coordinator. Look it up in the history for its current
-   * outcome.
-   */
+  /** The client's operation as it was on reaching the coordinator. The history has its current outcome, by id. */
   readonly request: Operation
   readonly coordinator: NodeId
   /** How many replies make a quorum: R for a read, W for a write. */
   readonly requiredReplies: number
   /** The nodes that the coordinator has asked so far, possibly including itself. */
   readonly asked: readonly NodeId[]
-  /**
-   * The nodes whose replies arrived first and count towards the quorum. A coordinator that asks itself replies at once.
-   */
+  /** The first `requiredReplies` of `asked` to reply. If the coordinator asked itself, its own reply is immediate. */
   readonly quorumMembers: readonly NodeId[]
-  /** The value that each node held for the key when the request reached it. For a read, that is the node's reply. */
+  /** The key's value at each node just after the request arrived there. The panel shows it only for reads. */
   readonly storedValues: { readonly [node: string]: Json }
-  /** Why the coordinator could not reach a node that it asked, such as `down` or `cut off`, as of the last update. */
+  /** Why an asked node was unreachable (`down`, `cut off`) when the coordinator last dealt with this operation. */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */
   readonly repaired: readonly NodeId[]
@@ -41,10 +36,7 @@ export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeI
   return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
 }
 
-/**
- * Returns the operation as it stands after an event at its coordinator. If the event delivers a reply, `replier` is the
- * sender.
- */
+/** The operation after an event at its coordinator. If the event delivers a reply, `replier` is the sender. */
 const afterCoordinatorEvent = (
   operation: QuorumOperation,
   { effects }: TraceEvent,
@@ -78,7 +70,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Quoru
   const quorum = run.details(coordinator).quorum
   const request = run.history.findLast(({ id }) => id === op)
   if (quorum === undefined || request === undefined) return undefined
-  // If the request is not pending, the coordinator has already served it alone.
+  // The request has only just arrived. If it is not pending, the coordinator has served it without asking others.
   const { requiredReplies = 1, asked = [coordinator] } = quorum.pending.findLast(pending => pending.op === op) ?? {}
   const storedValues = { [coordinator]: quorum.storedValue(request.key) }
   return {
@@ -115,8 +107,8 @@ const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: Run
 }
 
 /**
- * Folds an event into the quorum panel's state: each client's latest write and latest read, in the order in which they
- * reached their coordinators. Returns `before` if the event concerns none of them.
+ * Updates the quorum panel's state: each client's latest write and latest read, in the order in which they reached
+ * their coordinators. Returns `before` if the event concerns none of them.
  */
 export const observeQuorumOperations = (
   before: readonly QuorumOperation[] | undefined,

@@ -27,7 +27,7 @@ interface QuorumContext extends PanelPageContext {
   readonly reads: readonly (QuorumOperation | undefined)[]
 }
 
-/** How many reads get a column, besides the column for the key's latest write. */
+/** The grid has a column for the key's latest write, and for up to this many of the latest reads after it. */
 const MAX_READS = 2
 
 const createContext = (
@@ -43,7 +43,7 @@ const createContext = (
       ...operation,
       request: run.history.findLast(({ id }) => id === operation.request.id) ?? operation.request,
     }))
-  // Skip the page's set-up: start with the first operation that had not ended when the learner began to watch.
+  // Start with the first operation that had not ended when the learner began to watch the run.
   const first = forKey.findIndex(
     ({ request }) => (request.returnedUs ?? request.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
   )
@@ -60,10 +60,7 @@ const createContext = (
   }
 }
 
-/**
- * The label of a stored value. Unless the lab gives it a colour, the value of the key's latest write is cyan and all
- * other values are magenta.
- */
+/** A stored value's label: cyan for the value of `write` and magenta for others, unless `colourOf` has a colour. */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)
   if (value === null) return { text }
@@ -84,8 +81,8 @@ const versionedLabel = (context: QuorumContext, value: Json): Label => {
   return writeIndex < 0 ? label : { ...label, text: `${label.text} v${writeIndex + 1}` }
 }
 
-/** The text for the cell of a node that is not in the operation's quorum, such as `not asked` or `too late`. */
-const absenceOf = ({ run }: QuorumContext, operation: QuorumOperation, node: NodeId): string => {
+/** Why a node is not in the operation's quorum, such as `not asked` or `too late`. */
+const reasonNotInQuorum = ({ run }: QuorumContext, operation: QuorumOperation, node: NodeId): string => {
   const { request, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
   if (!asked.includes(node)) return 'not asked'
   const fault = unreachableReasons[node]
@@ -98,7 +95,7 @@ const absenceOf = ({ run }: QuorumContext, operation: QuorumOperation, node: Nod
 const cellOf = (context: QuorumContext, operation: QuorumOperation | undefined, node: NodeId): GridCell | undefined => {
   if (operation === undefined || operation.request.outcome === 'fail') return undefined
   const { request, quorumMembers, storedValues } = operation
-  if (!quorumMembers.includes(node)) return { text: absenceOf(context, operation, node), tint: 'dim' }
+  if (!quorumMembers.includes(node)) return { text: reasonNotInQuorum(context, operation, node), tint: 'dim' }
   return { ...versionedLabel(context, isRead(request) ? (storedValues[node] ?? null) : request.input), filled: true }
 }
 
@@ -187,8 +184,8 @@ const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined
 }
 
 /**
- * Creates the data source of a panel that shows the quorums of the latest write and of the reads after it, and where
- * they overlap.
+ * Creates the data source of a panel about the most recently requested key. It shows which replicas formed the quorum
+ * of the key's latest write and of the latest reads after that write, and where the quorums overlap.
  */
 export const createQuorumDataSource: PanelDataSourceFactory<PanelDefinitionOf<'quorum'>, readonly QuorumOperation[]> = (
   { title = 'who answered', versions = false },

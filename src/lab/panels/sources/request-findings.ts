@@ -2,10 +2,8 @@ import type { RequestId } from '../../../kernel/ids.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /**
- * The default label of each consistency anomaly that the requests panel can show next to a request. All are names of
- * findings, except for `causal`, which comes from the checker of causal consistency.
- *
- * If a request has several anomalies, the first in this list is shown.
+ * The default label of each finding that the requests panel can show beside an operation. An operation with several
+ * findings gets the first in this list. `causal` is no `FindingName`: it stands for a violation of causal consistency.
  */
 export const REQUEST_FINDING_LABELS = {
   causal: 'effect seen, cause missing',
@@ -18,25 +16,22 @@ export const REQUEST_FINDING_LABELS = {
 
 type RequestFindingName = keyof typeof REQUEST_FINDING_LABELS
 
-/** A consistency anomaly, reduced to the one or two requests that the requests panel marks for it. */
+/** A finding, reduced to the one or two client operations that the requests panel marks for it. */
 export interface RequestFinding {
   readonly name: RequestFindingName
-  /** The request that shows the anomaly and gets its label, such as the read that was stale. */
+  /** The operation beside which the finding's label is drawn, such as the stale read. */
   readonly anomalousOp: RequestId | undefined
-  /**
-   * The request that proves `anomalousOp` wrong, such as the write that a stale read missed. Undefined if the finding
-   * names none.
-   */
+  /** The operation that proves `anomalousOp` wrong, if any, such as the write that a stale read missed. */
   readonly contradictingOp: RequestId | undefined
 }
 
-/** How many of the latest occurrences of each finding are considered. */
+/** Only this many of the latest findings of each kind are marked in the panel. */
 const MAX_OCCURRENCES = 100
 
 /**
- * The anomalies to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
+ * The findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
  *
- * `labels` holds the lab file's own label for each kind of anomaly, and an empty label hides that kind. Causal
+ * `labels` holds the lab file's own label for each kind of finding, and an empty label hides that kind. Causal
  * consistency is expensive to check, so it is checked only if it has a label there.
  */
 export const requestFindingsOf = (

@@ -5,10 +5,7 @@ import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 /** One call from one node to another: the request message, and its reply once that has been sent. */
 export interface TracedCall {
   readonly message: MessageRecord
-  /**
-   * The call that the sender was serving when it made this one, by the id of its message. Undefined if it was serving
-   * none, as when it is the client.
-   */
+  /** The message id of the call that the sender was serving when it made this one. Undefined for a client's call. */
   readonly parent: MessageId | undefined
   readonly requestArrivedUs?: number
   readonly reply?: MessageRecord
@@ -17,26 +14,18 @@ export interface TracedCall {
   readonly isLost?: boolean
 }
 
-/**
- * The calls that one client request has caused so far, directly or through other calls. The waterfall panel draws them.
- */
+/** A distributed trace: the calls that one client request has caused so far, directly or indirectly. */
 export interface RequestTrace {
   readonly op: RequestId
   readonly client: NodeId
-  /**
-   * The first calls, up to the panel's `maxCalls`. Later calls are omitted and drawn as a single row, such as "40
-   * more".
-   */
+  /** The first calls, up to the panel's `maxCalls`. The rest are only counted, for a summary row such as "40 more". */
   readonly calls: readonly TracedCall[]
   readonly omittedCallCount: number
-  /** When the first call that did not fit into `calls` was sent. */
+  /** When the first call beyond the panel's `maxCalls` was sent. */
   readonly firstOmittedCallUs?: number
   /** The ids of this request's messages that have been sent and have neither arrived nor been lost. */
   readonly inFlight: readonly MessageId[]
-  /**
-   * The request's total network time up to `updatedUs`: the time during which the client was waiting and at least one
-   * message was in flight.
-   */
+  /** How long the client has waited with at least one message in flight, up to `updatedUs`. */
   readonly networkUs: number
   /** The time of the latest event that changed this trace. */
   readonly updatedUs: number
@@ -68,11 +57,11 @@ const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord
     : message.info.op === op
 
 /**
- * Records a sent message as a reply or as a new call. A reply does not name its call, so it is matched with the oldest
- * unanswered call between the same two nodes. A `control` message starts a call only if the client sends it, and is
- * then drawn as a handshake.
+ * Adds a sent message to the trace, as a reply or as a new call. A reply does not name its call, so it is matched with
+ * the oldest unanswered call between the same two nodes. A message with the purpose `control` counts as a call only if
+ * the client sends it, which is taken to be a connection handshake.
  */
-const afterSending = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
+const withSentMessage = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
   const { calls } = trace
   const { purpose } = message.info
   const serving = calls.filter(
@@ -89,7 +78,12 @@ const afterSending = (trace: RequestTrace, message: MessageRecord, maxCalls: num
   }
 }
 
-const afterFlight = (trace: RequestTrace, { id }: MessageRecord, atUs: number, isLost: boolean): RequestTrace => ({
+const withArrivalOrLoss = (
+  trace: RequestTrace,
+  { id }: MessageRecord,
+  atUs: number,
+  isLost: boolean,
+): RequestTrace => ({
   ...trace,
   inFlight: trace.inFlight.filter(messageId => messageId !== id),
   calls: trace.calls.map(call => {
@@ -102,10 +96,7 @@ const afterFlight = (trace: RequestTrace, { id }: MessageRecord, atUs: number, i
 export const networkTimeUs = ({ networkUs, updatedUs, inFlight, isDone }: RequestTrace, nowUs: number): number =>
   networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
 
-/**
- * Folds an event into the trace, which stores up to `maxCalls` calls and counts the rest. Returns the same object if
- * the event is unrelated.
- */
+/** Returns a request's distributed trace after an event of the run, or `before` itself if the event is unrelated. */
 export const updateRequestTrace = (
   before: RequestTrace,
   { cause, effects, atUs, index }: TraceEvent,
@@ -114,19 +105,18 @@ export const updateRequestTrace = (
   let trace = before
   const sent = new Set<MessageId>()
   if ('message' in cause && trace.inFlight.includes(cause.message.id))
-    trace = afterFlight(trace, cause.message, atUs, false)
+    trace = withArrivalOrLoss(trace, cause.message, atUs, false)
   for (const effect of effects) {
     if (effect.type === 'completed' && effect.op === trace.op) trace = { ...trace, isDone: true }
     if (!('message' in effect) || !belongsTo(trace, effect.message)) continue
     if (effect.type === 'sent') {
       sent.add(effect.message.id)
-      trace = afterSending(trace, effect.message, maxCalls)
+      trace = withSentMessage(trace, effect.message, maxCalls)
     } else {
-      // The simulator reports a message that is lost as it is sent with only a `lost` effect, and no `sent` effect. So
-      // record the sending here, if it happened in this event.
+      // A message can be lost at the moment of sending. It then has no `sent` effect, so its sending is added here.
       if (!sent.delete(effect.message.id) && effect.message.sentAt === index)
-        trace = afterSending(trace, effect.message, maxCalls)
-      trace = afterFlight(trace, effect.message, atUs, true)
+        trace = withSentMessage(trace, effect.message, maxCalls)
+      trace = withArrivalOrLoss(trace, effect.message, atUs, true)
     }
   }
   if (trace === before && sent.size === 0) return before

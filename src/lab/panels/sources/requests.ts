@@ -29,8 +29,8 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * An anomaly, such as a stale read, stays in the picture while it is among this many latest requests. So does the
- * request that it contradicts.
+ * An operation with a finding, such as a stale read, is pinned while it is among this many latest operations. The
+ * operation that proves it wrong is pinned too, so that neither bar is left out when space is short.
  */
 const PINNED_FOR_REQUESTS = 3
 /** The screen columns available to the panel's title and the remark beside it (`Picture.aside`) together. */
@@ -87,7 +87,7 @@ const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
     order.map((op, index) => {
       const earliestUs = Math.max(...order.slice(0, index + 1).map(earlier => earlier.invokedUs))
       const latestUs = Math.min(...order.slice(index).map(later => later.returnedUs ?? run.nowUs))
-      // The small offset keeps points that would coincide in the right order.
+      // The small offset breaks ties between linearization points in favour of the checker's order.
       return [op, (earliestUs + latestUs) / 2 + (index + 1) / 1000]
     }),
   )
@@ -236,10 +236,7 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
     throw new LabError(path, 'only clients make requests; name nodes whose role has "kind: client".')
 }
 
-/**
- * Creates the data source of a panel that shows the clients' requests as bars on a time axis, with one row for each
- * client.
- */
+/** Creates the data source of a panel that shows requests as bars on a time axis, with a row for each client. */
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   const chosen =

@@ -16,8 +16,8 @@ const BLANK: Label = { text: '' }
 const DEFAULT_CELL_WIDTH = 8
 
 /**
- * Turns a label into a cell. A text in square brackets, as in `[x=1]`, loses the brackets and gets a solid background.
- * Whatever follows a line break becomes the cell's second line.
+ * Turns a cell's text from the lab file into a `GridCell`. Square brackets, as in `[x=1]`, ask for a solid background,
+ * and a line break starts the cell's second line.
  */
 const cellOf = (label: Label | undefined, { colourOf }: PanelPageContext): GridCell => {
   if (label === undefined) return BLANK
@@ -72,10 +72,7 @@ const compileFrames = (
   }
 }
 
-/**
- * Creates the data source of a panel that shows a table from the lab file. Its cells are text templates that are filled
- * in from the run.
- */
+/** Creates the data source of a table from the lab file, whose cells are templates filled in from the run. */
 export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])

@@ -12,76 +12,62 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
-import { growingAxis, type SpanMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
+import { growingAxis, type PointMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
 
 /**
- * The history of one element of the timeline: a row's bars, a series of point markers or a vertical line. An entry with
- * a label starts a bar or sets a marker. An entry without a label only ends the previous bar.
+ * The history of one series in the timeline: a row's bars, one kind of point mark, or a vertical line. An entry with a
+ * label starts a bar or sets a mark. An entry without a label only ends the previous bar.
  */
-interface ElementHistory {
+interface SeriesHistory {
   readonly entries: readonly { readonly atUs: number; readonly label: Label | undefined }[]
-  /** How many bars or markers have been discarded to stay within `MAX_HISTORY_ENTRIES`. */
+  /** How many of the oldest bars or marks were discarded to stay within `MAX_HISTORY_ENTRIES`. */
   readonly droppedCount: number
-  /**
-   * Whether a marker's condition was true after the previous event. This prevents a second marker while the condition
-   * stays true.
-   */
+  /** Whether a mark's `when` condition held after the previous event. It must turn false before the next mark. */
   readonly wasConditionTrue: boolean
 }
 
-/**
- * Folds an event into the history of one element of the timeline. The function also serves as that element's key in
- * `ElementHistories`.
- */
-type Recorder = (history: ElementHistory, event: TraceEvent, run: RunView) => ElementHistory
-type ElementHistories = ReadonlyMap<Recorder, ElementHistory>
+/** Returns a series' history after an event. Series have no ids, so this function is also the key of its history. */
+type Recorder = (history: SeriesHistory, event: TraceEvent, run: RunView) => SeriesHistory
+type SeriesHistories = ReadonlyMap<Recorder, SeriesHistory>
 
 interface Row {
   readonly node: NodeId | undefined
   readonly label: LiveLabel
   readonly isThin: boolean | undefined
   readonly bar: Recorder
-  readonly marks: readonly { readonly sign: SpanMark['sign']; readonly recorder: Recorder }[]
+  readonly marks: readonly { readonly sign: PointMark['sign']; readonly recorder: Recorder }[]
 }
 
-const EMPTY_HISTORY: ElementHistory = { entries: [], droppedCount: 0, wasConditionTrue: false }
-/** How many entries each `ElementHistory` keeps, because a panel's state must be bounded. */
+const EMPTY_HISTORY: SeriesHistory = { entries: [], droppedCount: 0, wasConditionTrue: false }
+/** How many entries each series keeps, because a panel's state must be bounded. */
 const MAX_HISTORY_ENTRIES = 300
-/**
- * Bars no longer than this are not drawn. A key pressed just as a page opens would otherwise leave a bar of about a
- * microsecond.
- */
+/** Bars up to this length are not drawn. A row's text that changes just as a page opens would leave a sliver. */
 const MIN_BAR_US = 10
-/**
- * Limits how far the axis grows while no row changes. If the last change came at 2 s, the axis stops growing at 3 s.
- */
+/** The axis grows to at most this multiple of the time from its start to the last change in any row. */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }
 
 const append = (
-  { entries, droppedCount, wasConditionTrue }: ElementHistory,
+  { entries, droppedCount, wasConditionTrue }: SeriesHistory,
   atUs: number,
   label: Label | undefined,
-): ElementHistory => ({
+): SeriesHistory => ({
   entries: [...entries.slice(1 - MAX_HISTORY_ENTRIES), { atUs, label }],
   droppedCount: droppedCount + (entries.length === MAX_HISTORY_ENTRIES && entries[0]?.label ? 1 : 0),
   wasConditionTrue,
 })
 
-/**
- * Fills in a label's template while an event is being recorded. Only the lab file's colours apply, because the lesson
- * page and the words that it highlights are not known at that point.
- */
-const currentLabel = (labelOf: LiveLabel, run: RunView): Label | undefined =>
+/** Evaluates a label while an event is recorded. The lesson page is unknown then, so only the lab's colours apply. */
+const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): Label | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
-const barRecorder =
+const createBarRecorder =
   (labelOf: LiveLabel): Recorder =>
   (history, { atUs }, run) => {
-    const [label, last] = [currentLabel(labelOf, run), history.entries.at(-1)?.label]
+    const [label, last] = [labelAtRecordingTime(labelOf, run), history.entries.at(-1)?.label]
     return label?.text === last?.text && label?.tint === last?.tint ? history : append(history, atUs, label)
   }
 
@@ -89,7 +75,7 @@ const isAboutMessages = (condition: Condition): boolean =>
   condition.type === 'message' ||
   ((condition.type === 'all' || condition.type === 'any') && condition.of.some(isAboutMessages))
 
-const markRecorder = (
+const createMarkRecorder = (
   { when, note, outcome, text }: NonNullable<RowDefinition['marks']>[number],
   lab: Lab,
   path: DefinitionPath,
@@ -100,15 +86,15 @@ const markRecorder = (
     when === undefined
       ? null
       : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', node ?? '*'), lab.names))
-  // A condition on the state is marked only when it becomes true. One on messages is about a single event, so it is
-  // marked every time that it holds.
+  // A condition on the state sets a point mark only when it becomes true. A condition on messages is about a single
+  // event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
   return (history, { atUs, effects }, run) => {
     const holds = condition === null ? effects.some(matchesEffect) : conditionHolds(condition, run)
-    const label = holds && !history.wasConditionTrue ? currentLabel(labelOf, run) : undefined
+    const label = holds && !history.wasConditionTrue ? labelAtRecordingTime(labelOf, run) : undefined
     const next = label === undefined ? history : append(history, atUs, label)
     return isEdgeTriggered && holds !== history.wasConditionTrue ? { ...next, wasConditionTrue: holds } : next
   }
@@ -123,16 +109,16 @@ const compileRows = (
     node,
     isThin: thin,
     label: compileLiveLabel(label, lab, [...path, 'label'], node),
-    bar: barRecorder(compileLiveLabel(bar, lab, [...path, 'bar'], node)),
+    bar: createBarRecorder(compileLiveLabel(bar, lab, [...path, 'bar'], node)),
     marks: marks.map((mark, index) => ({
       sign: mark.sign ?? 'event',
-      recorder: markRecorder(mark, lab, [...path, 'marks', index], node),
+      recorder: createMarkRecorder(mark, lab, [...path, 'marks', index], node),
     })),
   }))
 
 const spanRow = (
   row: Row,
-  histories: ElementHistories,
+  histories: SeriesHistories,
   run: RunView,
   pageContext: PanelPageContext,
   startUs: number,
@@ -159,18 +145,15 @@ const spanRow = (
     .sort((a, b) => a.atUs - b.atUs),
 })
 
-const lastChangeUs = ({ rules = [] }: Definition, histories: ElementHistories): number =>
+const lastChangeUs = ({ rules = [] }: Definition, histories: SeriesHistories): number =>
   Math.max(
     0,
     ...rules.map(({ atMs = 0 }) => atMs * 1000),
     ...[...histories.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
   )
 
-/**
- * The time axis. It stops growing some time after the last change in any row, so that a long idle period does not
- * squeeze the bars to the left.
- */
-const axisOf = (definition: Definition, histories: ElementHistories, startUs: number, nowUs: number): TimeAxis => {
+/** The time axis. It stops growing some time after the last change, so that idle time does not squeeze the bars. */
+const axisOf = (definition: Definition, histories: SeriesHistories, startUs: number, nowUs: number): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity } = definition
   const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, histories) - startUs))
   if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
@@ -179,17 +162,17 @@ const axisOf = (definition: Definition, histories: ElementHistories, startUs: nu
 }
 
 /**
- * Creates the data source of a timeline panel, whose rows the lab file describes. Each row has a text that is computed
- * from the run, and starts a new bar whenever that text changes. Point markers show single events.
+ * Creates the data source of a timeline panel. Each row has a text that is computed from the run, and every change of
+ * that text starts a new bar. The lab file's `marks` are symbols for single events, and its `rules` are vertical lines.
  */
-export const createTimelineDataSource: PanelDataSourceFactory<Definition, ElementHistories> = (
+export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
   definition,
   lab,
   path,
 ) => {
   const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index]))
   const rules = (definition.rules ?? []).map((rule, index) => {
-    const mark = markRecorder(rule, lab, [...path, 'rules', index])
+    const mark = createMarkRecorder(rule, lab, [...path, 'rules', index])
     const recorder: Recorder = (history, event, run) =>
       history.entries.length > 0 ? history : mark(history, event, run)
     return { ...rule, recorder }

@@ -8,9 +8,9 @@ import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
 
 /**
- * Creates the data source of a panel that shows a tree from the lab file. A tree node is reached if it is a root or has
- * a reached parent, and its `when` condition, if any, holds. Reached nodes with a condition are highlighted, and
- * unreached nodes are dimmed.
+ * Creates the data source of a panel that shows the path that the run takes through a tree from the lab file. The path
+ * spreads down from the roots, and stops before any tree node (even a root) whose `when` condition is false. Tree nodes
+ * off the path are dimmed, and those on it are highlighted if they have a condition.
  */
 export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
   const nodes = definition.nodes.map(({ id, from = [], label, edge, notes = [], when }, index) => {

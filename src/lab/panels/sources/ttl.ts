@@ -52,7 +52,7 @@ const gaugeReading = (
   if (entry.status === 'lost') return empty({ text: 'lost', tint: 'bad' }, 'gone with the crash')
   const nowUs = monotonicClockUs(run.world.nodes[node]!.clock, run.nowUs)
   const leftUs = entry.untilUs === null ? entry.ttlUs : entry.untilUs - nowUs
-  // An entry that is evicted lazily stays in use after it expires, until a periodic sweep removes it.
+  // With lazy eviction, an expired entry stays in use until the next periodic clean-up.
   if (leftUs <= 0 && entry.status === 'present' && entry.isEvictedLazily)
     return empty({ text: '0 s left', tint: 'bad' }, 'listed until the next clean-up')
   if (leftUs <= 0) return empty({ text: 'expired', tint: 'bad' }, 'not refreshed in time, so forgotten')

@@ -32,16 +32,13 @@ const NETWORK_STYLE = { text: '', tint: 'cyan', alt: 'travelling' } as const
 const MACHINE_STYLE = { text: '', tint: 'magenta', alt: 'processing', isShaded: true } as const
 const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 /**
- * A phase of a call (see `barsOf`) gets no bar of its own if it takes at most this fraction of the call, because it
- * would look far longer than it is.
+ * A phase of a call (see `barsOf`) gets no bar if it takes at most this fraction of the call. Even a bar of one screen
+ * column would make it look far longer than it is.
  */
-const MIN_PHASE_SHARE = 0.03
+const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/**
- * The axis skips ahead (has a break) if a request lasts more than this many times as long as the calls that are drawn
- * in detail.
- */
+/** The axis gets a break (`//`) if a request lasts more than this many times the part that is drawn to scale. */
 const AXIS_BREAK_RATIO = 1.5
 
 /** Calls whose durations differ by less than this fraction count as equally long. */
@@ -72,7 +69,7 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
     MACHINE_STYLE,
     NETWORK_STYLE,
   ].entries()) {
-    if (edges[index + 1]! - edges[index]! <= MIN_PHASE_SHARE * (toUs - sentUs)) continue
+    if (edges[index + 1]! - edges[index]! <= MIN_PHASE_FRACTION * (toUs - sentUs)) continue
     const fromUs = bars.at(-1)?.tint === style.tint ? bars.pop()!.fromUs : (bars.at(-1)?.toUs ?? sentUs)
     bars.push({ ...style, fromUs, toUs: edges[index + 1]! })
   }
@@ -84,21 +81,15 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
   return [...bars, bars.length === 0 && !isPending && !call.isLost ? { ...last, text: note.text } : { ...last, note }]
 }
 
-/**
- * The duration of the client's first two completed calls if they are equally long, and otherwise undefined. The axis
- * gives this duration a whole number of screen columns, so that rounding does not make equal calls look unequal.
- */
-const commonDurationUs = ({ calls }: TracedRequest): number | undefined => {
+/** The duration of the client's first two completed calls, if they are equally long. See `TimeAxis.unitUs`. */
+const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
     parent === undefined && !isLost && endedUs !== undefined ? [endedUs - message.sentUs] : [],
   )
   return first && second && Math.abs(first - second) <= DURATION_TOLERANCE * first ? first : undefined
 }
 
-/**
- * If there are three or more rows and each is a single bar that has the same duration or is still open, labels only the
- * first, as in `10 ms each`.
- */
+/** Replaces the same duration on three or more rows by one label on the first, as in `10 ms each`. */
 const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
   const text = rows[0]?.bars[0]?.text ?? ''
   const repeats = ({ bars: [bar, secondBar] }: SpanRow): boolean =>
@@ -135,7 +126,7 @@ const callRows = (
 }
 
 const isMostlyTravel = (request: TracedRequest, nowUs: number): boolean =>
-  networkTimeUs(request, nowUs) >= (1 - MIN_PHASE_SHARE) * (request.endUs - request.operation.invokedUs)
+  networkTimeUs(request, nowUs) >= (1 - MIN_PHASE_FRACTION) * (request.endUs - request.operation.invokedUs)
 
 const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageContext): readonly SpanRow[] => {
   const { operation, endUs, client, omittedCallCount, firstOmittedCallUs } = request
@@ -177,32 +168,29 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of a request's time the axis must show to scale. Usually that is the whole request, and any calls that
- * outlast it.
+ * How much of the axis a request needs drawn to scale: normally its duration, plus any calls that outlast it.
  *
- * A request may make so many calls in sequence that most are omitted. Then only the calls that are drawn count, because
- * their bars would be tiny on the scale of the whole request.
+ * A long sequence of calls has rows only for the first few, whose bars would be tiny on that scale. The result then
+ * covers only those calls, and the axis may skip the rest of the request with a break.
  */
-const detailedDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+const durationToScaleUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
   return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
 }
 
 /**
- * The time axis, on which every request starts at 0. It is at least `minUs` long. It is drawn to scale at least up to
- * `limitUs`, where the lab file may put a vertical line such as a deadline.
- *
- * If a request lasts far longer than the calls that are drawn, the axis has a break: it skips ahead to that request's
- * end.
+ * The time axis, on which every request starts at 0. It is to scale at least up to `deadlineUs`, where the lab file may
+ * put a vertical line. If a request goes on far beyond the part that is to scale, and beyond `minUs`, the axis skips to
+ * the request's end. Otherwise the axis is at least `minUs` long.
  */
-const axisOf = (requests: readonly TracedRequest[], limitUs: number, minUs: number): TimeAxis => {
-  const detailedUs = Math.max(limitUs, ...requests.map(detailedDurationUs))
+const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minUs: number): TimeAxis => {
+  const toScaleUs = Math.max(deadlineUs, ...requests.map(durationToScaleUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
-  const unitUs = requests.map(commonDurationUs).find(Boolean)
-  if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * detailedUs))
-    return { kind: 'time', fromUs: 0, toUs: detailedUs, unitUs, endAfterBreakUs: totalUs }
-  return { ...growingAxis(0, Math.max(minUs, AXIS_MARGIN * Math.max(detailedUs, totalUs))), unitUs }
+  const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
+  if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * toScaleUs))
+    return { kind: 'time', fromUs: 0, toUs: toScaleUs, unitUs, endAfterBreakUs: totalUs }
+  return { ...growingAxis(0, Math.max(minUs, AXIS_MARGIN * Math.max(toScaleUs, totalUs))), unitUs }
 }
 
 /**
@@ -241,10 +229,7 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
 
-/**
- * Creates the data source of a waterfall panel, which shows the calls of the latest requests, each nested below the
- * call that caused it.
- */
+/** Creates the data source of a waterfall panel: the latest requests' calls, each nested below its cause. */
 export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly RequestTrace[]> = (
   definition,
   lab,

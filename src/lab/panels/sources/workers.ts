@@ -15,9 +15,8 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
     target ? workers.filter(task => task?.wait?.target === target).length : 0
   const rows = workers.map(task => ({ task, groupSize: waitingFor(task?.wait?.target) }))
   const hasBulkhead = bulkhead > 0 && bulkhead < workers.length
-  // The bulkhead limits how many workers may wait for one service, and is drawn as a line below that many rows. Put the
-  // largest group that waits for the same service first, so that it visibly fills the rows above the line. Workers are
-  // interchangeable, so their order means nothing.
+  // Each worker has a row, and the bulkhead is a line below as many rows as may wait for one service. The largest group
+  // that waits for one service goes first, so that it visibly fills those rows. Workers are interchangeable.
   if (hasBulkhead) rows.sort((a, b) => b.groupSize - a.groupSize)
   const width = Math.max(0, ...targets.map(target => `waits for ${target}`.length))
   return {
@@ -44,10 +43,7 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
   }
 }
 
-/**
- * Creates the data source of a panel that shows a service's worker pool: whose request each worker handles, which node
- * it waits for, and which requests are queued.
- */
+/** Creates the data source of a panel that shows a service's request queue and what each of its workers is doing. */
 export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'workers'>> = (
   definition,
   lab,

@@ -9,17 +9,14 @@ import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
 import { labelChip, labelSpan } from './label.ts'
 
-/**
- * Each branch takes four rows: the labels above its nodes (`note`), the tree nodes themselves, the labels below them
- * (`mark`), and its caption.
- */
+/** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
 /**
- * The fewest consecutive tree nodes, such as blocks of a chain, that may be folded into a count such as `9 more`. The
- * higher threshold is tried first, so that long sequences are folded before short ones.
+ * Consecutive tree nodes are replaced by a count such as `9 more` if there are at least 8. If the tree is still too
+ * wide, 4 are enough.
  */
 const FOLD_THRESHOLDS = [8, 4]
-/** The fewest tree nodes at the start of the trunk that are worth folding into a count such as `7 earlier`. */
+/** The fewest tree nodes before the first fork or label that are worth replacing by a count such as `7 earlier`. */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**
@@ -28,11 +25,10 @@ const MIN_FOLDED_ANCESTORS = 4
  */
 interface TreeColumn {
   /**
-   * The distance from the tree's root. It is -1 for the leftmost column if that stands for hidden ancestors: `7
-   * earlier`.
+   * The distance from the tree's root, or -1 for a column that counts hidden ancestors with a text like `7 earlier`.
    */
   readonly depth: number
-  /** Set if the column has an annotated node, a fork or the tip of a branch. It is then never folded into a count. */
+  /** Whether the column has a labelled node, a fork or a branch's tip, and so is never replaced by `9 more`. */
   readonly mustStayVisible: boolean
   readonly form: 'root' | 'full' | 'small' | 'count'
   readonly text: string
@@ -67,12 +63,9 @@ const countColumn = (depth: number, text: string): TreeColumn => ({
 })
 
 /**
- * Fits the tree's columns into `width`, taking these steps only as far as necessary:
- *
- * 1. Fold the common ancestors into a count.
- * 2. Shrink the tree nodes to small squares.
- * 3. Fold sequences of unremarkable nodes into counts.
- * 4. Drop the oldest columns.
+ * Fits the tree's columns into `width`, stopping as soon as they fit. It replaces the common ancestors by a count,
+ * shrinks the nodes to small squares, replaces sequences without a label, fork or tip by counts, and finally drops the
+ * columns nearest the root.
  */
 const fitColumns = (branches: readonly TreeBranch[], width: number): readonly TreeColumn[] => {
   const columns = fullColumns(branches)
@@ -80,13 +73,12 @@ const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Tr
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
   const isTooWide = (): boolean => all().reduce((sum, column) => sum + column.width, -1) > width
   const firstUnfoldable = columns.findIndex(({ mustStayVisible }) => mustStayVisible)
-  // Replacing only a few ancestors with a count would save no space.
+  // `all` puts `7 earlier` in place of the removed columns, which saves space only if there are several.
   if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
     while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
   }
-  // Shrink every column, not only the older ones. With mixed sizes, the newest part of a branch would look longer than
-  // it is.
+  // Shrink all nodes to squares, not only those near the root. With mixed sizes, a branch's end would look too long.
   if (isTooWide())
     for (const [index, column] of columns.entries())
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }
@@ -163,9 +155,9 @@ const describeBranch = ({ nodes, caption, parent }: TreeBranch): readonly Line[]
     ),
   ].map(text => [labelSpan({ text })])
 
-/** Draws a deep tree from left to right, one branch below the other, and folds nodes into counts if it is too wide. */
+/** Draws a tree with long branches, such as a blockchain, from left to right. What does not fit becomes `9 more`. */
 export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
-  // There is always room for a fork, so that nothing moves when the first one appears.
+  // Always keep room for a second branch, so that nothing moves when the tree first forks.
   heightRange: () => ({ min: 2 * BRANCH_ROWS, max: Math.max(2, branches.length) * BRANCH_ROWS }),
   draw: (width, height, theme) => {
     const canvas = new Canvas(width, height, theme)

@@ -37,18 +37,15 @@ const fillableWidth = ({ limit }: Gauge, width: number): number => Math.max(0, l
 const exactCells = (gauge: Gauge, width: number): readonly number[] =>
   gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * fillableWidth(gauge, width))
 
-/** The column at which each part of a gauge begins, in a bar `width` columns wide. Undefined for an empty part. */
-export const gaugePartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
+/** The column at which each segment of a gauge's stacked bar begins, or undefined for an empty segment. */
+export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
   cellCounts(exactCells(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
     const start = sum(counts.slice(0, index))
     return gauge.limit && start >= gaugeLimitColumn(gauge, width) ? start + 1 : start
   })
 
-/**
- * Draws the bar of a gauge, `width` columns wide. `names` lists the legend's entries, whose order determines the fill
- * patterns.
- */
+/** Draws a gauge's bar, `width` columns wide. The order of `names`, the legend's entries, decides the fill patterns. */
 export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
   const length = fillableWidth(gauge, width)
@@ -62,7 +59,7 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
     const cells = isSliver ? barText(exact[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
-  // Named segments are filled with patterns, so shading in the unfilled rest would look like one more segment.
+  // Named segments are filled with patterns. A shaded remainder would look like one more segment, so it gets dots.
   const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
   const end = gauge.limit ? gaugeLimitColumn(gauge, width) : length
   const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' })

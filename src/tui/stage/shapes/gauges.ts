@@ -12,7 +12,7 @@ import {
 } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
-import { gaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartColumns } from './gauge-bar.ts'
+import { gaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
 import { labelSpan } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
@@ -34,7 +34,8 @@ type NamedPart = GaugePart & { readonly name: string }
 
 const widthOf = (label: Label): number => lineWidth([labelSpan(label)])
 const blanks = (count: number): Span => ({ text: ' '.repeat(Math.max(0, count)) })
-const partText = ({ name, value }: GaugePart): string => (value === undefined ? `${name}` : `${name}: ${value}`)
+const partText = ({ name, amountText }: GaugePart): string =>
+  amountText === undefined ? `${name}` : `${name}: ${amountText}`
 
 const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
   const width = Math.min(available, MAX_PANEL_COLUMNS)
@@ -52,7 +53,8 @@ const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
 const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   const byName = new Map<string, NamedPart>()
   for (const { name, ...part } of gauges.flatMap(({ parts }) => parts))
-    if (name !== undefined) byName.set(name, { ...part, name, value: byName.has(name) ? undefined : part.value })
+    if (name !== undefined)
+      byName.set(name, { ...part, name, amountText: byName.has(name) ? undefined : part.amountText })
   return [...byName.values()]
 }
 
@@ -67,26 +69,27 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
       ...line(gaugeFillOf(index, unicode), part.tint),
       labelSpan({
         text: ` ${partText(part)}`,
-        tint: part.value !== undefined && part.amount === 0 ? 'dim' : part.tint,
+        tint: part.amountText !== undefined && part.amount === 0 ? 'dim' : part.tint,
       }),
     ]
     const last = lines.at(-1)
-    if (last && part.value === undefined && lineWidth([...last, ...entry]) + 2 <= width) last.push(blanks(2), ...entry)
+    if (last && part.amountText === undefined && lineWidth([...last, ...entry]) + 2 <= width)
+      last.push(blanks(2), ...entry)
     else lines.push(entry)
   }
   return lines
 }
 
 /**
- * Labels the segments of a gauge's bar with leader lines, one label per row. The rightmost segment comes first, so that
- * no leader line crosses a label. Empty segments are listed last, without a line. Undefined if a label does not fit.
+ * Labels the segments of a gauge's bar, one per row, each with a line up to its segment. The rightmost comes first, so
+ * that no line crosses a label. Empty segments are listed last, without a line. Undefined if a label does not fit.
  */
 const segmentCallouts = (
   gauge: Gauge,
   { width, barLeft, barWidth }: Layout,
   { glyph }: Theme,
 ): readonly Line[] | undefined => {
-  const columns = gaugePartColumns(gauge, barWidth)
+  const columns = gaugePartStartColumns(gauge, barWidth)
   const parts = gauge.parts.map((part, index) => ({ ...part, column: columns[index] }))
   const visibleParts = parts.filter(({ column }) => column !== undefined)
   const pointers = visibleParts.map((part, index): Line => {
@@ -133,7 +136,7 @@ const isUrgent = ({ label, value, note }: Gauge): boolean =>
   [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'highlight')
 
 /**
- * The gauges that fit, in their original order, preferring those with text that is tinted as bad or highlighted. If
+ * The gauges that fit, in their original order, preferring those with a text whose tint is `bad` or `highlight`. If
  * some are left out, one row is reserved for their count.
  */
 const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): readonly Gauge[] => {
@@ -180,7 +183,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
 const describeGauge = ({ label, value, parts, limit, note }: Gauge): string => {
   const shares = parts
     .filter(({ name, amount }) => name !== undefined && amount > 0)
-    .map(part => partText({ ...part, value: part.value ?? String(part.amount) }))
+    .map(part => partText({ ...part, amountText: part.amountText ?? String(part.amount) }))
   const clauses = [`${label.text}: ${value.text}${limit?.label ? ` (${limit.label})` : ''}`, ...shares, note?.text]
   return `${clauses.filter(Boolean).join('; ')}.`
 }

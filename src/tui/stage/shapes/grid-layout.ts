@@ -11,9 +11,7 @@ export interface PlacedText {
   readonly x: number
   readonly width: number
   readonly lines: readonly Label[]
-  /**
-   * `filled` and `tentative` come from the `GridCell`: a solid block, or a dashed outline for something not yet final.
-   */
+  /** As in `GridCell`: `filled` is a solid block, and `tentative` a dashed outline for something not yet final. */
   readonly filled?: boolean | undefined
   readonly tentative?: boolean | undefined
   readonly centred?: boolean
@@ -26,12 +24,11 @@ export interface PlacedRow {
   readonly texts: readonly PlacedText[]
   readonly height: number
   /**
-   * Whether a box is drawn around the row's cells. False reserves the box's space, so that nothing moves when it
-   * appears later. Undefined reserves nothing.
+   * True draws a box around the cells. False only reserves its space, so that nothing moves. Undefined does neither.
    */
   readonly framed?: boolean | undefined
-  /** Whether the row ends in arrows, which have to touch the next row. */
-  readonly isJoined?: boolean
+  /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
+  readonly hasArrowsToNextRow?: boolean
 }
 
 /** The position of a visible grid column. `x` and `width` are in terminal columns. */
@@ -51,7 +48,6 @@ export interface GridLayout {
   readonly gap: number
   readonly header: PlacedRow
   readonly rows: readonly PlacedRow[]
-  /** How many grid columns are out of view beyond the right edge. */
   readonly hiddenColumnsAtRight: number
 }
 
@@ -60,7 +56,9 @@ const PADDING = 2
 /** The number of spaces between columns if the grid has room to spare. A tight grid has a single space. */
 const WIDE_GAP = 3
 const MIN_WIDTH_FOR_WIDE_GAP = 70
-/** An annotation goes beside its row if at least this many columns are free there, or if it fits without wrapping. */
+/**
+ * A row's `note` goes beside it if this many columns are free there, or if it fits unwrapped. Otherwise it goes below.
+ */
 const MIN_NOTE_WIDTH = 10
 
 type Cells = readonly (GridCell | undefined)[]
@@ -68,9 +66,7 @@ type Cells = readonly (GridCell | undefined)[]
 const labelsOf = (cell: GridCell | undefined): readonly Label[] =>
   cell === undefined ? [] : cell.detail === undefined ? [cell] : [cell, cell.detail]
 
-/**
- * The width of the widest text in the cells, including padding. With `split`, that of the widest piece, such as a word.
- */
+/** The width of the widest text in the cells, including padding. With `split`, that of the widest piece of text. */
 const widthOf = (cells: Cells, split = (text: string): string[] => [text]): number =>
   Math.max(
     0,
@@ -112,8 +108,8 @@ const shrink = (widths: readonly number[], min: readonly number[], room: number)
 }
 
 /**
- * The width of the row headers, followed by the width of each column. If they exceed `room`, they shrink at most to
- * their longest word. Columns that form a `sequence`, like the entries of a log, scroll instead of shrinking.
+ * The width of the row headers, followed by that of each column. To fit `room`, each may shrink to the width of its
+ * longest word. Nothing shrinks if the columns form a `sequence`, like the entries of a log, because they scroll.
  */
 const columnWidths = (shape: GridShape, room: number): readonly number[] => {
   const { rows, columns, corner = '', headWidth = 0, cellWidth = 0 } = shape
@@ -130,8 +126,8 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
 }
 
 /**
- * The first and last index of the grid columns that fit into `room`. The range grows from the column that has to stay
- * in view (`sequence.focus`): by one column to the left, then to the right as far as possible, then further left.
+ * The first and last index of the grid columns that fit into `room`. The range includes the column in focus, such as a
+ * log's newest entry, then its left neighbour, then as many as fit on the right, and then more on the left.
  */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
@@ -172,13 +168,13 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
     lines: glyphs.map(text => ({ text, tint })),
   })
   const blocks = [arrow(0, [...shaft, '▼'], down), request, arrow(middle, ['▲', ...shaft], up), reply]
-  return { ...rowOf([...row.texts, ...blocks.map(block => ({ ...block, topOffset: row.height }))]), isJoined: true }
+  return {
+    ...rowOf([...row.texts, ...blocks.map(block => ({ ...block, topOffset: row.height }))]),
+    hasArrowsToNextRow: true,
+  }
 }
 
-/**
- * Whether the grid reserves space for boxes around rows. A row with `framed: false` has no box yet, but needs the
- * space.
- */
+/** Whether the grid keeps space for boxes around rows: some row has one (`framed: true`) or may get one (`false`). */
 export const reservesRowFrames = ({ rows }: GridShape | GridLayout): boolean =>
   rows.some(({ framed }) => framed !== undefined)
 

@@ -9,11 +9,8 @@ import type { Panel } from '../panel.ts'
 import { type GridLayout, layOutGrid, type PlacedRow, reservesRowFrames, wrapLabel } from './grid-layout.ts'
 import { labelChip, labelSpan } from './label.ts'
 
-/**
- * A grid never insists on more lines than this, so that it does not push other panels off the stage. A taller grid may
- * have to leave out rows.
- */
-const MAX_REQUIRED_ROWS = 12
+/** The cap on a grid's minimum height, so that it pushes no other panel off the stage. It leaves out rows instead. */
+const MIN_HEIGHT_CAP = 12
 
 const cellText = ({ text, detail }: GridCell): string => (detail?.text ? `${text} (${detail.text})` : text)
 const inline = (cell: GridCell): GridCell => ({ ...cell, text: cellText(cell), detail: undefined })
@@ -30,13 +27,13 @@ const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
 /**
- * The number of separator lines that the grid gets if there is room. They keep rows with solid blocks or wrapped text
- * apart, and the top and bottom edges of a row's box are drawn on them. There are none if arrows join any rows, because
- * an arrow has to touch the next row.
+ * The number of lines to insert between rows if there is room. They are needed for the outline of a `framed` row, and
+ * to tell rows apart that have filled cells or wrapped text. Arrows between rows rule them out, as they must touch
+ * both.
  */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
-  if (rows.some(({ isJoined }) => isJoined)) return 0
+  if (rows.some(({ hasArrowsToNextRow }) => hasArrowsToNextRow)) return 0
   if (reservesRowFrames(layout)) return rows.length + 1
   return rows.some(({ height, texts }) => height > 1 || texts.some(({ filled }) => filled)) ? rows.length - 1 : 0
 }
@@ -82,11 +79,8 @@ const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme
     }
 }
 
-/**
- * Draws a box around the columns that `frame` singles out for attention. Adjacent columns share a box, and its top edge
- * runs through their headers.
- */
-const drawFrame = (
+/** Draws a box around the columns listed in `frame.columns`, through their headers. Adjacent columns share a box. */
+const drawColumnFrames = (
   canvas: Canvas,
   { frame }: GridShape,
   layout: GridLayout,
@@ -127,10 +121,7 @@ const drawDivider = (
   canvas.text(Math.max(0, x - stringWidth(text)), bottom, text, style)
 }
 
-/**
- * The rows that fit into `height`, in their original order. They are dropped from the bottom up, and those with a
- * highlighted or `bad` label go last.
- */
+/** The rows that fit into `height`, in order. Lower rows are dropped first, and `highlight` or `bad` ones last. */
 const keepRows = ({ rows }: GridLayout, height: number): readonly PlacedRow[] => {
   const matters = ({ texts }: PlacedRow): number =>
     Number(texts.some(({ lines }) => lines.some(({ tint }) => tint === 'highlight' || tint === 'bad')))
@@ -161,7 +152,7 @@ const drawGrid = (shape: GridShape, layout: GridLayout, width: number, height: n
     ...formatMore(layout.hiddenColumnsAtRight, 'column'),
   ].join(', ')
   const canvas = new Canvas(width, Math.min(height, bottom + footer + Math.sign(hidden.length)), theme)
-  drawFrame(canvas, shape, layout, bottom, theme)
+  drawColumnFrames(canvas, shape, layout, bottom, theme)
   drawDivider(canvas, shape, layout, bottom, theme)
   drawRow(canvas, layout.header, 0, theme)
   const tops = [layout.header.height + (reservesRowFrames(layout) ? Math.sign(spacing) : 0)]
@@ -216,7 +207,7 @@ export const gridPanel = (shape: GridShape): Panel => {
     heightRange: width => {
       const full = layoutFor(width, Number.POSITIVE_INFINITY)
       return {
-        min: Math.min(MAX_REQUIRED_ROWS, heightOf(shape, layoutFor(width, MAX_REQUIRED_ROWS), width)),
+        min: Math.min(MIN_HEIGHT_CAP, heightOf(shape, layoutFor(width, MIN_HEIGHT_CAP), width)),
         max: heightOf(shape, full, width) + separatorLineCount(full),
       }
     },

@@ -7,7 +7,7 @@ import { labelSpan } from './label.ts'
 
 /** The panel is drawn no wider than this, however wide the stage is. */
 const MAX_WIDTH = 84
-/** The fewest workers that are shown when some have to be left out. One more line then counts the rest. */
+/** The fewest workers that are shown when some have to be left out. A line such as `and 6 more` follows them. */
 const MIN_SHOWN_WORKERS = 4
 /** The lines that are always drawn: the heading, the queue and the legend. */
 const FIXED_ROWS = 3

@@ -1,5 +1,5 @@
 import type { Label } from '../../../lab/panels/label.ts'
-import type { SpanMark } from '../../../lab/panels/shapes/spans.ts'
+import type { PointMark } from '../../../lab/panels/shapes/spans.ts'
 import { Canvas } from '../../canvas.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'
@@ -8,8 +8,8 @@ import { labelChip } from './label.ts'
 import { type BarBox, maxTextWidth, type SpansScale } from './spans-scale.ts'
 
 /**
- * The canvas for a `SpansShape` (bars on a time axis). It knows which cells `put` has filled, so that `tryPut` can
- * place labels without covering them. Cells written with the inherited `text` still count as free.
+ * A canvas for bars on a time axis that lets `tryPut` place labels without covering anything. `put` writes text and
+ * marks its cells as taken. `Canvas.text` does not, so use it for background that a label may cover.
  */
 export class SpansPlot extends Canvas {
   readonly #taken = new Uint8Array(this.width * this.height)
@@ -43,20 +43,20 @@ export class SpansPlot extends Canvas {
 }
 
 /**
- * One line of bars within a `SpanRow`. Bars that overlap in time go into further subrows below, as long as there is
- * room. Only the first subrow has the row's label and its marks (symbols for single moments).
+ * One line of bars (time intervals) within a chart's row. Bars that overlap in time go into further subrows below, as
+ * long as there is room. Only the first subrow has the row's label and its marks (symbols for single moments).
  */
 export interface SpanSubrow {
   readonly label: Label
   readonly boxes: readonly BarBox[]
-  readonly marks: readonly SpanMark[]
+  readonly marks: readonly PointMark[]
 }
 
 const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * The text of a bar that has not ended, with its note right-aligned inside the bar, at the growing end. Undefined if
- * the two do not fit there. Only a dimmed note goes inside, where it takes on the bar's colour.
+ * The text of an unfinished bar, with the remark that normally stands next to it (`note`) right-aligned inside.
+ * Undefined if they do not fit, or if the remark is not dim: inside the bar it would lose its own colour.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
@@ -90,10 +90,8 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
 }
 
 /**
- * Draws a subrow's bars and marks (symbols for single moments) into `height` lines, starting at line `top`.
- *
- * Labels outside the bars then go wherever there is free space, or are left out. The bars' notes are placed first, and
- * then the texts that are too long for their bar. Later bars take priority over earlier ones.
+ * Draws one line of a row's bars and marks (symbols for single moments), using `height` lines from `top`. Labels
+ * outside the bars go wherever there is room: first remarks (`note`), then texts too long for their bar, latest first.
  */
 export const drawSpanSubrow = (
   plot: SpansPlot,
@@ -103,41 +101,41 @@ export const drawSpanSubrow = (
   height: number,
   theme: Theme,
 ): void => {
-  const below = top + Math.min(height - 1, subrow.boxes[0]?.lines.length ?? 1)
+  const rowBelowBars = top + Math.min(height - 1, subrow.boxes[0]?.lines.length ?? 1)
   const annotate = (label: Label | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
-    const before = left - stringWidth(text) - 1
-    // A label that has to start left of its bar gets an arrow, because it would otherwise seem to belong to a
-    // neighbour.
-    const isShifted = below > y && plot.clampColumn(left, text) < left && before >= 0
-    const spots: readonly (readonly [number, number, string])[] = [
+    const columnLeftOfBar = left - stringWidth(text) - 1
+    // A label that has to start left of its bar gets an arrow, or it would seem to belong to a neighbour.
+    const isShifted = rowBelowBars > y && plot.clampColumn(left, text) < left && columnLeftOfBar >= 0
+    const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],
-      isShifted ? [before, below, `${text} ${theme.glyph.up}`] : [plot.clampColumn(left, text), below, text],
-      [before, y, text],
-      [before, below, text],
+      isShifted
+        ? [columnLeftOfBar, rowBelowBars, `${text} ${theme.glyph.up}`]
+        : [plot.clampColumn(left, text), rowBelowBars, text],
+      [columnLeftOfBar, y, text],
+      [columnLeftOfBar, rowBelowBars, text],
     ]
-    return spots.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
+    return candidatePlaces.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
   }
   for (const box of subrow.boxes) {
     drawBox(plot, box, top, theme)
     const point = box.bar.pointUs === undefined ? undefined : scale.columnOf(box.bar.pointUs)
-    if (point !== undefined && below > top) plot.put(point, below, theme.glyph.above, 'strong')
+    if (point !== undefined && rowBelowBars > top) plot.put(point, rowBelowBars, theme.glyph.above, 'strong')
   }
   const marks = subrow.marks.flatMap(mark => {
     const x = scale.columnOf(mark.atUs)
     return x === undefined ? [] : [{ mark, x }]
   })
-  const markRow = marks.every(({ x }) => plot.isFree(x, top)) ? top : below
+  const markRow = marks.every(({ x }) => plot.isFree(x, top)) ? top : rowBelowBars
   for (const { mark, x } of marks) plot.put(x, markRow, theme.glyph[mark.sign], mark.tint)
   const annotateBox = (label: Label | undefined, { bar, left, right }: BarBox): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
   for (const box of subrow.boxes.toReversed())
-    if (textWithNote(box) === undefined && !annotateBox(box.bar.note, box) && below === top)
+    if (textWithNote(box) === undefined && !annotateBox(box.bar.note, box) && rowBelowBars === top)
       annotate(box.bar.note, subrow.boxes[0]?.left ?? 0, box.right, top)
   for (const box of subrow.boxes.toReversed()) if (!fitsText(box)) annotateBox(box.bar, box)
-  // Marks with the same text are labelled only once.
-  const explained = new Set<string>()
+  const labelledMarkTexts = new Set<string>()
   for (const { mark, x } of marks.toReversed())
-    if (!explained.has(mark.text) && annotate(mark, x, x + 1, markRow)) explained.add(mark.text)
+    if (!labelledMarkTexts.has(mark.text) && annotate(mark, x, x + 1, markRow)) labelledMarkTexts.add(mark.text)
 }

@@ -12,24 +12,20 @@ export interface BarBox {
 }
 
 /**
- * Maps bars and times to the columns of a plot. A bar that is not shown has no box, and a time that is not shown has no
- * column.
+ * Maps bars (time intervals) and moments to the columns of a plot. Those that are out of view have no box or column.
  */
 export interface SpansScale {
   readonly boxes: ReadonlyMap<SpanBar, BarBox>
-  /**
-   * The number of bars left out: on a time axis those that ended before it begins, and on an order axis those that do
-   * not fit.
-   */
-  readonly hidden: number
+  /** The bars that ended before the axis starts or, if the axis shows only order and not time, that do not fit. */
+  readonly hiddenBarCount: number
   columnOf(atUs: number): number | undefined
 }
 
 /** The share of the width that is drawn to scale, on an axis with a break. The break comes after `TimeAxis.toUs`. */
 const SHARE_BEFORE_BREAK = 0.65
 /**
- * Rounding the scale down so that `unitUs` spans whole columns makes the plot narrower. If it would keep less than this
- * share of its width, the exact scale is used instead.
+ * The scale is rounded down so that equally long bars (`TimeAxis.unitUs`) get a whole number of columns. If that would
+ * shrink the plot below this share of its width, the exact scale is used instead.
  */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
@@ -40,8 +36,8 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
 }
 
 /**
- * A scale that is linear in time, `width` columns wide. If the axis has a break, all times in the skipped stretch share
- * one column, and the end of the axis is at the right edge.
+ * A scale that is linear in time, `width` columns wide. If the axis skips from `toUs` to `endAfterBreakUs`, all times
+ * in between share one column, and `endAfterBreakUs` is at the right edge.
  */
 export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
   const { fromUs, endAfterBreakUs } = axis
@@ -64,12 +60,11 @@ export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): 
   }
   return {
     boxes,
-    hidden: bars.filter(bar => bar.toUs < fromUs).length,
+    hiddenBarCount: bars.filter(bar => bar.toUs < fromUs).length,
     columnOf: atUs => (atUs < fromUs || atUs > toUs ? undefined : column(atUs)),
   }
 }
 
-/** The width of the widest text, in terminal columns. */
 export const maxTextWidth = (texts: readonly string[]): number => Math.max(0, ...texts.map(text => stringWidth(text)))
 
 const splitInTwoLines = (text: string): readonly string[] =>
@@ -85,13 +80,17 @@ export const tieBrokenEndUs = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
 
 /**
- * Builds a scale that puts each point in time (a bar's start or end, a mark, a rule) as far left as possible. The
- * points keep their order, and each bar stays wide enough for its text. `hidden` counts the bars that were left out of
- * `bars`.
+ * Builds a scale that puts each moment (a bar's start or end, a symbol, a vertical line) as far left as possible. The
+ * moments keep their order, and each bar stays wide enough for its text.
  */
-const packLeft = (shape: SpansShape, bars: readonly SpanBar[], hidden: number, usesTwoLines: boolean): SpansScale => {
+const packLeft = (
+  shape: SpansShape,
+  bars: readonly SpanBar[],
+  hiddenBarCount: number,
+  usesTwoLines: boolean,
+): SpansScale => {
   const texts = bars.map(({ text }) => (usesTwoLines ? splitInTwoLines(sanitizeLine(text)) : [sanitizeLine(text)]))
-  const firstUs = hidden > 0 ? Math.min(...bars.map(bar => bar.fromUs)) : -Infinity
+  const firstUs = hiddenBarCount > 0 ? Math.min(...bars.map(bar => bar.fromUs)) : -Infinity
   const instants = [...(shape.rules ?? []), ...shape.rows.flatMap(row => row.marks ?? [])].map(({ atUs }) => atUs)
   const moments = new Set([
     ...bars.flatMap(bar => [bar.fromUs, bar.pointUs ?? bar.fromUs, tieBrokenEndUs(bar)]),
@@ -110,22 +109,21 @@ const packLeft = (shape: SpansShape, bars: readonly SpanBar[], hidden: number, u
     bar,
     { bar, left: columns.get(bar.fromUs)!, right: columns.get(tieBrokenEndUs(bar))!, lines: texts[index]! },
   ])
-  return { boxes: new Map(boxes), hidden, columnOf: atUs => columns.get(atUs) }
+  return { boxes: new Map(boxes), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/** A rough lower bound on the width that a bar needs. It only caps how many bars `ordinalScale` tries to fit. */
-const MIN_BAR_COLUMNS = 5
+/** An optimistic estimate of a bar's width, which limits how many bars `ordinalScale` tries to fit. */
+const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**
- * A scale that preserves the order of events, but not the time between them. It shows as many bars as fit, and prefers
- * those with `isPinned`, then those that end last. With `allowsTwoLines`, the bars' texts are split if more bars fit
- * that way.
+ * A scale that preserves only the order of events. Each bar is as wide as its text, so not all may fit: those flagged
+ * `isPinned` are kept first, then the latest. With `allowsTwoLines`, texts are split if more bars fit that way.
  */
 export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)
     .sort((a, b) => Number(b.isPinned ?? false) - Number(a.isPinned ?? false) || b.toUs - a.toUs)
-  for (let count = Math.min(bars.length, Math.ceil(width / MIN_BAR_COLUMNS)); count > 0; count--)
+  for (let count = Math.min(bars.length, Math.ceil(width / ESTIMATED_MIN_BAR_COLUMNS)); count > 0; count--)
     for (const usesTwoLines of allowsTwoLines ? [false, true] : [false]) {
       const scale = packLeft(shape, bars.slice(0, count), bars.length - count, usesTwoLines)
       if ([...scale.boxes.values()].every(({ bar, right }) => right + (bar.isOpen ? 1 : 0) <= width)) return scale

@@ -44,8 +44,7 @@ const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max:
 }
 
 /**
- * Keeps `count` rows in their original order. It prefers rows with a bar that the panel wants to keep visible
- * (`isPinned`), and then the rows with the latest bar or mark.
+ * Keeps `count` rows, in their original order. It prefers rows with an `isPinned` bar, then the most recently active.
  */
 const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
   if (rows.length <= count) return rows
@@ -115,17 +114,22 @@ const drawBreak = (
 }
 
 /**
- * Draws `shape.gap`, a dashed vertical line which shows that one bar ended before another began. It runs from the upper
- * of the two bars down to the axis. The gap's text is written on the axis, unless that is a time axis, which has its
- * ticks there.
+ * Draws `shape.gap`: a dashed vertical line, from the upper of two bars down to the axis, which shows that one ended
+ * before the other began. Its text goes on the axis, unless a time axis has its ticks there.
  */
-const drawGap = (plot: SpansPlot, shape: SpansShape, arranged: Arrangement, bottom: number, theme: Theme): void => {
+const drawPrecedenceLine = (
+  plot: SpansPlot,
+  shape: SpansShape,
+  arranged: Arrangement,
+  bottom: number,
+  theme: Theme,
+): void => {
   const { scale, subrows, subrowHeight } = arranged
   const { gap, axis } = shape
-  const [after, before] = gap ? [scale.boxes.get(gap.earlierBar), scale.boxes.get(gap.laterBar)] : []
-  if (gap === undefined || after === undefined) return
-  const x = after.right
-  const first = subrows.findIndex(({ boxes }) => boxes.some(box => box === after || box === before))
+  const [earlier, later] = gap ? [scale.boxes.get(gap.earlierBar), scale.boxes.get(gap.laterBar)] : []
+  if (gap === undefined || earlier === undefined) return
+  const x = earlier.right
+  const first = subrows.findIndex(({ boxes }) => boxes.some(box => box === earlier || box === later))
   for (let y = headerRows(shape) + Math.max(0, first) * subrowHeight; y < bottom; y++)
     if (plot.isFree(x, y)) plot.put(x, y, theme.glyph.dashedVertical, 'dim')
   plot.put(x, bottom, theme.glyph.teeUp, 'dim')
@@ -144,10 +148,16 @@ const drawOrderAxis = (plot: SpansPlot, { text }: OrderAxis, scale: SpansScale, 
     return
   }
   for (const [index, { left }] of [...scale.boxes.values()].sort((a, b) => a.left - b.left).entries())
-    plot.put(left, y, ` step ${scale.hidden + index + 1} `, 'dim')
+    plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
 }
 
-const drawRules = (plot: SpansPlot, shape: SpansShape, scale: SpansScale, bottom: number, theme: Theme): void => {
+const drawVerticalLines = (
+  plot: SpansPlot,
+  shape: SpansShape,
+  scale: SpansScale,
+  bottom: number,
+  theme: Theme,
+): void => {
   for (const { atUs, text: raw, tint = 'dim' } of shape.rules ?? []) {
     const x = scale.columnOf(atUs)
     if (x === undefined) continue
@@ -183,12 +193,12 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     drawTicks(plot, axis, scale, y, theme)
     drawBreak(plot, axis, arranged, headerRows(shape), y, theme)
   }
-  drawRules(plot, shape, scale, y, theme)
+  drawVerticalLines(plot, shape, scale, y, theme)
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
-  const [earlier, more] = [scale.hidden + (shape.earlier ?? 0), shape.rows.length - rows.length]
+  const [earlier, more] = [scale.hiddenBarCount + (shape.earlier ?? 0), shape.rows.length - rows.length]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
-  drawGap(plot, shape, arranged, y, theme)
+  drawPrecedenceLine(plot, shape, arranged, y, theme)
   return joinColumns(
     [
       { lines: labels, width: labelWidth },
@@ -233,16 +243,13 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
   ].map(text => line(sanitizeLine(text)))
 }
 
-/**
- * At most this many lines of bars count towards the panel's minimum height. The header and the axis come on top of
- * that.
- */
-const MAX_REQUIRED_ROWS = 6
+/** The most screen lines of bars that count towards the panel's minimum height, which adds the header and the axis. */
+const MAX_REQUIRED_BAR_LINES = 6
 
-/** Draws intervals as bars, and instants as marks, on an axis that shows either time or only order. */
+/** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */
 export const spansPanel = (shape: SpansShape): Panel => ({
   heightRange: () => ({
-    min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_ROWS, rowCount(shape) * (shape.isDense ? 1 : 2)),
+    min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2)),
     max: headerAndAxisRows(shape) + rowCount(shape) * maxSubrowHeight(shape),
   }),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),

@@ -142,10 +142,7 @@ const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow):
   canvas.text(...labelAt, sanitizeLine(transition.label), style)
 }
 
-/**
- * A state's name and the lines of text in its box. Lines without a letter or digit consist of symbols only, and are
- * left out.
- */
+/** A state machine's state as text, for the outline and for screen readers. Lines of symbols only are left out. */
 const describeState = ({ name, notes }: StateBox): string =>
   [name, ...notes.flatMap(({ text }) => (/[\p{L}\p{N}]/u.test(text) ? text.trim() : []))].join(', ')
 

@@ -5,8 +5,8 @@ import type { Panel } from '../panel.ts'
 import { labelSpan } from './label.ts'
 
 /**
- * Draws lines of text. If the shape has `alt` (a description in words), the lines are a drawing: they are cut off
- * instead of wrapped, and a screen reader gets `alt` instead.
+ * Draws lines of text, wrapped to the width. Lines that come with a description (`alt`) are ASCII art, which wrapping
+ * would ruin, so they are cut off instead. A screen reader then gets the description.
  */
 export const textPanel = ({ lines, alt }: TextShape): Panel => {
   const spans = lines.map(labels => labels.map(labelSpan))

@@ -31,7 +31,9 @@ interface PlacedNode {
 const wrapLabel = (label: Label | undefined, width: number): readonly Label[] =>
   label ? wrapText([labelSpan(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
 
-/** Assigns columns to the nodes. Siblings divide their parents' columns in proportion to their number of leaves. */
+/**
+ * Divides the width among the nodes. Siblings share the width below their parent or parents by their number of leaves.
+ */
 const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedNode[] => {
   const leaves = new Map<string, number>()
   const countLeaves = (subtrees: readonly TreeNode[]): number =>
@@ -78,7 +80,7 @@ const collides = (a: PlacedNode, b: PlacedNode): boolean =>
  */
 type Level = { readonly branchRow: number; readonly labelRow: number; readonly endRow: number }
 
-/** The rows of each level of the tree. Empty if the nodes do not fit side by side. */
+/** The screen rows at which each level of the tree is drawn. Empty if the nodes do not fit side by side. */
 const levelsOf = (placed: readonly PlacedNode[]): readonly Level[] => {
   if (placed.some(a => a.right - a.left < MIN_NODE_WIDTH || placed.some(b => collides(a, b)))) return []
   const levels: Level[] = []

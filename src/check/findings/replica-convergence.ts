@@ -1,0 +1,69 @@
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import type { KeyCopy } from '../../kernel/view.ts'
+import type { RunContext } from '../run-context.ts'
+import { appliedWritesOf } from './run-notes.ts'
+
+/** One server's copy of a key, reduced to what is needed to tell whether the replicas have converged. */
+export interface ServerCopy {
+  readonly node: NodeId
+  /** A canonical serialisation of the value, or of all its siblings, so that copies can be compared with `===`. */
+  readonly value: string
+  /** The ids of the writes that produced the value and its siblings. */
+  readonly ops: readonly RequestId[]
+}
+
+const comparableValueOf = (copy: KeyCopy): string => {
+  const values: Json[] = copy.siblings?.map(sibling => sibling.value) ?? [copy.value]
+  return values.map(canonicalJson).sort().join(' | ')
+}
+
+/** The copies of `key` on servers that are up. A copy that may still be rolled back is left out. */
+export const committedLiveCopiesOf = (key: string, context: RunContext): readonly ServerCopy[] =>
+  context.servers.flatMap(node => {
+    const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
+    if (copy === undefined || copy.tentative) return []
+    const ops = [copy.op, ...(copy.siblings ?? []).map(sibling => sibling.op)].filter(op => op !== null)
+    return [{ node, value: comparableValueOf(copy), ops }]
+  })
+
+export const copiesAgree = (copies: readonly ServerCopy[]): boolean =>
+  copies.every(copy => copy.value === copies[0]?.value)
+
+/** Every key of which some server that is up has a copy. */
+export const keysOnLiveServers = (context: RunContext): readonly string[] => [
+  ...new Set(
+    context.servers.flatMap(node => (context.status(node) === 'up' ? Object.keys(context.view(node).values) : [])),
+  ),
+]
+
+export interface Convergence {
+  /**
+   * Whether the copies of every key are equal on all servers that are up, and no message between servers is in flight,
+   * other than heartbeats.
+   */
+  readonly converged: boolean
+  readonly differing: readonly string[]
+}
+
+/**
+ * Checks whether the servers that are up have converged: their copies of every key are equal, and no message in flight
+ * could still change a copy.
+ */
+export const convergenceOf = (context: RunContext): Convergence => {
+  const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
+  return { converged: differing.length === 0 && context.serverMessagesInFlight === 0, differing }
+}
+
+/**
+ * The keys whose copies the event may have changed. Normally these are the keys to which a replica applied a write. A
+ * node's start or an outside action, such as a fault, may change any key.
+ */
+export const touchedKeys = (event: TraceEvent, context: RunContext): readonly string[] => {
+  const { type } = event.cause
+  if (type === 'start' || type === 'act') return keysOnLiveServers(context)
+  const keys = appliedWritesOf(event).map(note => note.key)
+  return keys.length < 2 ? keys : [...new Set(keys)]
+}

@@ -1,0 +1,102 @@
+import { toDisplayName } from '../../check/format.ts'
+import type { LaneEvent } from '../../lab/story/lane-events.ts'
+import {
+  createSkewedPhonesLab,
+  explainCausalOrder,
+  LAMPORT_CITATION,
+  PHONE_OWNERS,
+  simulateWritesAndMessages,
+  type WritePair,
+  writePairsOf,
+} from './conversation.ts'
+import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
+import { SeededRandom } from './seeded-random.ts'
+
+type Option = GeneratedQuestion['options'][number]
+
+/** The printed logs describe each write as a phone's owner picking a dish. */
+const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
+
+/**
+ * Formats the events as one log per node, without the message losses. Dishes and message numbers are assigned in the
+ * order of the printed lines. Assigning them chronologically would give the true order away.
+ */
+const logOf = (events: readonly LaneEvent[]) => {
+  const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
+  const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
+  const nameOf = (event: LaneEvent): string =>
+    DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
+  const textOf = (event: LaneEvent): string => {
+    if (event.kind === 'local') return `picks ${nameOf(event)}`
+    return event.kind === 'sent'
+      ? `sends ${nameOf(event)} to ${toDisplayName(event.message.to)}`
+      : `gets ${nameOf(event)}`
+  }
+  const lines = logged.map((event, index) => {
+    const who = logged[index - 1]?.node === event.node ? '' : toDisplayName(event.node)
+    return `${who.padEnd(7)}${event.stamp}  ${textOf(event)}`
+  })
+  return { lines, nameOf }
+}
+
+type NameOf = (event: LaneEvent) => string
+
+const orderOption = ({ first, second, path }: WritePair, nameOf: NameOf): Option => {
+  const [a, b] = [nameOf(first), nameOf(second)]
+  const say = `Whether ${[a, b].sort().join(' or ')} was picked first`
+  const why = explainCausalOrder({ first: { ...first, name: a }, second: { ...second, name: b }, path })
+  return path.length > 0
+    ? { say, why }
+    : { say, right: true, why: `${why} The stamps come from two clocks. In this run ${a} was first.` }
+}
+
+const arrivalOption = (end: LaneEvent, nameOf: NameOf): Option => {
+  const say = `Whether ${nameOf(end)} ever arrives`
+  return end.kind === 'lost'
+    ? {
+        say,
+        right: true,
+        why: 'A lost message leaves the same log as one that is still on its way. In this run it was lost.',
+      }
+    : { say, why: `${toDisplayName(end.node)} has logged it, so it arrived.` }
+}
+
+const delayOption = (end: LaneEvent, nameOf: NameOf): Option => ({
+  say: `How many seconds ${nameOf(end)} took`,
+  right: true,
+  why: 'Its two stamps come from different clocks. Their difference mixes the travel time with the error of the clocks.',
+})
+
+const generateQuestion = (seed: number): GeneratedQuestion => {
+  const random = new SeededRandom(seed, 'log')
+  // What the phones' logs will not reveal: the order of two writes, whether a message arrived, or how long one took.
+  const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
+  const lab = createSkewedPhonesLab(random, unknowable === 'arrival' ? 0.3 : 0)
+  for (;;) {
+    const events = simulateWritesAndMessages(lab, random)
+    const pairs = writePairsOf(events).toSorted((a, b) => b.path.length - a.path.length)
+    const [chained, next] = pairs.filter(({ path }) => path.length > 0)
+    const pair = unknowable === 'order' ? pairs.find(({ path }) => path.length === 0) : next
+    const messageEnd = events.find(({ kind }) => kind === (unknowable === 'arrival' ? 'lost' : 'received'))
+    const delivered = events.find(event => event.kind === 'received' && event !== messageEnd)
+    if (!chained || chained.path.length < 2 || !pair || !messageEnd || !delivered) continue
+    const { lines, nameOf } = logOf(events)
+    return {
+      id: `log-${seed}`,
+      kind: 'single',
+      stem: 'Each phone logs in order. Clocks may be wrong, or jump. What does this log not tell you?',
+      misconceptions: ['newest-is-last'],
+      figure: { kind: 'lines', lines },
+      options: [
+        orderOption(pair, nameOf),
+        (unknowable === 'delay' ? delayOption : arrivalOption)(messageEnd, nameOf),
+        orderOption(chained, nameOf),
+        arrivalOption(delivered, nameOf),
+      ],
+      source: LAMPORT_CITATION,
+    }
+  }
+}
+
+/** Generates "What does this log not tell you?" Three options follow from the phones' logs; the fourth does not. */
+export const phoneLogQuestionGenerator: QuestionGenerator = { name: 'log', generate: generateQuestion }

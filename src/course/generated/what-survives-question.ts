@@ -1,0 +1,238 @@
+import type { Json } from '../../kernel/json.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import { labOf } from '../loading/lab-runner.ts'
+import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
+import { runForQuestion } from './run-for-question.ts'
+import { SeededRandom } from './seeded-random.ts'
+
+/** The setup of "Which write survives the merge?" Alice writes x at n1, and Bob at n2, around a partition. */
+export interface ConflictScenario {
+  /**
+   * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
+   * read, and the others survive as siblings.
+   */
+  readonly resolution: 'last-writer-wins' | 'version-vectors'
+  /** How far the clocks of n1 and n2 are ahead of the true time. */
+  readonly clockOffsetsMs: readonly [number, number]
+  readonly partitionAtMs: number
+  readonly aliceWritesAtMs: number
+  /** Null if Bob does not read x before he writes it. */
+  readonly bobReadsAtMs: number | null
+  readonly bobWritesAtMs: number
+  /** The values that Alice and Bob write. */
+  readonly values: readonly [string, string]
+}
+
+const HEAL_MS = 6000
+/** Under last-writer-wins, the two writes are at least this far apart, so that latency cannot decide the winner. */
+const MIN_WRITE_GAP_MS = 200
+
+const stampsOf = ({ clockOffsetsMs, aliceWritesAtMs, bobWritesAtMs }: ConflictScenario): readonly [number, number] => [
+  aliceWritesAtMs + clockOffsetsMs[0],
+  bobWritesAtMs + clockOffsetsMs[1],
+]
+
+/** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
+export const expectedSurvivingValues = (scenario: ConflictScenario): readonly string[] => {
+  const [alice, bob] = scenario.values
+  const [first, second] = stampsOf(scenario)
+  if (scenario.resolution === 'last-writer-wins') return [first > second ? alice : bob]
+  // Bob's write replaces Alice's only if he has read her value. For that, she must write before the partition starts.
+  return scenario.bobReadsAtMs !== null && scenario.partitionAtMs > scenario.aliceWritesAtMs ? [bob] : [alice, bob]
+}
+
+const VALUE_PAIRS = [
+  ['red', 'blue'],
+  ['tea', 'coffee'],
+  ['Oslo', 'Rome'],
+  ['green', 'black'],
+] as const
+
+/** About half of the scenarios use last-writer-wins, and the rest version vectors. */
+export const generateConflictScenario = (seed: number): ConflictScenario => {
+  for (let round = 0; ; round++) {
+    const random = new SeededRandom(seed, `what survives ${round}`)
+    const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
+    const values = random.choose(VALUE_PAIRS)
+    if (random.next() < 0.5) {
+      const clockOffsetsMs = random.choose([
+        [0, 0],
+        [1000, 0],
+        [3000, 0],
+        [0, 2000],
+        [5000, 1000],
+      ] as const)
+      const [aliceWritesAtMs, bobWritesAtMs] = [between(1000, 5000), between(1000, 5000)]
+      const conflict = {
+        resolution: 'last-writer-wins',
+        clockOffsetsMs,
+        partitionAtMs: 500,
+        aliceWritesAtMs,
+        bobReadsAtMs: null,
+        bobWritesAtMs,
+        values,
+      } as const
+      const [first, second] = stampsOf(conflict)
+      if (Math.abs(first - second) >= MIN_WRITE_GAP_MS && Math.abs(aliceWritesAtMs - bobWritesAtMs) >= MIN_WRITE_GAP_MS)
+        return conflict
+    } else {
+      const aliceWritesAtMs = between(1000, 2000)
+      const partitionAtMs = random.next() < 0.7 ? aliceWritesAtMs + 500 : aliceWritesAtMs - 500
+      const bobReadsAtMs = random.next() < 0.7 ? between(3000, 3500) : null
+      return {
+        resolution: 'version-vectors',
+        clockOffsetsMs: [0, 0],
+        partitionAtMs,
+        aliceWritesAtMs,
+        bobReadsAtMs,
+        bobWritesAtMs: between(4000, 5000),
+        values,
+      }
+    }
+  }
+}
+
+/** Simulates the scenario until the partition has healed and the two nodes have merged their values. */
+export const runConflictScenario = (scenario: ConflictScenario, seed: number): RunView => {
+  const lab = labOf({
+    id: 'drawn/what-survives',
+    title: 'Two writes meet',
+    nodes: {
+      n1: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[0] } },
+      n2: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[1] } },
+      alice: { role: 'client', at: 'n1' },
+      bob: { role: 'client', at: 'n2' },
+    },
+    roles: {
+      client: { protocol: 'client', config: { stick: true, timeoutMs: 1000 } },
+      store: {
+        protocol: 'quorum',
+        config: {
+          n: 2,
+          r: 1,
+          w: 1,
+          antiEntropyMs: 300,
+          conflict: scenario.resolution === 'last-writer-wins' ? 'lww' : 'siblings',
+        },
+      },
+    },
+    network: { latencyMs: 20 },
+    untilMs: 8000,
+  })
+  const read = scenario.bobReadsAtMs === null ? '' : `read(bob x)@${scenario.bobReadsAtMs}`
+  const [alice, bob] = scenario.values
+  const writes = `write(alice x ${JSON.stringify(alice)})@${scenario.aliceWritesAtMs} ${read} write(bob x ${JSON.stringify(bob)})@${scenario.bobWritesAtMs}`
+  return runForQuestion(lab, `cut(n1|n2)@${scenario.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
+}
+
+/** The values that every node holds at the end of the run. Throws if the nodes disagree. */
+export const survivingValuesOf = (run: RunView): readonly Json[] => {
+  const [held, ...others] = run.servers.map(node => {
+    const copy = run.view(node).values.x
+    return copy?.siblings?.map(({ value }) => value) ?? [copy?.value ?? null]
+  })
+  if (held === undefined || others.some(values => JSON.stringify(values) !== JSON.stringify(held)))
+    throw new Error('the machines of a question do not agree')
+  return held
+}
+
+const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
+
+const clockLine = (node: string, aheadMs: number): string =>
+  aheadMs === 0 ? `${node}'s clock is right.` : `${node}'s clock is ${aheadMs / 1000} s ahead.`
+
+const linesOf = (scenario: ConflictScenario): readonly string[] => {
+  const events: readonly (readonly [number | null, string])[] = [
+    [scenario.partitionAtMs, 'n1 and n2 are cut off from each other'],
+    [scenario.aliceWritesAtMs, `Alice writes ${scenario.values[0]} at n1`],
+    [scenario.bobReadsAtMs, 'Bob reads at n2'],
+    [scenario.bobWritesAtMs, `Bob writes ${scenario.values[1]} at n2`],
+    [HEAL_MS, 'the partition heals'],
+  ]
+  const eventLines = events
+    .flatMap(([ms, text]) => (ms === null ? [] : [{ ms, text }]))
+    .toSorted((a, b) => a.ms - b.ms)
+    .map(({ ms, text }) => `${formatSeconds(ms)}  ${text}`)
+  const clocks =
+    scenario.resolution === 'last-writer-wins'
+      ? [clockLine('n1', scenario.clockOffsetsMs[0]), clockLine('n2', scenario.clockOffsetsMs[1]), '']
+      : []
+  return [...clocks, ...eventLines]
+}
+
+type Options = GeneratedQuestion['options']
+
+const lastWriterWinsOptions = (scenario: ConflictScenario, survivors: readonly Json[]): Options => {
+  const [alice, bob] = scenario.values
+  const [first, second] = stampsOf(scenario).map(formatSeconds) as [string, string]
+  const option = (value: string, stamp: string, otherStamp: string, isLast: boolean) => {
+    const right = survivors.includes(value)
+    const why = right
+      ? `It has the larger timestamp, ${stamp} against ${otherStamp}.`
+      : `Its timestamp says ${stamp}, and the other one says ${otherStamp}.`
+    return { say: `Only ${value}`, right, why, ...(isLast && !right ? { misconception: 'newest-is-last' } : {}) }
+  }
+  return [
+    option(alice, first, second, scenario.aliceWritesAtMs > scenario.bobWritesAtMs),
+    option(bob, second, first, scenario.bobWritesAtMs > scenario.aliceWritesAtMs),
+    {
+      say: 'Both, because both were confirmed',
+      why: 'An OK says that one machine has the value. This store still keeps only one of the two.',
+      misconception: 'copies-soon-agree',
+    },
+    { say: 'Neither, because they contradict each other', why: 'The store keeps one of the two and drops the other.' },
+  ]
+}
+
+const versionVectorOptions = (scenario: ConflictScenario, survivors: readonly Json[]): Options => {
+  const [alice, bob] = scenario.values
+  const replaced = survivors.length === 1
+  const whyBothSurvive =
+    scenario.bobReadsAtMs === null
+      ? `Bob wrote without reading first, so he did not know of ${alice}, and his write does not replace it.`
+      : `When Bob read, ${alice} had not reached n2. He did not know of it, so his write does not replace it.`
+  return [
+    {
+      say: `Only ${bob}`,
+      right: replaced,
+      why: replaced
+        ? `Bob had read ${alice} before he wrote ${bob}, so his write replaces it.`
+        : 'His write would have to replace a value that he had never read.',
+    },
+    {
+      say: `Both ${alice} and ${bob}`,
+      right: !replaced,
+      why: replaced
+        ? 'That happens when the second writer does not know of the first write. Bob had read it.'
+        : whyBothSurvive,
+    },
+    {
+      say: `Only ${alice}, because it was first`,
+      why: 'Being first protects no value. What counts is what Bob had read.',
+    },
+    {
+      say: 'Neither, because they contradict each other',
+      why: 'This store drops a value only for one that replaces it.',
+    },
+  ]
+}
+
+const generateQuestion = (seed: number): GeneratedQuestion => {
+  const conflict = generateConflictScenario(seed)
+  const survivors = survivingValuesOf(runConflictScenario(conflict, seed))
+  const isLastWriterWins = conflict.resolution === 'last-writer-wins'
+  return {
+    id: `what-survives-${seed}`,
+    kind: 'single',
+    stem: isLastWriterWins
+      ? 'Two copies of x. If they differ, the value with the newer timestamp wins. What is left at the end?'
+      : 'Two copies of x. A write replaces only what its writer had read (version vectors). What is left at the end?',
+    misconceptions: isLastWriterWins ? ['newest-is-last', 'copies-soon-agree'] : ['copies-soon-agree'],
+    figure: { kind: 'lines', lines: linesOf(conflict) },
+    options: isLastWriterWins ? lastWriterWinsOptions(conflict, survivors) : versionVectorOptions(conflict, survivors),
+    source: 'DeCandia et al. 2007, section 4.4; Parker et al. Detection of mutual inconsistency. IEEE TSE 9(3), 1983',
+  }
+}
+
+/** Generates "Which write survives the merge?" The simulator supplies the answer. */
+export const survivingWriteQuestionGenerator: QuestionGenerator = { name: 'what-survives', generate: generateQuestion }

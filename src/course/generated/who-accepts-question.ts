@@ -1,0 +1,205 @@
+import { secondsFormat, toDisplayName } from '../../check/format.ts'
+import { joinWithAnd } from '../../kernel/join-words.ts'
+import type { Operation } from '../../kernel/operation.ts'
+import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import { labOf } from '../loading/lab-runner.ts'
+import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
+import { runForQuestion } from './run-for-question.ts'
+import { SeededRandom } from './seeded-random.ts'
+
+/** A replication scheme, with the texts for a question about whether it accepts a write during a partition. */
+interface ReplicationScheme {
+  /** Follows "5 nodes" in the question, as in "5 nodes elect a leader and commit each write by majority". */
+  readonly description: string
+  readonly role: RoleDefinition
+  /** Whether one side of a partition of `count` nodes can accept a write. Only tests use it, to check the run. */
+  canAcceptWrite(side: readonly string[], count: number): boolean
+  readonly acceptedOptionText: string
+  readonly notAcceptedOptionText: string
+  /** Two plausible but wrong answers to the question. */
+  readonly distractors: readonly [
+    { readonly say: string; readonly why: string; readonly misconception: string },
+    { readonly say: string; readonly why: string; readonly misconception: string },
+  ]
+}
+
+const raftScheme = (count: number): ReplicationScheme => ({
+  description: 'elect a leader and commit each write by majority (Raft)',
+  role: { protocol: 'raft', config: { electionTimeoutMs: [150, 300], heartbeatMs: 50, forward: true } },
+  canAcceptWrite: side => side.length > count / 2,
+  acceptedOptionText: 'An OK. Her side is a majority, and it elects a leader if it has none.',
+  notAcceptedOptionText: 'No OK until the cut heals. Her side is not a majority.',
+  distractors: [
+    {
+      say: 'An OK. Her node is up, so it accepts the write.',
+      why: 'A live node can write to its own disk, but this store only acknowledges a write once a majority has it.',
+      misconception: 'pick-two-of-three',
+    },
+    {
+      say: 'No OK anywhere. A partition stops a store like this.',
+      why: 'A side with a majority carries on. Only the other sides have to wait.',
+      misconception: 'consistent-stores-stop',
+    },
+  ],
+})
+
+const quorumScheme = (count: number, w: number): ReplicationScheme => ({
+  description: `each hold a copy and have no leader; a write waits for W = ${w} of them`,
+  role: {
+    protocol: 'quorum',
+    config: { n: count, r: 1, w, sloppy: false, antiEntropyMs: 0, requestTimeoutMs: 2500 },
+  },
+  canAcceptWrite: side => side.length >= w,
+  acceptedOptionText: `An OK. Her node reaches ${w === 1 ? 'one copy, its own' : `${w} copies`}, which is enough.`,
+  notAcceptedOptionText: `No OK until the cut heals. Her node cannot reach ${w} copies.`,
+  distractors: [
+    {
+      say: 'An OK. A store without a leader takes writes on every side.',
+      why: 'Even without a leader, a write has to reach W copies. W decides which sides can accept it.',
+      misconception: 'consistent-stores-stop',
+    },
+    {
+      say: 'No OK unless hers is the larger side; majorities decide.',
+      why: 'This store needs W copies, whether or not they are a majority.',
+      misconception: 'partition-means-split-brain',
+    },
+  ],
+})
+
+const primaryBackupScheme = (
+  mode: 'asynchronous' | 'semi-synchronous' | 'synchronous',
+  count: number,
+): ReplicationScheme => {
+  const waits = {
+    asynchronous: 'does not wait for its backups',
+    'semi-synchronous': 'waits for one backup',
+    synchronous: 'waits for all of its backups',
+  }[mode]
+  const requiredReplicas = { asynchronous: 1, 'semi-synchronous': 2, synchronous: count }[mode]
+  return {
+    description: `replicate from a primary, n1, that ${waits}; there is no automatic failover`,
+    role: { protocol: 'primary-backup', config: { mode, failover: 'manual', heartbeatMs: 100, forward: true } },
+    canAcceptWrite: side => side.includes('n1') && side.length >= requiredReplicas,
+    acceptedOptionText: 'An OK. Her side has the primary and any backups it needs.',
+    notAcceptedOptionText: 'No OK until the cut heals. The primary, or a backup it needs, is out of reach.',
+    distractors: [
+      {
+        say: 'An OK. Her node has a copy and can take the write for the time being.',
+        why: 'Backups have the data, but they accept no writes. If they did, there would be two primaries.',
+        misconception: 'partition-means-split-brain',
+      },
+      {
+        say: 'No OK anywhere. With one primary, a cut stops every write.',
+        why: 'The primary carries on as long as it can reach the backups that it waits for.',
+        misconception: 'consistent-stores-stop',
+      },
+    ],
+  }
+}
+
+const chooseScheme = (random: SeededRandom, count: number): ReplicationScheme => {
+  const kind = random.choose(['majority', 'majority', 'copies', 'copies', 'primary'] as const)
+  if (kind === 'majority') return raftScheme(count)
+  if (kind === 'copies') return quorumScheme(count, random.between(1, count))
+  return primaryBackupScheme(random.choose(['asynchronous', 'semi-synchronous', 'synchronous'] as const), count)
+}
+
+/** Splits the nodes into two or three non-empty sides. */
+const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (readonly string[])[] => {
+  const first = random.between(1, nodes.length - 1)
+  const left = nodes.slice(0, first)
+  const right = nodes.slice(first)
+  if (right.length < 3 || random.next() < 0.7) return [left, right]
+  const second = random.between(1, right.length - 1)
+  return [left, right.slice(0, second), right.slice(second)]
+}
+
+/** The setup of the question "Can this side accept the write?", which asks about `coordinatorSide`. */
+export interface PartitionScenario {
+  readonly nodes: readonly string[]
+  readonly sides: readonly (readonly string[])[]
+  /** The node at which Alice writes. */
+  readonly coordinator: string
+  readonly coordinatorSide: readonly string[]
+  readonly scheme: ReplicationScheme
+}
+
+/** A random scenario for "Can this side accept the write?", with three to six nodes. */
+export const generatePartitionScenario = (seed: number): PartitionScenario => {
+  const random = new SeededRandom(seed, 'who accepts')
+  const count = random.between(3, 6)
+  const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
+  const scheme = chooseScheme(random, count)
+  const sides = chooseSides(random, nodes)
+  const coordinator = random.choose(nodes)
+  return { nodes, sides, coordinator, coordinatorSide: sides.find(side => side.includes(coordinator)) ?? [], scheme }
+}
+
+const CUT_MS = 1000
+const WRITE_MS = 3000
+
+/** Simulates the partition, and two seconds later Alice's write. `drawn/` in the lab's id means randomly generated. */
+export const runPartitionScenario = (
+  { nodes, sides, coordinator, scheme }: PartitionScenario,
+  seed: number,
+): RunView => {
+  const lab = labOf({
+    id: 'drawn/who-accepts',
+    title: 'A cut',
+    nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
+    roles: { client: { protocol: 'client', config: { stick: true, timeoutMs: 2500 } }, store: scheme.role },
+    network: { latencyMs: { uniform: { min: 10, max: 25 } }, fifo: true },
+    untilMs: 5600,
+    deadlineMs: 2400,
+  })
+  const cut = sides.map(side => side.join(',')).join('|')
+  return runForQuestion(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
+}
+
+const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))
+
+const describeWrite = (run: RunView, write: Operation, scenario: PartitionScenario): string => {
+  const holders = run.servers.filter(node => run.view(node).values.x?.op === write.id)
+  const side = `Her side has ${scenario.coordinatorSide.length} of ${scenario.nodes.length} nodes`
+  return write.outcome === 'ok' && write.returnedUs !== null
+    ? `${side}; she got her OK ${secondsFormat.at(write.returnedUs)}, and ${formatNodeList(holders)} held the value.`
+    : `${side}; her write had no OK at the end of the run, and ${formatNodeList(holders)} held the value.`
+}
+
+const generateQuestion = (seed: number): GeneratedQuestion => {
+  const scenario = generatePartitionScenario(seed)
+  const { nodes, sides, coordinator, scheme } = scenario
+  const run = runPartitionScenario(scenario, seed)
+  const write = run.history[0]
+  if (write === undefined) throw new Error(`the question ${seed} has no write`)
+  const ok = write.outcome === 'ok'
+  const reason = describeWrite(run, write, scenario)
+  return {
+    id: `who-accepts-${seed}`,
+    kind: 'single',
+    stem: `${nodes.length} nodes ${scheme.description}. Two seconds after the cut ${toDisplayName('alice')} writes at ${coordinator}. What does she get, and why?`,
+    misconceptions: scheme.distractors.map(({ misconception }) => misconception),
+    figure: {
+      kind: 'lines',
+      lines: [sides.map(side => side.join('  ')).join('   ╳   '), '', `Alice asks ${coordinator}.`],
+    },
+    options: [
+      {
+        say: scheme.acceptedOptionText,
+        right: ok,
+        why: ok ? reason : 'Only the nodes on her side of the cut count, and they cannot confirm the write.',
+      },
+      {
+        say: scheme.notAcceptedOptionText,
+        right: !ok,
+        why: ok ? 'Her side has everything that this store needs to confirm a write.' : reason,
+      },
+      ...scheme.distractors,
+    ],
+    source: 'Gilbert, Lynch 2002; Ongaro, Ousterhout 2014; DeCandia et al. 2007',
+  }
+}
+
+/** Generates "Can this side accept the write?", about a partitioned cluster. The simulator supplies the answer. */
+export const partitionedWriteQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }

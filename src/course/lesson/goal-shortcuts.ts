@@ -1,0 +1,156 @@
+import type { Goal, Knob, KnobSettings, Lab, RunRecipe } from '../../lab/definition/lab.ts'
+import { LabError } from '../../lab/definition/lab-error.ts'
+import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
+import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
+import { parseKnobsAndScript, printScript } from '../../lab/language/script-text.ts'
+import { settingsAfterPressingEachKnob, settingsAtLastValues } from '../../lab/tasks/knob-settings.ts'
+import { commandsOfPresses, type PuzzleMoves } from '../../lab/tasks/puzzle.ts'
+import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
+import { shuffle } from '../quiz/shuffle.ts'
+import type { Page } from './page.ts'
+
+/** A goal, with the keyboard keys and knobs that its page offers. */
+interface GoalWithControls {
+  readonly lab: Lab
+  readonly goal: Goal
+  /** The knob settings and commands that are in place when the page opens. */
+  readonly initialInputs: PuzzleMoves
+  readonly labKeys: readonly string[]
+  readonly offeredKnobs: readonly Knob[]
+}
+
+/**
+ * The knob settings and commands in place when the last of `pages` opens. A page without `start:` continues the run of
+ * the page before it. A goal page is assumed to end with the goal's solution, and an answer page with the prediction's
+ * run.
+ */
+const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves =>
+  pages.reduce<PuzzleMoves>(
+    (before, { start, task }, index) => {
+      if (task.kind === 'answer') return lab.predictions.find(({ id }) => id === task.prediction)?.run ?? before
+      const setup = start === null ? before : parseKnobsAndScript(start, lab.names)
+      if (task.kind !== 'goal' || index === pages.length - 1) return setup
+      return lab.goals.find(({ id }) => id === task.goals.at(-1))?.solution ?? setup
+    },
+    { settings: {}, commands: [] },
+  )
+
+/** The goal's solution with `settings` held for the whole run: commands that would change those knobs are removed. */
+const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): RunRecipe => {
+  const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
+  const commands = solution.commands.filter(({ do: command }) =>
+    fixed.every(({ name, key }) =>
+      command.verb === 'set' ? command.knob !== name : command.verb !== 'key' || command.key !== key,
+    ),
+  )
+  return { ...solution, settings: { ...solution.settings, ...settings }, commands }
+}
+
+/** The pauses between a simulated learner's key presses, as fractions of the run time of the author's solution. */
+const WAIT_FRACTIONS = [0, 0.02, 0.2, 1]
+
+const runWithKeyPresses = (
+  { lab, goal, initialInputs }: GoalWithControls,
+  keys: readonly string[],
+  waitFraction: number,
+  settings: KnobSettings,
+): RunRecipe => {
+  const openingUs = lab.openAtMs * 1000
+  // The pauses between `keys` normally lengthen the run. A lab with a workload is costly to simulate and never settles,
+  // so there the presses are fitted into the solution's run time instead.
+  const hasWorkload = lab.workloads.length > 0
+  const parts = hasWorkload ? keys.length + 1 : 1
+  const gapUs = 1000 * Math.round((waitFraction * (goal.solution.untilUs - openingUs)) / parts / 1000)
+  const presses = keys.map((key, index) => ({ key, atUs: openingUs + index * gapUs }))
+  return {
+    ...goal.solution,
+    seed: lab.seed,
+    untilUs: goal.solution.untilUs + (hasWorkload ? 0 : keys.length * gapUs),
+    settings: { ...initialInputs.settings, ...settings },
+    commands: [...initialInputs.commands, ...commandsOfPresses(presses)],
+  }
+}
+
+/** Runs that a learner might try without changing `knob`. If one reaches the goal, the knob is not really needed. */
+const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly RunRecipe[] => {
+  const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
+  const untouched = { [knob]: completeKnobSettings(lab, initialInputs.settings)[knob] ?? '' }
+  const others = offeredKnobs.filter(({ name }) => name !== knob)
+  const values = Object.fromEntries(others.map(({ name, values }) => [name, values.map(value => value.name)]))
+  const solutionKeys = goal.solution.commands.flatMap(({ do: command }) =>
+    command.verb === 'key' && labKeys.includes(command.key) ? command.key : [],
+  )
+  const twice = [...labKeys, ...labKeys]
+  const shuffled = (seed: number): readonly string[] => shuffle(twice, `${goal.id} ${seed}`)
+  const settings = { ...goal.solution.settings, ...untouched }
+  return [
+    solutionWith(page, untouched),
+    runWithKeyPresses(page, [], 0, settings),
+    ...valueCombinations(values).map(combination => solutionWith(page, { ...combination, ...untouched })),
+    ...WAIT_FRACTIONS.flatMap((wait, seed) =>
+      [solutionKeys, labKeys, shuffled(seed)].map(order => runWithKeyPresses(page, order, wait, settings)),
+    ),
+  ]
+}
+
+/** The knob settings and script of the first run that reaches the goal, as in `policy=AP p@500`; undefined if none. */
+const findWinningRun = (lab: Lab, goal: Goal, runs: readonly RunRecipe[]): string | undefined => {
+  const print = ({ settings, commands }: RunRecipe): string =>
+    [...Object.entries(settings).map(entry => entry.join('=')), printScript(commands)].join(' ').trim()
+  const distinct = new Map(runs.map(run => [print(run), run]))
+  return [...distinct].find(([, run]) => attemptGoal(lab, goal, run).isReached)?.[0]
+}
+
+const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
+  const { lab, goal } = page
+  return goal.requiredKnobs.flatMap(knob => {
+    // Drop the goal's own requirement for this knob's value. It would reject every run that leaves the knob alone, and
+    // so hide whether the knob makes a difference.
+    const { [knob]: _, ...settings } = goal.settings
+    const winner = findWinningRun(lab, { ...goal, settings }, runsWithoutKnob(page, knob))
+    if (winner === undefined) return []
+    return new LabError(
+      ['goals', lab.goals.indexOf(goal), 'needs'],
+      `"${winner}" reaches the goal ${goal.id} without turning the switch ${knob}. Require something that only that switch achieves.`,
+    )
+  })
+}
+
+const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
+  const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
+  if (!goal.mustResistBruteForce) return []
+  const bruteForceRuns = {
+    'setting every switch to its last value':
+      offeredKnobs.length === 0 ? [] : [solutionWith(page, settingsAtLastValues(offeredKnobs))],
+    'pressing each key once': WAIT_FRACTIONS.map(wait =>
+      runWithKeyPresses(page, labKeys, wait, settingsAfterPressingEachKnob(offeredKnobs, initialInputs.settings)),
+    ),
+  }
+  return Object.entries(bruteForceRuns).flatMap(([name, runs]) => {
+    const winner = findWinningRun(lab, goal, runs)
+    if (winner === undefined) return []
+    return new LabError(
+      ['goals', lab.goals.indexOf(goal), 'tradeoff'],
+      `${name} ("${winner}") reaches the goal ${goal.id}, so it is not a trade-off. Add a step that limits the cost.`,
+    )
+  })
+}
+
+/**
+ * Reports goals that a learner could reach by a shortcut, without grasping their point. It tries a sample of runs, for
+ * goals with these keys in the lab file:
+ * - `needs`: the goal must be unreachable without changing the listed knobs.
+ * - `tradeoff`: the goal must take a choice, so neither setting every knob to its last value nor pressing every offered
+ *   keyboard key once may reach it.
+ */
+export const goalShortcutErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
+  pages.flatMap(({ task, keys: letters }, index) => {
+    if (task.kind !== 'goal') return []
+    const initialInputs = initialInputsOfLastPage(pages.slice(0, index + 1), lab)
+    const labKeys = letters.filter(letter => lab.keys.some(key => key.letter === letter))
+    const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && letters.includes(key))
+    return lab.goals
+      .filter(({ id }) => task.goals.includes(id))
+      .map(goal => ({ lab, goal, initialInputs, labKeys, offeredKnobs }))
+      .flatMap(page => [...requiredKnobErrors(page), ...bruteForceErrors(page)])
+  })

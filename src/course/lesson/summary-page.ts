@@ -1,0 +1,18 @@
+import type { Page } from './page.ts'
+
+export const isSummaryPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
+
+/** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
+const showsNothing = ({ views, lineOfShowSetting }: Page): boolean =>
+  views.length === 0 && lineOfShowSetting !== undefined
+
+/**
+ * Whether the page's prose also takes up the stage's space. This is so for a page that does not use the run, if it says
+ * `show: nothing` or is a summary with code or a table.
+ */
+export const takesWholeWidth = (page: Page): boolean =>
+  page.task.kind === 'read' &&
+  page.keys.length === 0 &&
+  page.start === null &&
+  page.at === null &&
+  (showsNothing(page) || (isSummaryPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))

@@ -1,0 +1,196 @@
+import type { Json } from '../../../kernel/json.ts'
+import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
+import { expandNodeRange } from '../../../lab/language/node-set.ts'
+import { type MigrationLog, mapValues, type YamlPath } from '../migration-log.ts'
+import type { LegacyLab, LegacyPatch } from './lab-schema.ts'
+import { migrateScript, parseLegacyScript } from './language.ts'
+import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
+import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
+
+/**
+ * The stand-in for a protocol that netsplit no longer has. Commands may still name a node that ran one, so the node has
+ * to stay in the lab. As a name registry that nobody queries, it does nothing.
+ */
+const IDLE_PROTOCOL = 'name-registry'
+
+interface Context {
+  readonly lab: LegacyLab
+  readonly log: MigrationLog
+  /**
+   * Called when the YAML at `path` needs a feature that netsplit no longer has. It throws if the lab needs the feature
+   * to start. If only a later knob setting needs it, that knob value is dropped instead.
+   */
+  readonly onRemovedFeature: (path: YamlPath, feature: string) => void
+}
+
+/** Expands a lab file's lists and ranges of nodes, such as `alice, n1..n3`, into single node ids. */
+export const expandNodePatterns = (patterns: readonly string[]): readonly string[] =>
+  patterns.flatMap(pattern => pattern.split(/\s*,\s*/)).flatMap(name => expandNodeRange(name) ?? name)
+
+/** The nodes of a legacy lab, one for each id that its patterns expand to. */
+export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][string] & { readonly id: string })[] =>
+  Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
+
+/**
+ * The name that an entry of `roles` (a configuration shared by several nodes) gets in the migrated lab. A role named
+ * like a node is renamed, because `NAME.option` under a knob's `set` would otherwise be ambiguous.
+ */
+export const migratedRoleName = (lab: LegacyLab, role: string): string =>
+  Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
+
+const patchesOf = (lab: LegacyLab): readonly LegacyPatch[] =>
+  Object.values(lab.knobs).flatMap(knob => Object.values(knob.values))
+
+const protocolsOf = (lab: LegacyLab, role: string): readonly string[] =>
+  [lab, ...patchesOf(lab)].flatMap(({ roles }) => roles?.[role]?.protocol ?? [])
+
+const migrateConfig = (
+  { lab, log, onRemovedFeature }: Context,
+  role: string,
+  { protocol, config }: { readonly protocol?: string | undefined; readonly config?: ProtocolConfig | undefined },
+  path: YamlPath,
+): ProtocolConfig | undefined => {
+  if (config === undefined) return undefined
+  const names = protocol === undefined ? protocolsOf(lab, role) : [protocol]
+  const base = lab.roles[role]?.config ?? {}
+  const directory = legacyNodesOf(lab).find(({ id }) => id === (config.directory ?? base.directory))
+  if ((config.finds ?? base.finds) === 'asks' && lab.roles[directory?.role ?? '']?.protocol === 'resolver')
+    onRemovedFeature(path, 'the protocol resolver')
+  const options = Object.entries(names.includes('api') ? withJoinedApiFields(config, base) : config)
+  return Object.fromEntries(
+    options.flatMap(([option, value]) => {
+      const { entry, missingFeature, behaviourChange } = migrateOption(names, option, value)
+      if (missingFeature) onRemovedFeature([...path, 'config', option], missingFeature)
+      if (behaviourChange) log.note('changed', [...path, 'config', option], behaviourChange)
+      return entry ? [entry] : []
+    }),
+  )
+}
+
+/** The removed `resolver` protocol does not count here. It is harmless unless queried, which `migrateConfig` checks. */
+const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: string; feature: string }[] =>
+  legacyNodesOf(lab).flatMap(({ id, role }) => {
+    const protocol = lab.roles[role]?.protocol ?? ''
+    const isRemoved = REMOVED_PROTOCOLS.includes(protocol) && protocol !== 'resolver'
+    return isRemoved ? { id, role, feature: `the protocol ${protocol}` } : []
+  })
+
+const leavesOut = (patch: LegacyPatch | undefined, id: string): boolean =>
+  expandNodePatterns(patch?.without ?? []).includes(id)
+
+const initialOf = (knob: LegacyLab['knobs'][string]): string => knob.initial ?? Object.keys(knob.values)[0] ?? ''
+
+const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: LegacyPatch, path: YamlPath): object => {
+  const { lab, log, onRemovedFeature } = context
+  const set: [string, Json][] = []
+  const replaced: [string, object][] = []
+  const setAll = (target: string, config: ProtocolConfig | undefined, from: YamlPath): void => {
+    for (const [option, value] of Object.entries(config ?? {})) {
+      set.push([`${target}.${option}`, value])
+      log.recordMove([...from, 'config', option], [...path, 'set', `${target}.${option}`])
+    }
+  }
+  for (const [role, change] of Object.entries(roles)) {
+    const from = [...path, 'roles', role]
+    const config = migrateConfig(context, role, change, from)
+    if (change.protocol === undefined) setAll(migratedRoleName(lab, role), config, from)
+    else if (REMOVED_PROTOCOLS.includes(change.protocol)) onRemovedFeature(from, `the protocol ${change.protocol}`)
+    else replaced.push([migratedRoleName(lab, role), { ...change, config }])
+  }
+  for (const [pattern, change] of Object.entries(nodes)) {
+    const from = [...path, 'nodes', pattern]
+    const role = legacyNodesOf(lab).find(({ id }) => expandNodePatterns([pattern]).includes(id))?.role ?? ''
+    setAll(pattern, migrateConfig(context, role, change, from), from)
+  }
+  return {
+    ...rest,
+    ...(set.length > 0 && { set: Object.fromEntries(set) }),
+    ...(replaced.length > 0 && { roles: Object.fromEntries(replaced) }),
+  }
+}
+
+/**
+ * Drops each knob value that needs a removed feature, and records the feature in `removedFeatureByInput` under
+ * `knob=value`. Throws ContentError if that value is the knob's initial one.
+ */
+const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, string>): object =>
+  mapValues(context.lab.knobs, (knob, name) => ({
+    ...knob,
+    values: mapValues(knob.values, (patch, value) => {
+      const path = ['knobs', name, 'values', value]
+      const setting = `${name}=${value}`
+      const onRemovedFeature: Context['onRemovedFeature'] = (at, feature) => {
+        if (value === initialOf(knob)) context.onRemovedFeature(at, feature)
+        if (!removedFeatureByInput[setting])
+          context.log.note('refused', at, removedFeatureMessage(`the switch ${setting}`, feature))
+        removedFeatureByInput[setting] ??= feature
+      }
+      for (const { id, feature } of nodesWithRemovedProtocol(context.lab))
+        if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(patch, id)) onRemovedFeature(path, feature)
+      const migrated = migratePatch({ ...context, onRemovedFeature }, patch, path)
+      return removedFeatureByInput[setting] ? undefined : migrated
+    }),
+  }))
+
+/**
+ * Drops each key binding whose script selects a knob value that needs a removed feature, and records the feature in
+ * `removedFeatureByInput` under the key's letter.
+ */
+const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
+  mapValues(lab.keys ?? {}, (key, letter) => {
+    const text = migrateScript(typeof key === 'string' ? key : key.do)
+    const [feature] = parseLegacyScript(text).flatMap(({ do: command }) =>
+      command.verb === 'set' ? (removedFeatureByInput[`${command.knob}=${command.value}`] ?? []) : [],
+    )
+    if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }
+    removedFeatureByInput[letter] = feature
+    log.note('refused', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
+    return undefined
+  })
+
+const migrateRoles = (context: Context): object =>
+  Object.fromEntries(
+    Object.entries(context.lab.roles).map(([role, definition]) => {
+      const name = migratedRoleName(context.lab, role)
+      context.log.recordMove(['roles', role], ['roles', name])
+      const kind = definition.kind ?? (role === 'client' && name !== role ? 'client' : undefined)
+      const protocol = REMOVED_PROTOCOLS.includes(definition.protocol) ? IDLE_PROTOCOL : definition.protocol
+      return [name, { protocol, kind, config: migrateConfig(context, role, definition, ['roles', role]) }]
+    }),
+  )
+
+/**
+ * Migrates a lab's nodes, roles, knobs and keyboard bindings, and returns them as `fields` of the new lab file. Knob
+ * values and bindings that rely on a removed feature are dropped, and listed in `unsupportedInputs`. Throws
+ * ContentError if the lab cannot even start without a removed feature.
+ */
+export const migrateNodesAndControls = (
+  lab: LegacyLab,
+  log: MigrationLog,
+): { fields: object; unsupportedInputs: UnsupportedInputs } => {
+  const onRemovedFeature: Context['onRemovedFeature'] = (path, feature) => {
+    throw log.error(
+      path,
+      `${removedFeatureMessage('this lab', feature)}; remove it, or see docs/protocols.md for what is available`,
+    )
+  }
+  const context = { lab, log, onRemovedFeature }
+  for (const { id, role, feature } of nodesWithRemovedProtocol(lab))
+    if (!Object.values(lab.knobs).some(knob => leavesOut(knob.values[initialOf(knob)], id)))
+      onRemovedFeature(['roles', role, 'protocol'], feature)
+  const removedFeatureByInput: Record<string, string> = {}
+  const fields = {
+    nodes: mapValues(lab.nodes, (node, pattern) => ({
+      ...node,
+      role: migratedRoleName(lab, node.role),
+      config: migrateConfig(context, node.role, node, ['nodes', pattern]),
+    })),
+    roles: migrateRoles(context),
+    knobs: migrateKnobs(context, removedFeatureByInput),
+    keys: migrateKeyBindings(context, removedFeatureByInput),
+  }
+  const originalKnobs = Object.entries(lab.knobs)
+    .map(([name, knob]) => ({ name, key: knob.key, initial: initialOf(knob), values: Object.keys(knob.values) }))
+    .filter(({ name, values }) => values.some(value => removedFeatureByInput[`${name}=${value}`]))
+  return { fields, unsupportedInputs: { removedFeatureByInput, originalKnobs } }
+}

@@ -1,0 +1,112 @@
+import { LEARNER_PROGRAM } from '../../../course/exercises/exercise.ts'
+import type { Outbox } from '../../../kernel/protocol.ts'
+import { type CodeLocation, toShortLine } from '../../code/code-error.ts'
+import { findJsonProblem } from '../../code/json-problem.ts'
+import type { CompiledModule, Realm } from '../../code/realm.ts'
+import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
+import type { CompiledExercise } from '../compiled-exercise.ts'
+import type { Simulation } from '../simulation.ts'
+import { uncaughtErrorOf } from './call-error.ts'
+import type { Quota, QuotaResource } from './quota.ts'
+
+/**
+ * The program that runs on one simulated machine, from a start to the next crash. It finds the source line that is
+ * running, charges messages, timers and the like to the solution's `Quota`, and reports errors.
+ */
+export class MachineProcess {
+  readonly id: string
+  readonly realm: Realm
+  /** Whether this is the learner's code, rather than code that the exercise provides. */
+  readonly isSolution: boolean
+  readonly module: CompiledModule
+  outbox!: Outbox<number, string>
+  /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
+  wallClockUs = 0
+  /**
+   * Whether the machine's main function, which may be async, is still running. Until it ends, a message without a
+   * handler is held back rather than reported.
+   */
+  isStarting = true
+  /** The latest callback given to `machine.inspect`. */
+  inspectCallback: (() => unknown) | null = null
+  readonly #simulation: Simulation
+  readonly #quota: Quota
+  readonly #lineFinder: CallerLineFinder | null
+  readonly #startedMs: number
+
+  constructor(
+    id: string,
+    program: CompiledExercise,
+    simulation: Simulation,
+    quota: Quota,
+    lineFinder: CallerLineFinder | null,
+  ) {
+    this.id = id
+    this.realm = program.realm
+    this.isSolution = program.exercise.machines[id]?.runs === LEARNER_PROGRAM
+    this.module = this.isSolution ? program.solution : program.machines
+    this.#simulation = simulation
+    this.#quota = quota
+    this.#lineFinder = this.isSolution ? lineFinder : null
+    this.#startedMs = simulation.nowMs
+  }
+
+  uptimeMs(): number {
+    return this.#simulation.nowMs - this.#startedMs
+  }
+
+  /** Reports an uncaught exception in this machine's code, which ends the run. */
+  readonly fail = (error: unknown): void => {
+    const { text, ...location } = uncaughtErrorOf(error, this.realm, this.module.file)
+    this.realm.monitor.report(location, text)
+  }
+
+  /**
+   * Reports an error at the source line that is running, or at `fallbackLine` if that is unknown, and throws to stop
+   * the code.
+   */
+  halt(text: string, fallbackLine: number | null = null): never {
+    return this.realm.monitor.halt({ file: this.module.file, line: this.#currentLocation().line ?? fallbackLine }, text)
+  }
+
+  /**
+   * The line of the learner's code that is running. Null in other code and in unrecorded runs, as stack traces are
+   * slow. Given a message type or disk key, it prefers a line such as `retry('charge')` to a line inside `retry`.
+   */
+  line(typeOrKey?: string): number | null {
+    return this.#lineFinder === null
+      ? null
+      : this.#lineFinder.find(typeOrKey, `${this.id} ${this.#simulation.correlationId}`)
+  }
+
+  /**
+   * Charges the use of a resource, such as messages or timers, to the solution's quota, and halts the code if the quota
+   * is exceeded. Code that the exercise provides is not charged. The error points at `fallbackLine` if the running line
+   * is unknown.
+   */
+  spend(resource: QuotaResource, amount = 1, fallbackLine: number | null = null): void {
+    const error = this.isSolution ? this.#quota.spend(resource, amount) : null
+    if (error !== null) this.halt(error, fallbackLine)
+  }
+
+  /**
+   * Converts a value to JSON, and charges its length to the quota on data sent and stored. If it cannot be converted,
+   * halts the code with an error that begins `The message "charge"`, for example, at the running line or
+   * `fallbackLine`.
+   */
+  serialize(value: unknown, errorPrefix: string, typeOrKey: string, fallbackLine: number | null = null): string {
+    const problem = findJsonProblem(value)
+    if (problem !== null)
+      this.halt(
+        `${errorPrefix} "${toShortLine(typeOrKey, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
+        fallbackLine,
+      )
+    const json = JSON.stringify(value)
+    this.spend('characters', json.length, fallbackLine)
+    return json
+  }
+
+  #currentLocation(): CodeLocation {
+    return this.realm.locationOf(new Error(), this.module.file)
+  }
+}

@@ -1,0 +1,277 @@
+import { assertNever } from '../../kernel/assert-never.ts'
+import type { MessageId, NodeId } from '../../kernel/ids.ts'
+import type { Json } from '../../kernel/json.ts'
+import type { OperationKind } from '../../kernel/operation.ts'
+import type { DirectedLink } from '../../sim/link-actions.ts'
+import type { LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
+import type { KnobSettings, Lab } from '../definition/lab.ts'
+import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
+import type { Command } from '../language/command.ts'
+import { linkProperties } from '../language/link-properties.ts'
+import { linksBetween } from '../language/link-text.ts'
+import { type MessageSelector, matchesMessage, printMessageSelector } from '../language/message-selector.ts'
+import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
+import type { RunView } from './run-view.ts'
+
+/**
+ * The simulator actions for a command, or why it has none. A `missing` target (a leader, a message) may still appear,
+ * whereas waiting cannot help a `refused` command. `settings` and `generatedValueCount`, if present, replace the
+ * `RunState` fields of the same names.
+ */
+type Resolution =
+  | { readonly acts: readonly SimAction[]; readonly settings?: KnobSettings; readonly generatedValueCount?: number }
+  | { readonly missing: string }
+  | { readonly refused: string }
+
+type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
+type Found<T> = { readonly found: T } | { readonly missing: string }
+
+const nodesOf = (set: NodeSet, run: RunView, namedNodes: readonly NodeId[] = []): Found<readonly NodeId[]> => {
+  const resolved = resolveNodeSet(set, run, namedNodes)
+  return 'nodes' in resolved ? { found: resolved.nodes } : { missing: `there is no ${resolved.missing} at this moment` }
+}
+
+/**
+ * Resolves the sides of a partition to nodes. A single side gets `others`, the remaining servers, as its opposite. A
+ * client joins the side of the server that it is attached to, unless a side names it.
+ */
+const sidesOf = (nodeSets: readonly NodeSet[], run: RunView): Found<readonly (readonly NodeId[])[]> => {
+  const sides: (readonly NodeId[])[] = []
+  const isOthers = (side: NodeSet): boolean => side.includes('others')
+  const explicitNodes = nodesOf(nodeSets.filter(side => !isOthers(side)).flat(), run)
+  if ('missing' in explicitNodes) return explicitNodes
+  for (const side of nodeSets.length === 1 ? [...nodeSets, ['others']] : nodeSets) {
+    const nodes = nodesOf(side, run, explicitNodes.found)
+    if ('missing' in nodes) return nodes
+    sides.push(nodes.found)
+  }
+  const clientsAt = (side: readonly NodeId[]): readonly NodeId[] =>
+    run.lab.nodes
+      .filter(node => node.at !== null && side.includes(node.at) && run.clients.includes(node.id))
+      .map(node => node.id)
+      .filter(id => !sides.some(members => members.includes(id)))
+  return { found: sides.map(side => [...side, ...clientsAt(side)]) }
+}
+
+const resolveCut = (command: CommandOf<'cut'>, run: RunView): Resolution => {
+  const sides = sidesOf(command.sides, run)
+  if ('missing' in sides) return sides
+  const links = linksBetween(sides.found, command.oneWay)
+  if (links.length > 0 && links.every(([from, to]) => run.isCut(from, to))) return { refused: 'it is already cut' }
+  const actions: SimAction[] = []
+  for (const [i, from] of sides.found.entries()) {
+    for (const to of sides.found.slice(i + 1)) actions.push({ act: 'cut', from, to, oneWay: command.oneWay })
+  }
+  return { acts: actions }
+}
+
+const resolveHeal = (command: CommandOf<'heal'>, run: RunView): Resolution => {
+  if (command.sides.length === 0) return { acts: [{ act: 'heal' }] }
+  const sides = sidesOf(command.sides, run)
+  return 'missing' in sides ? sides : { acts: [{ act: 'heal', links: linksBetween(sides.found, command.oneWay) }] }
+}
+
+const resolveLink = (command: CommandOf<'link'>, run: RunView): Resolution => {
+  const sides = sidesOf(command.sides, run)
+  if ('missing' in sides) return sides
+  const links = linksBetween(sides.found, command.oneWay)
+  if (command.set !== 'default') return { acts: [{ act: 'link', links, set: command.set }] }
+  const spec = buildSimSpec(run.lab, run.settings, run.spec.seed)
+  return { acts: links.map(link => ({ act: 'link', links: [link], set: linkSpecOf(spec, ...link) })) }
+}
+
+const resolvePerNode = (set: NodeSet, run: RunView, toAction: (node: NodeId) => SimAction): Resolution => {
+  const nodes = nodesOf(set, run)
+  return 'missing' in nodes ? nodes : { acts: nodes.found.map(toAction) }
+}
+
+/** The ids of the matching messages in flight: all, the oldest or the newest, as `selector.which` says. */
+const selectMessages = (selector: MessageSelector, run: RunView): readonly MessageId[] => {
+  const found = run.messagesInFlight
+    .filter(({ message }) => matchesMessage(selector, message, run, run.operationKinds))
+    .toSorted((a, b) => a.message.sentAt - b.message.sentAt)
+    .map(({ message }) => message.id)
+  if ('id' in selector || selector.which === 'all') return found
+  return selector.which === 'oldest' ? found.slice(0, 1) : found.slice(-1)
+}
+
+const resolveMessage = (command: CommandOf<'message'>, run: RunView): Resolution => {
+  const selected = selectMessages(command.selector, run)
+  if (selected.length === 0) return { missing: `no message "${printMessageSelector(command.selector)}" is in flight` }
+  return { acts: selected.map(message => ({ act: 'message', message, do: command.do })) }
+}
+
+const LETTER_COUNT = 26
+
+/** The k-th generated value for a write, counting from 1: the number k, or A to Z, then AA, AB and so on. */
+const generatedValue = (k: number, style: Lab['values']): Json => {
+  if (style === 'numbers') return k
+  let text = ''
+  for (let rest = k; rest > 0; rest = Math.floor((rest - 1) / LETTER_COUNT)) {
+    text = String.fromCharCode(65 + ((rest - 1) % LETTER_COUNT)) + text
+  }
+  return text
+}
+
+const needsValue = (kind: OperationKind): boolean => kind === 'write' || kind === 'put' || kind === 'append'
+
+const inputOf = (kind: OperationKind, value: Json | undefined, k: number, style: Lab['values']): Json => {
+  if (value !== undefined) return kind === 'put' || kind === 'append' ? String(value) : value
+  if (kind === 'add') return 1
+  if (!needsValue(kind)) return null
+  const fresh = generatedValue(k, style)
+  return kind === 'write' ? fresh : String(fresh)
+}
+
+/**
+ * Builds the simulator action for one client's request. A write without a value gets the next of 1, 2, 3, … or A, B, C,
+ * …, as `style` says. `generatedValueCount` is how many such values the run has used, and is returned updated.
+ */
+export const createRequestAction = (
+  client: NodeId,
+  operation: { readonly kind: OperationKind; readonly key: string; readonly value?: Json },
+  generatedValueCount: number,
+  style: Lab['values'],
+): { readonly action: Extract<SimAction, { readonly act: 'request' }>; readonly generatedValueCount: number } => {
+  const { kind, key, value } = operation
+  const next = value === undefined && needsValue(kind) ? generatedValueCount + 1 : generatedValueCount
+  return {
+    action: { act: 'request', node: client, request: { kind, key, input: inputOf(kind, value, next, style) } },
+    generatedValueCount: next,
+  }
+}
+
+const resolveRequest = (command: CommandOf<'request'>, run: RunView): Resolution => {
+  const clients = nodesOf(command.clients, run)
+  if ('missing' in clients) return clients
+  const server = clients.found.find(node => !run.clients.includes(node))
+  if (server !== undefined) return { refused: `${server} is a server and cannot make requests` }
+  const actions: SimAction[] = []
+  let { generatedValueCount } = run
+  for (const client of clients.found) {
+    const request = createRequestAction(client, command, generatedValueCount, run.lab.values)
+    actions.push(request.action)
+    generatedValueCount = request.generatedValueCount
+  }
+  return { acts: actions, generatedValueCount }
+}
+
+const LINK_PROPERTIES = Object.keys(linkProperties) as readonly (keyof LinkSpec)[]
+
+/**
+ * The actions that take a running simulation from one spec to another when a knob changes: they reconfigure the nodes
+ * and change the links that differ. Links with the same change share one action.
+ */
+const diffSpecs = (before: SimSpec, after: SimSpec): readonly SimAction[] => {
+  const actions: SimAction[] = []
+  for (const node of after.nodes) {
+    const old = before.nodes.find(candidate => candidate.id === node.id)
+    if (JSON.stringify(old?.config) !== JSON.stringify(node.config)) {
+      actions.push({ act: 'configure', node: node.id, config: node.config })
+    }
+  }
+  const changes = new Map<string, { links: DirectedLink[]; set: Partial<LinkSpec> }>()
+  for (const { id: a } of after.nodes) {
+    for (const { id: b } of after.nodes) {
+      if (a === b) continue
+      const [old, updated] = [linkSpecOf(before, a, b), linkSpecOf(after, a, b)]
+      const changed = LINK_PROPERTIES.filter(name => JSON.stringify(old[name]) !== JSON.stringify(updated[name]))
+      if (changed.length === 0) continue
+      const set = Object.fromEntries(changed.map(name => [name, updated[name]])) as Partial<LinkSpec>
+      const key = JSON.stringify(set)
+      const group = changes.get(key) ?? { links: [], set }
+      group.links.push([a, b])
+      changes.set(key, group)
+    }
+  }
+  return [...actions, ...[...changes.values()].map(({ links, set }): SimAction => ({ act: 'link', links, set }))]
+}
+
+const resolveSetKnob = (name: string, value: string, run: RunView): Resolution => {
+  const knob = run.lab.knobs.find(candidate => candidate.name === name)
+  if (knob === undefined) return { refused: `there is no knob ${name}` }
+  if (!knob.canChangeDuringRun) return { refused: `${knob.label} can only be chosen before a run` }
+  const settings = { ...run.settings, [name]: value }
+  const { seed } = run.spec
+  return { acts: diffSpecs(buildSimSpec(run.lab, run.settings, seed), buildSimSpec(run.lab, settings, seed)), settings }
+}
+
+const resolveKnobKey = (letter: string, run: RunView): Resolution => {
+  const knob = run.lab.knobs.find(candidate => candidate.key === letter)
+  if (knob === undefined) return { refused: `this lab has no key ${letter}` }
+  const index = knob.values.findIndex(value => value.name === run.settings[knob.name])
+  const next = knob.values[(index + 1) % knob.values.length]
+  return next === undefined ? { refused: `${knob.label} has no values` } : resolveSetKnob(knob.name, next.name, run)
+}
+
+/**
+ * Resolves a command to simulator actions in the current state of the run, without applying them. For example,
+ * `crash(leader)` becomes a crash of n3. A key press selects the next value of the knob that is bound to the key. The
+ * caller must expand all other key presses into their commands first.
+ */
+export const resolveCommand = (command: Command, run: RunView): Resolution => {
+  switch (command.verb) {
+    case 'key':
+      return resolveKnobKey(command.key, run)
+    case 'cut':
+      return resolveCut(command, run)
+    case 'heal':
+      return resolveHeal(command, run)
+    case 'link':
+      return resolveLink(command, run)
+    case 'crash':
+    case 'resume':
+      return resolvePerNode(command.nodes, run, node => ({ act: command.verb, node }))
+    case 'restart':
+      return resolvePerNode(command.nodes, run, node => ({ act: 'restart', node, disk: command.disk }))
+    case 'pause': {
+      const forUs = command.forMs === undefined ? {} : { forUs: Math.round(command.forMs * 1000) }
+      return resolvePerNode(command.nodes, run, node => ({ act: 'pause', node, ...forUs }))
+    }
+    case 'slow':
+      return resolvePerNode(command.nodes, run, node => ({
+        act: 'slow',
+        node,
+        costUs: Math.round(command.costMs * 1000),
+      }))
+    case 'omit':
+      return resolvePerNode(command.nodes, run, node => ({
+        act: 'omit',
+        node,
+        direction: command.direction,
+        probability: command.probability,
+      }))
+    case 'clock':
+      return resolvePerNode(command.nodes, run, node => ({
+        act: 'clock',
+        node,
+        ...(command.stepMs === undefined ? {} : { stepUs: Math.round(command.stepMs * 1000) }),
+        ...(command.ratePpm === undefined ? {} : { ratePpm: command.ratePpm }),
+      }))
+    case 'corrupt':
+      return resolvePerNode(command.nodes, run, node => ({
+        act: 'corrupt',
+        node,
+        path: command.path,
+        value: command.value,
+      }))
+    case 'flip':
+      return resolvePerNode(command.nodes, run, node => ({ act: 'flip', node, path: command.path, bit: command.bit }))
+    case 'lie':
+      return resolvePerNode(command.nodes, run, node => ({ act: 'byzantine', node, strategy: command.strategy }))
+    case 'honest':
+      return resolvePerNode(command.nodes, run, node => ({ act: 'byzantine', node, strategy: null }))
+    case 'set':
+      return resolveSetKnob(command.knob, command.value, run)
+    case 'request':
+      return resolveRequest(command, run)
+    case 'message':
+      return resolveMessage(command, run)
+    case 'address': {
+      const node = run.servers.concat(run.clients).find(id => id === command.node) ?? null
+      return { acts: [{ act: 'address', address: command.address, node }] }
+    }
+    default:
+      return assertNever(command)
+  }
+}

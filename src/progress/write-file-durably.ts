@@ -1,0 +1,31 @@
+import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { requireRegularFile, systemErrorCode } from '../files/read-file.ts'
+
+/**
+ * Writes and fsyncs a new file, and removes it again if that fails. An existing file causes EEXIST.
+ *
+ * With `mayReplace`, it atomically replaces any existing file instead, by renaming a temporary file. Devices and
+ * folders are never replaced (UnreadableFile).
+ */
+export const writeFileDurably = async (path: string, text: string, mayReplace = false): Promise<void> => {
+  const target = mayReplace ? await resolveReplaceTarget(path) : path
+  const newFile = mayReplace ? `${target}.${process.pid}.tmp` : target
+  try {
+    await writeFile(newFile, text, { flag: 'wx', mode: 0o600, flush: true })
+    if (mayReplace) await rename(newFile, target)
+  } catch (error) {
+    if (systemErrorCode(error) !== 'EEXIST') await rm(newFile, { force: true })
+    throw error
+  }
+}
+
+/** Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFile unless it is a file. */
+const resolveReplaceTarget = async (path: string): Promise<string> => {
+  try {
+    requireRegularFile(await stat(path), Number.POSITIVE_INFINITY)
+    return await realpath(path)
+  } catch (error) {
+    if (systemErrorCode(error) === 'ENOENT') return path
+    throw error
+  }
+}

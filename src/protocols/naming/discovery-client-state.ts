@@ -1,0 +1,87 @@
+import type { NodeDetails } from '../../kernel/details.ts'
+import { numberFact } from '../../kernel/facts.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import type { ClientRequest } from '../../kernel/operation.ts'
+import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
+import type { NodeView } from '../../kernel/view.ts'
+import type { ConfigOf } from '../options.ts'
+import type { discoveryClientOptions } from './discovery-client-options.ts'
+import type { Address, NamingMessage } from './messages.ts'
+
+export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
+/** An unfinished call to the service. `id` is the operation's id, plus `@<inbound connection>` if it is forwarded. */
+export type PendingServiceCall = {
+  readonly id: string
+  readonly call: ClientRequest
+  /** If this node is forwarding the call as a load balancer, the caller and its connection; otherwise null. */
+  readonly origin: { readonly from: NodeId; readonly conn: string } | null
+  attempts: number
+  connectionResets: number
+  phase: 'looking up' | 'opening' | 'calling'
+  conn: string | null
+  /** Whether the call has ever been sent, and so may have been executed. A connection reset does not clear this. */
+  sent: boolean
+}
+type Connection = { readonly address: Address; readonly nonce: number; open: boolean }
+export type DiscoveryClientMemory = {
+  readonly self: NodeId
+  config: DiscoveryClientConfig
+  /** The service's addresses. They are valid until `untilUs` or, if that is null, until the registry pushes others. */
+  cache: {
+    readonly addresses: readonly Address[]
+    readonly untilUs: number | null
+    /** The time to live of a lookup's result, for display. Addresses from a subscription have none. */
+    readonly ttlUs?: number
+    /** The version of the addresses from a subscription, so that an older update is ignored; 0 after a lookup. */
+    readonly version: number
+    /** Set once a call has found the addresses expired, so that the screen stops showing them. */
+    readonly expired?: true
+  } | null
+  /** The id of the last query, and whether its reply is still outstanding. */
+  lastQueryId: number
+  isQueryPending: boolean
+  pendingCalls: { [id: string]: PendingServiceCall }
+  connections: { [conn: string]: Connection }
+  /** The connections that callers have opened to this node, to use it as a load balancer. */
+  inbound: string[]
+  roundRobinCounter: number
+  /** For each address that has failed, until when to avoid it. */
+  avoidUntilUs: { [address: string]: number }
+  lastCalled: Address | ''
+}
+/** `opened` counts connections and supplies each one's id and nonce, so it must survive a crash. */
+export type DiscoveryClientDisk = { opened: number }
+/**
+ * `attempt:<id>` is the timeout of a call's attempt, `lookup` is the timeout of a query to the registry, and `renew`
+ * renews the subscription to the service's addresses.
+ */
+export type DiscoveryClientTimer = `attempt:${string}` | 'lookup' | 'renew'
+export type DiscoveryClientState = ProtocolState<DiscoveryClientDisk, DiscoveryClientMemory>
+export type DiscoveryClientOutbox = Outbox<NamingMessage, DiscoveryClientTimer>
+
+const describeKnownAddresses = ({ config, cache }: DiscoveryClientMemory): string => {
+  if (config.discovery === 'fixed') return config.addresses.join(' ')
+  if (cache === null || cache.expired) return 'nothing yet'
+  return cache.addresses.join(' ') || 'none'
+}
+
+export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView => {
+  const established = Object.values(memory.connections).find(({ open }) => open)
+  const untilUs = memory.cache?.untilUs ?? null
+  return {
+    role: 'client',
+    values: {},
+    facts: [
+      { label: 'knows', value: describeKnownAddresses(memory) },
+      ...(untilUs === null ? [] : [numberFact('until', Math.round(untilUs / 1e6), ' s')]),
+      ...(established === undefined ? [] : [{ label: 'connected', value: established.address }]),
+      ...(memory.lastCalled === '' ? [] : [{ label: 'calls', value: memory.lastCalled }]),
+    ],
+  }
+}
+
+export const discoveryClientDetails = ({ memory: { config, cache } }: DiscoveryClientState): NodeDetails => {
+  if (cache?.ttlUs === undefined) return { ttlEntries: [] }
+  const { addresses, ttlUs, untilUs } = cache
+  return { ttlEntries: [{ name: config.name, value: addresses.join(' ') || 'empty', ttlUs, untilUs }] }
+}

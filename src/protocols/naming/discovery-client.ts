@@ -1,0 +1,367 @@
+/**
+ * A service-discovery client (`locator` in lab files), which knows a service only by name. Any address that it finds
+ * may be out of date: from its config, from a reply cached for its time to live (RFC 1034, section 3.6), or from a
+ * registry's last update. So every call needs a timeout, a retry at another address (`retries`, `avoidMs`), and a check
+ * of the server's identity (`verify`), because an address says nothing about who is using it now (RFC 9525).
+ *
+ * If the client gives up before it has sent the call, the operation has certainly failed. Afterwards the outcome is
+ * unknown. A server resets a connection instead of executing the call, so after a reset the client retries at once.
+ *
+ * The same protocol also acts as a load balancer: it forwards incoming calls to an instance that it finds, and relays
+ * the replies.
+ */
+
+import { assertNever } from '../../kernel/assert-never.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import type { ClientRequest } from '../../kernel/operation.ts'
+import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
+import { msToUs } from '../../kernel/time.ts'
+import { valuesForName } from '../shared/name-value.ts'
+import { identityError } from '../shared/service-identity.ts'
+import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { currentAddresses, lookUp, receiveRecords, receiveUpdate, subscribe } from './discovery.ts'
+import { discoveryClientOptions } from './discovery-client-options.ts'
+import {
+  type DiscoveryClientConfig,
+  type DiscoveryClientDisk,
+  type DiscoveryClientMemory,
+  type DiscoveryClientOutbox,
+  type DiscoveryClientState,
+  type DiscoveryClientTimer,
+  discoveryClientDetails,
+  discoveryClientView,
+  type PendingServiceCall,
+} from './discovery-client-state.ts'
+import { acceptConnection, admitCallOrSendReset } from './instance.ts'
+import { type Address, describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
+
+/** A call is abandoned once servers have reset its connection more often than this. */
+const MAX_CONNECTION_RESETS = 3
+
+/** Resumes the calls that were waiting for the service's addresses. */
+const resumeWaitingCalls = (state: DiscoveryClientState, now: number, out: DiscoveryClientOutbox): void => {
+  for (const pending of Object.values(state.memory.pendingCalls))
+    if (pending.phase === 'looking up') resolveAndConnect(state, pending, now, out)
+}
+
+const startCall = (
+  state: DiscoveryClientState,
+  call: ClientRequest,
+  origin: PendingServiceCall['origin'],
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { pendingCalls, config } = state.memory
+  const id = origin === null ? call.id : `${call.id}@${origin.conn}`
+  pendingCalls[id] = {
+    id,
+    call,
+    origin,
+    attempts: 1,
+    connectionResets: 0,
+    phase: 'looking up',
+    conn: null,
+    sent: false,
+  }
+  out.setTimer(`attempt:${id}`, afterMs(config.timeoutMs))
+  resolveAndConnect(state, pendingCalls[id], now, out)
+}
+
+/**
+ * Opens a connection for the call to one of the service's addresses. If the addresses are unknown or have expired, the
+ * call waits for new ones. If the list of addresses is empty, the call is given up.
+ */
+const resolveAndConnect = (
+  state: DiscoveryClientState,
+  pending: PendingServiceCall,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { memory } = state
+  const addresses = currentAddresses(memory, now)
+  if (addresses === undefined) {
+    pending.phase = 'looking up'
+    if (memory.cache !== null) memory.cache = { ...memory.cache, expired: true }
+    lookUp(memory, out)
+  } else if (addresses.length === 0) giveUp(memory, pending, `${memory.config.name} has no address`, out)
+  else openConnection(state, pending, nextAddress(memory, addresses, now), out)
+}
+
+/** The next address in round-robin order, skipping those that are being avoided unless all are. */
+const nextAddress = (memory: DiscoveryClientMemory, addresses: readonly Address[], now: number): Address => {
+  const healthy = addresses.filter(address => (lookup(memory.avoidUntilUs, address) ?? 0) <= now)
+  const candidates = healthy.length > 0 ? healthy : addresses
+  memory.roundRobinCounter += 1
+  return candidates[memory.roundRobinCounter % candidates.length] as Address
+}
+
+const openConnection = (
+  { disk, memory }: DiscoveryClientState,
+  pending: PendingServiceCall,
+  address: Address,
+  out: DiscoveryClientOutbox,
+): void => {
+  const nonce = ++disk.opened
+  out.sync()
+  const conn = `${memory.self}/${nonce}`
+  memory.connections[conn] = { address, nonce, open: false }
+  pending.phase = 'opening'
+  pending.conn = conn
+  memory.lastCalled = address
+  out.send(address, { t: 'open', conn, op: pending.call.id, name: memory.config.name, nonce })
+}
+
+/**
+ * Checks the proof of identity with which a server accepts a connection, then sends the call. The signature and the
+ * nonce are always checked. The service's name and the signer are checked only with the `verify` option.
+ */
+const receiveOpened = (
+  state: DiscoveryClientState,
+  { conn, proof }: NamingMessageOf<'opened'>,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { connections, pendingCalls, config } = state.memory
+  const connection = connections[conn]
+  const pending = Object.values(pendingCalls).find(candidate => candidate.conn === conn)
+  if (connection === undefined || connection.open || pending === undefined) return
+  const { address, nonce } = connection
+  const { name, trust, verify } = config
+  const trusted = valuesForName(trust, name)
+  const keys = trusted.length > 0 ? trusted : [name]
+  const proofError = identityError(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
+  if (proofError === null) {
+    connection.open = true
+    sendCall(state.memory, pending, conn, out)
+  } else {
+    out.note('turned away from', { address, reason: proofError })
+    retryOrGiveUp(state, pending, proofError, now, out)
+  }
+}
+
+const sendCall = (
+  memory: DiscoveryClientMemory,
+  pending: PendingServiceCall,
+  conn: string,
+  out: DiscoveryClientOutbox,
+): void => {
+  const connection = memory.connections[conn]
+  if (connection === undefined) return
+  pending.phase = 'calling'
+  pending.conn = conn
+  pending.sent = true
+  memory.lastCalled = connection.address
+  out.send(connection.address, { t: 'use', conn, call: pending.call })
+}
+
+const receiveResult = (
+  memory: DiscoveryClientMemory,
+  { conn, op, result }: NamingMessageOf<'used'>,
+  out: DiscoveryClientOutbox,
+): void => {
+  const pending = Object.values(memory.pendingCalls).find(
+    candidate => candidate.call.id === op && candidate.conn === conn,
+  )
+  if (pending === undefined) {
+    out.note('late answer', { op })
+    return
+  }
+  finish(memory, pending, result, out)
+  delete memory.connections[conn]
+}
+
+/** Retries the call of a connection that the server has reset. The server has not executed it, so this is safe. */
+const receiveReset = (
+  state: DiscoveryClientState,
+  { conn }: NamingMessageOf<'reset'>,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { memory } = state
+  delete memory.connections[conn]
+  for (const pending of Object.values(memory.pendingCalls)) {
+    if (pending.conn !== conn) continue
+    pending.conn = null
+    pending.connectionResets += 1
+    if (pending.connectionResets > MAX_CONNECTION_RESETS) giveUp(memory, pending, 'reset again and again', out)
+    else resolveAndConnect(state, pending, now, out)
+  }
+}
+
+/** Handles a failed attempt: avoids its address for `avoidMs`, and retries or gives up. */
+const retryOrGiveUp = (
+  state: DiscoveryClientState,
+  pending: PendingServiceCall,
+  reason: string,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { connections, avoidUntilUs, config } = state.memory
+  const failed = pending.conn === null ? undefined : connections[pending.conn]
+  if (failed !== undefined) {
+    avoidUntilUs[failed.address] = now + msToUs(config.avoidMs)
+    delete connections[pending.conn as string]
+  }
+  pending.conn = null
+  if (pending.attempts > config.retries) {
+    giveUp(state.memory, pending, reason, out)
+    return
+  }
+  pending.attempts += 1
+  out.note('tries another', { op: pending.call.id })
+  out.setTimer(`attempt:${pending.id}`, afterMs(config.timeoutMs))
+  resolveAndConnect(state, pending, now, out)
+}
+
+/** If the call was never sent it has certainly failed; otherwise its outcome is unknown. */
+const giveUp = (
+  memory: DiscoveryClientMemory,
+  pending: PendingServiceCall,
+  reason: string,
+  out: DiscoveryClientOutbox,
+): void => finish(memory, pending, { outcome: pending.sent ? 'unknown' : 'fail', reason }, out)
+
+const finish = (
+  { pendingCalls, connections, lastCalled }: DiscoveryClientMemory,
+  pending: PendingServiceCall,
+  result: NamingMessageOf<'used'>['result'],
+  out: DiscoveryClientOutbox,
+): void => {
+  const { id, call, origin, conn } = pending
+  delete pendingCalls[id]
+  out.cancelTimer(`attempt:${id}`)
+  const servedBy = ((conn === null ? undefined : connections[conn]?.address) ?? lastCalled) as NodeId
+  if (origin !== null) out.send(origin.from, { t: 'used', conn: origin.conn, op: call.id, result })
+  else out.complete(call.id, result.outcome === 'unknown' ? result : { ...result, servedBy })
+}
+
+const receive = (
+  state: DiscoveryClientState,
+  from: NodeId,
+  m: NamingMessage,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { memory } = state
+  switch (m.t) {
+    case 'records':
+      if (receiveRecords(memory, m, now, out)) resumeWaitingCalls(state, now, out)
+      break
+    case 'update':
+      if (receiveUpdate(memory, m, out)) resumeWaitingCalls(state, now, out)
+      break
+    case 'opened':
+      receiveOpened(state, m, now, out)
+      break
+    case 'used':
+      receiveResult(memory, m, out)
+      break
+    case 'reset':
+      receiveReset(state, m, now, out)
+      break
+    case 'open':
+      acceptConnection(memory.inbound, memory.config.name, from, m, out)
+      break
+    case 'use':
+      if (admitCallOrSendReset(memory.inbound, from, m, out)) startCall(state, m.call, { from, conn: m.conn }, now, out)
+      break
+    default:
+      break
+  }
+}
+
+const onTimer = (
+  state: DiscoveryClientState,
+  timer: DiscoveryClientTimer,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { memory } = state
+  if (timer === 'renew') subscribe(memory, out)
+  else if (timer === 'lookup') memory.isQueryPending = false
+  else {
+    const pending = memory.pendingCalls[timerSuffix(timer)]
+    const reasons = { 'looking up': 'the name was not resolved', opening: 'nobody answers there', calling: 'no answer' }
+    if (pending !== undefined) retryOrGiveUp(state, pending, reasons[pending.phase], now, out)
+  }
+}
+
+const configure = (
+  state: DiscoveryClientState,
+  config: DiscoveryClientConfig,
+  now: number,
+  out: DiscoveryClientOutbox,
+): void => {
+  const { memory } = state
+  const before = memory.config
+  memory.config = config
+  const { discovery, directory } = config
+  if (before.discovery === discovery && before.directory === directory) return
+  memory.cache = null
+  memory.isQueryPending = false
+  out.cancelTimer('renew')
+  subscribe(memory, out)
+  resumeWaitingCalls(state, now, out)
+}
+
+const on = (
+  state: DiscoveryClientState,
+  event: NodeEvent<NamingMessage, DiscoveryClientTimer, Partial<DiscoveryClientConfig>>,
+  out: DiscoveryClientOutbox,
+): void => {
+  switch (event.type) {
+    case 'started':
+      subscribe(state.memory, out)
+      break
+    case 'request':
+      startCall(state, event.request, null, event.now, out)
+      break
+    case 'message':
+      receive(state, event.from, event.message, event.now, out)
+      break
+    case 'timer':
+      onTimer(state, event.timer, event.now, out)
+      break
+    case 'configured':
+      configure(state, discoveryClientOptions.withDefaults(event.config), event.now, out)
+      break
+    case 'synced':
+      break
+    default:
+      assertNever(event)
+  }
+}
+
+/** A service-discovery client, which finds a service by name and calls it, for itself or as a load balancer. */
+export const discoveryClient: Protocol<
+  DiscoveryClientDisk,
+  DiscoveryClientMemory,
+  NamingMessage,
+  DiscoveryClientTimer,
+  Partial<DiscoveryClientConfig>
+> = {
+  name: 'locator',
+  revision: 2,
+  noteSentences: { hears: '{node} hears that {name} is at {addresses}' },
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { opened: 0 },
+    memory: {
+      self,
+      config: discoveryClientOptions.withDefaults(config),
+      cache: null,
+      lastQueryId: 0,
+      isQueryPending: false,
+      pendingCalls: {},
+      connections: {},
+      inbound: [],
+      roundRobinCounter: 0,
+      avoidUntilUs: {},
+      lastCalled: '',
+    },
+  }),
+  on,
+  view: discoveryClientView,
+  details: discoveryClientDetails,
+  describe: describeNamingMessage,
+}

@@ -1,0 +1,267 @@
+/** How a company's service accepts, executes and forwards calls. Each forwarded call has its own TLS handshake. */
+
+import { assertNever } from '../../kernel/assert-never.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import { isRead } from '../../kernel/operation.ts'
+import type { Signed } from '../../kernel/signature.ts'
+import type { CallReply } from '../shared/call.ts'
+import { executeCommand } from '../shared/kv-machine.ts'
+import { replyToCall } from '../shared/reply-to-call.ts'
+import { afterMs } from '../shared/timer.ts'
+import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
+import { caRotationPhases, recordPeerRootCas } from './certificate-rotation.ts'
+import type { CompanyServiceOutbox, CompanyServiceState, InboundServiceCall } from './company-service-state.ts'
+import { hoursSinceStart, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import type { InterCompanyMessage, InterCompanyMessageOf } from './messages.ts'
+
+/** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
+const DOWNSTREAM_TIMEOUT_MS = 500
+/** How many unfinished TLS handshakes one caller may have. Beyond that, the oldest is dropped. */
+const MAX_PENDING_HANDSHAKES = 20
+
+const reply = (
+  { memory }: CompanyServiceState,
+  { from, handshakeNumber, call }: InboundServiceCall,
+  result: CallReply['result'],
+  out: CompanyServiceOutbox,
+): void => {
+  const { op, attempt } = call
+  if (handshakeNumber === null) replyToCall(memory.self, out, from, call, result)
+  else out.send(from, { t: 'response', n: handshakeNumber, answer: { t: 'answer', op, attempt, result } })
+}
+
+/** Replies to a call, and counts its outcome towards the error rate that the service displays. */
+const replyAndRecordOutcome = (
+  state: CompanyServiceState,
+  pendingCall: InboundServiceCall,
+  result: CallReply['result'],
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  state.memory.results.push({ atUs: now, ok: result.outcome === 'ok' })
+  reply(state, pendingCall, result, out)
+}
+
+const executeCall = (
+  state: CompanyServiceState,
+  pendingCall: InboundServiceCall,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { disk } = state
+  if (!isRead(pendingCall.call)) disk.applied += 1
+  const position = { term: 0, index: disk.applied }
+  const output = executeCommand({ values: disk.values, sessions: {} }, pendingCall.call, position, (key, op, over) =>
+    out.note('applied', { key, op, over }),
+  )
+  out.sync()
+  replyAndRecordOutcome(state, pendingCall, { outcome: 'ok', output }, now, out)
+}
+
+/**
+ * The `newDefaultH` option simulates a company's breaking change: from that hour on, its service refuses all writes,
+ * until a support ticket gets the change reverted.
+ */
+const isRefusedByBreakingChange = (
+  { memory }: CompanyServiceState,
+  { call }: InboundServiceCall,
+  now: number,
+): boolean => {
+  const { newDefaultH } = memory.config
+  return (
+    newDefaultH !== null && !memory.isBreakingChangeReverted && !isRead(call) && hoursSinceStart(now) >= newDefaultH
+  )
+}
+
+/** Executes a call, or starts a TLS handshake to forward it to the next service. A write may be refused instead. */
+export const executeOrForwardCall = (
+  state: CompanyServiceState,
+  pendingCall: InboundServiceCall,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { disk, memory } = state
+  const { next } = memory.config
+  const { op } = pendingCall.call
+  if (isRefusedByBreakingChange(state, pendingCall, now)) {
+    // The company refuses writes on purpose, so the refusal is not recorded in its error rate.
+    out.note('refused by default', { op })
+    reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
+  } else if (next === '') executeCall(state, pendingCall, now, out)
+  else {
+    const n = ++disk.lastHandshakeNumber
+    out.sync()
+    memory.pendingCalls[n] = pendingCall
+    out.send(next, { t: 'client-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts })
+    out.setTimer(`wait:${n}`, afterMs(DOWNSTREAM_TIMEOUT_MS))
+  }
+}
+
+/**
+ * Removes and returns the forwarded call for which this node started TLS handshake number `n`, and cancels its timeout.
+ * Returns undefined if `from` is not the node that the call was forwarded to, or the call has already ended.
+ */
+const removePendingCall = (
+  { memory }: CompanyServiceState,
+  from: NodeId,
+  n: number,
+  out: CompanyServiceOutbox,
+): InboundServiceCall | undefined => {
+  const pendingCall = from === memory.config.next ? memory.pendingCalls[n] : undefined
+  if (pendingCall === undefined) return undefined
+  delete memory.pendingCalls[n]
+  out.cancelTimer(`wait:${n}`)
+  return pendingCall
+}
+
+const certificateFor = (
+  { disk, memory }: CompanyServiceState,
+  to: NodeId,
+  n: number,
+  out: CompanyServiceOutbox,
+): Signed<PresentedCertificate> => {
+  const root = caRotationPhases[disk.rotation.phase].presents
+  const notAfterUs = root === 'old' ? memory.config.oldEndsH * SIMULATED_US_PER_HOUR : Number.MAX_SAFE_INTEGER
+  return out.sign({ subject: memory.self, root, notAfterUs, to, n })
+}
+
+/**
+ * Returns the TLS alert with which to reject the peer's certificate, or null if the certificate is valid. Also records
+ * which root CA the peer uses, unless the certificate may be forged or replayed (`bad_certificate`).
+ */
+const checkPeerCertificate = (
+  { disk, memory }: CompanyServiceState,
+  from: NodeId,
+  { n, certificate }: { readonly n: number; readonly certificate: Signed<PresentedCertificate> },
+  now: number,
+  out: CompanyServiceOutbox,
+): TlsAlert | null => {
+  const expected = { from, self: memory.self, n }
+  const { accepts } = caRotationPhases[disk.rotation.phase]
+  const alert = validateCertificate(certificate, out.verify(certificate), expected, accepts, now)
+  const { root } = certificate.payload
+  if (alert !== 'bad_certificate') recordPeerRootCas(memory.peerRootCas, from, { presents: root }, now)
+  if (alert !== null) out.note('refused a certificate', { of: from, root, alert })
+  return alert
+}
+
+/** Answers the start of a TLS handshake. A caller's handshake numbers (`n`) increase, so an old hello is ignored. */
+const receiveClientHello = (
+  state: CompanyServiceState,
+  from: NodeId,
+  { n, op, accepts }: InterCompanyMessageOf<'client-hello'>,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { disk, memory } = state
+  const { last, waiting } = memory.inboundHandshakes[from] ?? { last: 0, waiting: [] }
+  if (n <= last) return
+  memory.inboundHandshakes[from] = { last: n, waiting: [...waiting, n].slice(-MAX_PENDING_HANDSHAKES) }
+  recordPeerRootCas(memory.peerRootCas, from, { accepts }, now)
+  const certificate = certificateFor(state, from, n, out)
+  out.send(from, { t: 'server-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts, certificate })
+}
+
+/** Checks the callee's certificate. If it is valid, sends the call along with this node's own certificate. */
+const receiveServerHello = (
+  state: CompanyServiceState,
+  from: NodeId,
+  hello: InterCompanyMessageOf<'server-hello'>,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { memory } = state
+  const { n, op, accepts } = hello
+  const pendingCall = memory.pendingCalls[n]
+  if (from !== memory.config.next || pendingCall === undefined || pendingCall.isSentDownstream) return
+  recordPeerRootCas(memory.peerRootCas, from, { accepts }, now)
+  const alert = checkPeerCertificate(state, from, hello, now, out)
+  if (alert === null) {
+    pendingCall.isSentDownstream = true
+    out.send(from, { t: 'request', n, certificate: certificateFor(state, from, n, out), call: pendingCall.call })
+  } else {
+    out.send(from, { t: 'alert', n, op, alert })
+    removePendingCall(state, from, n, out)
+    replyAndRecordOutcome(
+      state,
+      pendingCall,
+      { outcome: 'fail', reason: `${memory.self} refuses ${from}: ${alert}` },
+      now,
+      out,
+    )
+  }
+}
+
+const receiveRequest = (
+  state: CompanyServiceState,
+  from: NodeId,
+  m: InterCompanyMessageOf<'request'>,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { n, call } = m
+  const handshakes = state.memory.inboundHandshakes[from]
+  if (handshakes === undefined || !handshakes.waiting.includes(n)) return
+  handshakes.waiting = handshakes.waiting.filter(pending => pending !== n)
+  const alert = checkPeerCertificate(state, from, m, now, out)
+  if (alert === null) executeOrForwardCall(state, { from, handshakeNumber: n, call, isSentDownstream: false }, now, out)
+  else out.send(from, { t: 'alert', n, op: call.op, alert })
+}
+
+export const receiveInterCompanyMessage = (
+  state: CompanyServiceState,
+  from: NodeId,
+  m: InterCompanyMessage,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const { memory } = state
+  switch (m.t) {
+    case 'call':
+      executeOrForwardCall(state, { from, handshakeNumber: null, call: m, isSentDownstream: false }, now, out)
+      break
+    case 'client-hello':
+      receiveClientHello(state, from, m, now, out)
+      break
+    case 'server-hello':
+      receiveServerHello(state, from, m, now, out)
+      break
+    case 'request':
+      receiveRequest(state, from, m, now, out)
+      break
+    case 'alert': {
+      // The peer has rejected this node's certificate. There is a pending call to fail only if this node is the caller.
+      const pendingCall = removePendingCall(state, from, m.n, out)
+      const reason = `${from} refuses ${memory.self}: ${m.alert}`
+      if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, { outcome: 'fail', reason }, now, out)
+      break
+    }
+    case 'response': {
+      const pendingCall = removePendingCall(state, from, m.n, out)
+      if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, m.answer.result, now, out)
+      break
+    }
+    case 'ticket':
+      memory.tickets.push({ from, sinceUs: now, workingHoursSpent: 0 })
+      break
+    case 'answer':
+    case 'resolved':
+      break
+    default:
+      assertNever(m)
+  }
+}
+
+/** Gives up on a forwarded call. The next service may have executed it, so the caller gets no reply either. */
+export const onDownstreamTimeout = (
+  { memory }: CompanyServiceState,
+  handshakeNumber: string,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  const pendingCall = memory.pendingCalls[handshakeNumber]
+  if (pendingCall === undefined) return
+  delete memory.pendingCalls[handshakeNumber]
+  memory.results.push({ atUs: now, ok: false })
+  out.note('no answer from behind', { op: pendingCall.call.op })
+}

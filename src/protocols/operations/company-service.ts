@@ -1,0 +1,185 @@
+/**
+ * A node that stands for one company's service: an administrative domain, hence `domain` in lab files. A request passes
+ * through several companies, such as a content delivery network, a shop, a partner and a vendor. Each has its own time
+ * zone, maintenance window, certificate, trusted root CAs, support team and error dashboard. Nobody is in charge of the
+ * whole path ("there is one administrator" is the sixth of Deutsch's fallacies; Rotem-Gal-Oz, "Fallacies of Distributed
+ * Computing Explained", 2006). One simulated second stands for an hour.
+ *
+ * Every call between services has its own mutual TLS handshake (`company-service-calls.ts`). A side that rejects a
+ * certificate sends an alert, and the call fails there without being executed (TLS 1.3: RFC 8446, sections 2, 4.4.2 and
+ * 6.2). Both sides announce which root CAs they accept (`certificate_authorities`, section 4.2.4).
+ *
+ * Rotating from an old root CA to a new one takes three changes: accept both roots, present the new certificate, accept
+ * only the new root. With `plan: moment`, all three happen at once, so two peers that do not switch at the same instant
+ * reject each other. Otherwise each company makes them one by one in its maintenance windows: on agreed dates
+ * (`dates`), or when handshakes show that its peers are ready (`evidence`). This is parallel change, or expand and
+ * contract (Sato, "ParallelChange", martinfowler.com, 2014).
+ *
+ * A company may also make a breaking change: from the hour `newDefaultH`, its service refuses writes, as if some
+ * default had become stricter. It does not count these refusals as errors, and services downstream see nothing at all,
+ * so every dashboard stays green. When a customer files a ticket, support eventually reverts the change for everyone.
+ */
+
+import { assertNever } from '../../kernel/assert-never.ts'
+import { numberFact } from '../../kernel/facts.ts'
+import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
+import type { NodeView } from '../../kernel/view.ts'
+import { callForLocalRequest } from '../shared/call.ts'
+import { displayedValuesOf } from '../shared/displayed-values.ts'
+import { afterUs, timerSuffix } from '../shared/timer.ts'
+import {
+  type CaRotationPhase,
+  caRotationPhases,
+  isInMaintenanceWindow,
+  targetCaRotationPhase,
+} from './certificate-rotation.ts'
+import { executeOrForwardCall, onDownstreamTimeout, receiveInterCompanyMessage } from './company-service-calls.ts'
+import { type CompanyServiceConfig, companyServiceOptions } from './company-service-config.ts'
+import type {
+  CompanyServiceDisk,
+  CompanyServiceMemory,
+  CompanyServiceOutbox,
+  CompanyServiceState,
+  CompanyServiceTimer,
+} from './company-service-state.ts'
+import { formatLocalTime, hoursSinceStart, isLocalHourBetween, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
+
+/** The local hours between which the company's support team works on customers' tickets. */
+const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
+const DASHBOARD_WINDOW_US = 6 * SIMULATED_US_PER_HOUR
+
+const enterRotationPhase = (
+  { disk }: CompanyServiceState,
+  phase: CaRotationPhase,
+  now: number,
+  out: CompanyServiceOutbox,
+): void => {
+  if (phase === disk.rotation.phase) return
+  disk.rotation = { phase, enteredUs: now }
+  out.sync()
+  const { accepts, presents } = caRotationPhases[phase]
+  out.note(`now ${phase}`, { trusts: accepts.join('+'), shows: presents })
+}
+
+/** Simulates an hour at the company's support desk, which resolves a ticket after `replyH` working hours. */
+const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: CompanyServiceOutbox): void => {
+  const { zoneH, replyH } = memory.config
+  // The past hour counts as a working hour only if its midpoint was within the working day.
+  if (!isLocalHourBetween(zoneH, now - SIMULATED_US_PER_HOUR / 2, WORKDAY_START_H, WORKDAY_END_H)) return
+  for (const ticket of memory.tickets) if (now - ticket.sinceUs >= SIMULATED_US_PER_HOUR) ticket.workingHoursSpent += 1
+  for (const { from, workingHoursSpent } of memory.tickets) {
+    if (workingHoursSpent < replyH) continue
+    memory.isBreakingChangeReverted = true
+    out.send(from, { t: 'resolved' })
+  }
+  memory.tickets = memory.tickets.filter(({ workingHoursSpent }) => workingHoursSpent < replyH)
+}
+
+/** Sets the `hour` timer for the next full hour by this node's clock. */
+const scheduleNextHour = (now: number, out: CompanyServiceOutbox): void =>
+  out.setTimer(
+    'hour',
+    afterUs(SIMULATED_US_PER_HOUR - (((now % SIMULATED_US_PER_HOUR) + SIMULATED_US_PER_HOUR) % SIMULATED_US_PER_HOUR)),
+  )
+
+const on = (
+  state: CompanyServiceState,
+  event: NodeEvent<InterCompanyMessage, CompanyServiceTimer, Partial<CompanyServiceConfig>>,
+  out: CompanyServiceOutbox,
+): void => {
+  const { disk, memory } = state
+  const { now } = event
+  memory.nowUs = now
+  switch (event.type) {
+    case 'started':
+      scheduleNextHour(now, out)
+      break
+    case 'message':
+      receiveInterCompanyMessage(state, event.from, event.message, now, out)
+      break
+    case 'request':
+      executeOrForwardCall(
+        state,
+        { from: memory.self, handshakeNumber: null, call: callForLocalRequest(event.request), isSentDownstream: false },
+        now,
+        out,
+      )
+      break
+    case 'timer':
+      if (event.timer !== 'hour') {
+        onDownstreamTimeout(state, timerSuffix(event.timer), now, out)
+        break
+      }
+      memory.results = memory.results.filter(({ atUs }) => atUs > now - DASHBOARD_WINDOW_US)
+      enterRotationPhase(state, targetCaRotationPhase(memory.config, disk.rotation, memory.peerRootCas, now), now, out)
+      workOnTickets(state, now, out)
+      scheduleNextHour(now, out)
+      break
+    case 'configured':
+      memory.config = companyServiceOptions.withDefaults(event.config)
+      scheduleNextHour(now, out)
+      break
+    case 'synced':
+      break
+    default:
+      assertNever(event)
+  }
+}
+
+const view = ({ disk, memory }: CompanyServiceState): NodeView => {
+  const { config, results, nowUs, isBreakingChangeReverted, tickets } = memory
+  const { newDefaultH, zoneH } = config
+  const { phase } = disk.rotation
+  const failed = results.filter(({ ok }) => !ok).length
+  const hasMadeBreakingChange = newDefaultH !== null && hoursSinceStart(nowUs) >= newDefaultH
+  return {
+    role: phase,
+    values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),
+    facts: [
+      { label: 'time', value: formatLocalTime(zoneH, nowUs) },
+      numberFact('errors', failed === 0 ? 0 : Math.round((100 * failed) / results.length), ' %'),
+      ...(hasMadeBreakingChange
+        ? [{ label: 'default', value: isBreakingChangeReverted ? 'not for us' : 'strict' }]
+        : []),
+      { label: 'dashboard', value: failed === 0 ? 'green' : 'red' },
+      { label: 'shows', value: caRotationPhases[phase].presents },
+      { label: 'trusts', value: caRotationPhases[phase].accepts.join('+') },
+      numberFact('calls', results.length),
+      { label: 'window', value: isInMaintenanceWindow(config, nowUs) ? 'open' : 'shut' },
+      ...(tickets.length === 0 ? [] : [numberFact('tickets', tickets.length)]),
+    ],
+  }
+}
+
+/**
+ * A node that stands for a company and the service that it runs: an administrative `domain`. The service forwards calls
+ * over mutual TLS. The company rotates its root CA on its own schedule, and resolves customers' support tickets.
+ */
+export const companyService: Protocol<
+  CompanyServiceDisk,
+  CompanyServiceMemory,
+  InterCompanyMessage,
+  CompanyServiceTimer,
+  Partial<CompanyServiceConfig>
+> = {
+  name: 'domain',
+  revision: 2,
+  boot: (self, _peers, disk, config) => ({
+    disk: disk ?? { rotation: { phase: 'old', enteredUs: null }, lastHandshakeNumber: 0, values: {}, applied: 0 },
+    memory: {
+      self,
+      config: companyServiceOptions.withDefaults(config),
+      nowUs: 0,
+      pendingCalls: {},
+      inboundHandshakes: {},
+      peerRootCas: {},
+      results: [],
+      tickets: [],
+      isBreakingChangeReverted: false,
+    },
+  }),
+  on,
+  view,
+  describe: describeInterCompanyMessage,
+}

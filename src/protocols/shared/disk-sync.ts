@@ -1,0 +1,99 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import type { Outbox } from '../../kernel/protocol.ts'
+import { booleanOption } from '../options.ts'
+
+/**
+ * The option `awaitSync`. Off, a node neither waits for a sync nor requests one, which suits a disk without latency. A
+ * lab turns it on for every node with a slow disk, unless the author has set it.
+ */
+export const awaitSyncOption = booleanOption({
+  default: false,
+  doc: 'Answer only after the disk has synced. On a node with `syncMs` the default is true, and with false that node never syncs, so a crash empties its disk.',
+})
+
+/**
+ * Tracks how much of a node's log is durable, and holds back outgoing messages until the disk is synced (fsync). A vote
+ * or an acknowledgement must survive a crash, so it may not be sent before the state behind it is durable.
+ *
+ * A disk without latency is durable by the time that messages are sent, so nothing has to wait. With a slow disk, the
+ * option `awaitSync` holds such messages until the sync that covers them has finished. One sync runs at a time, and
+ * everything that arrives meanwhile is batched into the next one (group commit).
+ *
+ * `LogPosition` is the protocol's way of saying how far its log reaches, such as the last index.
+ */
+export type DiskSyncState<Message, LogPosition> = {
+  /** Whether another sync is needed. The protocol sets this whenever it changes its disk. */
+  dirty: boolean
+  isSyncing: boolean
+  // The log is safely on disk up to here.
+  durablePosition: LogPosition
+  /** How far the log will be durable when the running sync finishes. */
+  syncingPosition: LogPosition
+  // The outgoing messages that are sent when the running sync finishes.
+  awaitingCurrentSync: HeldMessage<Message>[]
+  // The outgoing messages that wait for a sync that has not started yet.
+  awaitingNextSync: HeldMessage<Message>[]
+}
+
+type HeldMessage<Message> = { readonly to: NodeId; readonly message: Message }
+
+type SyncingNode<Message, LogPosition> = {
+  readonly config: { readonly awaitSync: boolean }
+  readonly diskSync: DiskSyncState<Message, LogPosition>
+}
+
+type Sender<Message> = Pick<Outbox<Message, never>, 'send'>
+
+/** The sync state of a starting node, whose log is on disk up to `durablePosition`. */
+export const createDiskSyncState = <Message, LogPosition>(
+  durablePosition: LogPosition,
+): DiskSyncState<Message, LogPosition> => ({
+  dirty: false,
+  isSyncing: false,
+  durablePosition,
+  syncingPosition: durablePosition,
+  awaitingCurrentSync: [],
+  awaitingNextSync: [],
+})
+
+/** Sends a message once the disk's current contents are durable. If the `awaitSync` option is off, sends it at once. */
+export const sendWhenDurable = <Message>(
+  { config, diskSync }: SyncingNode<Message, unknown>,
+  out: Sender<Message>,
+  to: NodeId,
+  message: Message,
+): void => {
+  if (config.awaitSync && (diskSync.dirty || diskSync.isSyncing)) diskSync.awaitingNextSync.push({ to, message })
+  else out.send(to, message)
+}
+
+/**
+ * Call at the end of every event. If the disk has changed and no sync is running, starts one that makes the log durable
+ * up to `logEnd`. If the `awaitSync` option is off, it never syncs, as a disk without latency needs no sync.
+ */
+export const syncIfDirty = <Message, LogPosition>(
+  { config, diskSync }: SyncingNode<Message, LogPosition>,
+  out: Pick<Outbox<Message, never>, 'sync'>,
+  logEnd: LogPosition,
+): void => {
+  if (!diskSync.dirty || diskSync.isSyncing) return
+  diskSync.dirty = false
+  if (!config.awaitSync) return
+  diskSync.isSyncing = true
+  diskSync.syncingPosition = logEnd
+  diskSync.awaitingCurrentSync = diskSync.awaitingNextSync
+  diskSync.awaitingNextSync = []
+  out.sync()
+}
+
+/** Call when a sync has finished. Sends the messages that waited for it, and asks for another sync if more wait. */
+export const releaseSyncedMessages = <Message, LogPosition>(
+  { diskSync }: SyncingNode<Message, LogPosition>,
+  out: Sender<Message>,
+): void => {
+  diskSync.isSyncing = false
+  diskSync.durablePosition = diskSync.syncingPosition
+  for (const { to, message } of diskSync.awaitingCurrentSync) out.send(to, message)
+  diskSync.awaitingCurrentSync = []
+  if (diskSync.awaitingNextSync.length > 0) diskSync.dirty = true
+}

@@ -1,0 +1,16 @@
+import type { KeyCopy } from '../../kernel/view.ts'
+import type { KvMachineState, StoredValue } from './kv-machine.ts'
+
+/**
+ * Converts a node's stored values into what the screen shows for each key: the value, the operation that wrote it, and
+ * a version, which `formatVersion` labels in the protocol's own terms.
+ */
+export const displayedValuesOf = (
+  values: KvMachineState['values'],
+  formatVersion: (stored: StoredValue) => string,
+): { readonly [key: string]: KeyCopy } => {
+  const copies: { [key: string]: KeyCopy } = {}
+  for (const [key, stored] of Object.entries(values))
+    copies[key] = { value: stored.value, op: stored.op, version: formatVersion(stored) }
+  return copies
+}

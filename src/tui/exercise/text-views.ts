@@ -1,0 +1,71 @@
+import { protectCodeSpaces, restoreCodeSpaces, splitInlineCode } from '../../course/exercises/code-marks.ts'
+import { type Exercise, type ExerciseSummary, nextProjectStage } from '../../course/exercises/exercise.ts'
+import { blankLine, type Line, line, plainText } from '../line.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import type { Style } from '../theme.ts'
+import { wrapText } from '../wrap-text.ts'
+import type { ExerciseState } from './exercise-state.ts'
+import { stepDetailLines } from './step-details.ts'
+
+/** Turns a line of an exercise's text into spans, with the parts between backticks styled as code. */
+export const inlineCodeSpans = (text: string, style: Style = 'plain'): Line =>
+  splitInlineCode(text).map((part, index) => ({ text: part, style: index % 2 === 1 ? 'accent' : style }))
+
+const wrapWithIndent = (firstPrefix: string, restPrefix: string, text: Line, columns: number): Line[] =>
+  plainText(text) === ''
+    ? [blankLine]
+    : wrapText(text, columns - restPrefix.length, 100).map((row, index) => [
+        { text: index === 0 ? firstPrefix : restPrefix },
+        ...row,
+      ])
+
+const proseLines = (text: string, columns: number): Line[] =>
+  text
+    .split('\n')
+    .map(sourceLine => protectCodeSpaces(sanitizeLine(sourceLine)))
+    .flatMap(sourceLine =>
+      sourceLine.startsWith('- ')
+        ? wrapWithIndent('- ', '  ', inlineCodeSpans(sourceLine.slice(2)), columns)
+        : wrapWithIndent('', '', inlineCodeSpans(sourceLine), columns),
+    )
+    .map(row => row.map(span => ({ ...span, text: restoreCodeSpaces(span.text) })))
+
+const codeLines = (code: string, columns: number): Line[] =>
+  code
+    .replace(/^import type .*\n/gm, '')
+    .trim()
+    .split('\n')
+    .flatMap(sourceLine => {
+      const indent = ' '.repeat(Math.min(20, sourceLine.length - sourceLine.trimStart().length))
+      const style = /^\s*(\/\/|\/?\*)/.test(sourceLine) ? 'dim' : 'accent'
+      return wrapWithIndent(
+        indent,
+        sourceLine.length > columns ? `${indent}    ` : indent,
+        line(sanitizeLine(sourceLine.trim()), style),
+        columns,
+      )
+    })
+
+/**
+ * Tells a learner who is stuck in a project (a series of exercises on one file) how to adopt a reference solution and
+ * carry on. Empty for a stand-alone exercise.
+ */
+const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
+  [
+    continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
+    nextProjectStage(exercises, id) &&
+      ' If you are stuck here, press > for the next stage, which can start from our solution to this one.',
+  ].join('')
+
+/** The current full-width text: the instructions, a replay step's details, or the explained reference solution. */
+export const textViewLines = (
+  { judgingSetup: { exercise, file }, view, playback }: ExerciseState,
+  { size, course }: ScreenContext,
+): Line[] => {
+  const columns = size.columns - 2
+  if (view === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
+  if (view === 'task')
+    return proseLines(`${exercise.task}\n\nYour code is in ${file}.${stuckHint(exercise, course.exercises)}`, columns)
+  return [...proseLines(exercise.reasons, columns), blankLine, ...codeLines(exercise.files.solution.text, columns)]
+}

@@ -1,0 +1,35 @@
+import { Box } from 'ink'
+import { type ReactNode, useContext } from 'react'
+import type { PuzzleExplanation } from '../../lab/definition/lab.ts'
+import { ProseColumnsContext, WrappedText } from '../prose/prose.tsx'
+import { StyledText } from '../prose/styled-text.tsx'
+import { layoutOf, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
+import { wrapText } from '../wrap-text.ts'
+
+interface Props {
+  readonly why: PuzzleExplanation
+  readonly isSideBySide: boolean
+}
+
+/** The explanation that replaces a puzzle's prose once the puzzle is solved or its solution is shown. */
+export const PuzzleExplanationProse = ({ why, isSideBySide }: Props): ReactNode => {
+  const columns = useContext(ProseColumnsContext)
+  const paragraphs = [
+    ['Why it works: ', why.works],
+    ['The trap: ', why.tempting],
+    ['In production: ', why.production],
+  ] as const
+  const rowsWithGaps =
+    paragraphs.flatMap(paragraph => wrapText(paragraph.join(''), columns)).length + paragraphs.length - 1
+  const { rows: rowsInSmallestTerminal } = layoutOf(isSideBySide ? { columns: 80, rows: 24 } : MIN_TERMINAL_SIZE)
+  return (
+    <Box flexDirection="column" rowGap={rowsWithGaps <= rowsInSmallestTerminal ? 1 : 0} flexShrink={0}>
+      {paragraphs.map(([label, text]) => (
+        <WrappedText key={label}>
+          <StyledText style="title">{label}</StyledText>
+          <StyledText>{text}</StyledText>
+        </WrappedText>
+      ))}
+    </Box>
+  )
+}
