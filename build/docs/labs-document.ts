@@ -155,7 +155,7 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
       Object.values(PAGE_SETTINGS).map(({ example, means }) => [code(example), means]),
     ),
   commands: () => exampleList(Object.values(COMMAND_SYNTAX).map(({ examples }) => examples)),
-  messagesByPurpose: () => either(MESSAGE_PURPOSES),
+  purposes: () => either(MESSAGE_PURPOSES),
   'link properties': () => optionTable(linkProperties),
   lies: () => genericStrategies.map(({ name, description }) => `- ${code(name)}: ${description}`).join('\n'),
   conditions: () =>

@@ -33,7 +33,7 @@ for (const [release, commands] of Object.entries({
 describe('a command that opens the screen', () => {
   it.each(samplesOf('screens'))('netsplit %s (%s)', async (line, release, { progress, page, shows, exit }) => {
     const terminal = userOf(release, progress && [progress]).open(line)
-    await terminal.runUntil(() => terminal.switchesScreen && terminal.screen().trim() !== '')
+    await terminal.runUntil(() => terminal.alternate && terminal.screen().trim() !== '')
     if (page) await terminal.runUntil(titleOf(...page))
     if (shows) await terminal.runUntil(shows)
     terminal.send('\x03')

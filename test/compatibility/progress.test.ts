@@ -57,7 +57,7 @@ describe.each([
   it('reopens at the page, and loses no event when more is saved', async () => {
     const { open, run } = learner()
     const terminal = open(`learn ${left[0]}`)
-    await terminal.runUntil(() => terminal.switchesScreen && terminal.screen().trim() !== '')
+    await terminal.runUntil(() => terminal.alternate && terminal.screen().trim() !== '')
     terminal.send('\x03')
     await terminal.exited
     const exported = linesOf(run('progress export -').stdout)

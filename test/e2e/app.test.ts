@@ -7,7 +7,7 @@ describe('the tutor', () => {
   it('opens with the first lesson for somebody new, and home is behind it', async () => {
     const terminal = launch({ args: [] })
     await terminal.runUntil('Alice pays')
-    expect(terminal.switchesScreen).toBe(true)
+    expect(terminal.alternate).toBe(true)
     terminal.send('\x1b')
     await terminal.runUntil('Continue One click')
   })
@@ -89,10 +89,10 @@ describe('the terminal is given back', () => {
     await shell.runUntil('Stopped')
     expect(reportsClicks()).toBe(false)
     shell.send('fg\r')
-    await shell.runUntil(() => shell.switchesScreen && shell.screen().includes('Sandbox'))
+    await shell.runUntil(() => shell.alternate && shell.screen().includes('Sandbox'))
     expect(reportsClicks()).toBe(true)
     shell.send('q')
-    await shell.runUntil(() => !shell.switchesScreen)
+    await shell.runUntil(() => !shell.alternate)
     expect(reportsClicks()).toBe(false)
     shell.send('exit\r')
     await shell.exited
@@ -109,9 +109,9 @@ describe('the terminal is given back', () => {
     await shell.runUntil('Stopped')
     expectRestored(shell, ['?1049', '?2026'])
     shell.send('fg\r')
-    await shell.runUntil(() => shell.switchesScreen && shell.screen().includes('Alice asks n1 to write 1'))
+    await shell.runUntil(() => shell.alternate && shell.screen().includes('Alice asks n1 to write 1'))
     shell.send('q')
-    await shell.runUntil(() => !shell.switchesScreen)
+    await shell.runUntil(() => !shell.alternate)
     shell.send('exit\r')
     await shell.exited
   })

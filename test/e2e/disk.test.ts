@@ -89,7 +89,7 @@ it('the speed of runs is kept, and signals still end the program with the screen
   await expect.poll(() => existsSync(join(dirname(progressFile(home)), 'settings.json'))).toBe(true)
   terminal.kill('SIGTERM')
   expect((await terminal.exited).exitCode).toBe(143)
-  expect(terminal.switchesScreen).toBe(false)
+  expect(terminal.alternate).toBe(false)
   const again = launch({ home, args: [...TRIAL, 'learn', 'trial/letters'] })
   await again.runUntil('Two machines and a wire')
   again.send('+')

@@ -36,7 +36,7 @@ it('without $EDITOR or a display, an editor in the terminal gets every key until
   const nano = 'echo type here; read line; echo "$line" > "$1"'
   const { cwd, terminal } = await open({ nano, code: 'exit 1' }, {})
   await terminal.runUntil('type here')
-  expect(terminal.switchesScreen).toBe(false)
+  expect(terminal.alternate).toBe(false)
   terminal.send('const = q\r')
   await terminal.runUntil('pay-once.ts:1: Syntax error')
   expect(readFileSync(join(cwd, 'my $work', 'pay-once.ts'), 'utf8')).toBe('const = q\n')
@@ -52,5 +52,5 @@ it.each([
 ])('with %o, says why no editor opens', async (env, sentence) => {
   const { terminal } = await open({ kate: 'exit 3' }, env)
   await terminal.runUntil(sentence)
-  expect(terminal.switchesScreen).toBe(true)
+  expect(terminal.alternate).toBe(true)
 })

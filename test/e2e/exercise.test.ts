@@ -41,7 +41,7 @@ it('a learner watches the starter fail, slips, repairs it in an editor, and star
   const repaired = starter.replace('{ customer, amount }', '{ customer, amount, key: order }')
   writeFileSync(join(cwd, 'repaired'), repaired)
   await press('e', 'which file')
-  expect(terminal.switchesScreen).toBe(false)
+  expect(terminal.alternate).toBe(false)
   await press('repaired\r', 'Passed in 300 runs')
   await press('\r', 'idempotency key')
   await press('!!', 'Your version is kept')

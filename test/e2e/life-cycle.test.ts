@@ -37,7 +37,7 @@ const isAlive = (pid: number): boolean => {
 describe('the screen', () => {
   it('is the alternate one, drawn to its last cell', async () => {
     const terminal = await open({ cols: 61, rows: 13 })
-    expect(terminal.switchesScreen).toBe(true)
+    expect(terminal.alternate).toBe(true)
     expect(terminal.line(0)).toBe('ready 61x13 resumed 0')
     expect(terminal.line(11)).toBe('─'.repeat(61))
     expect(terminal.line(12)).toBe('last row')
@@ -149,11 +149,11 @@ describe('a job', () => {
     shell.resize(90, 20)
     shell.send('fg\r')
     await shell.runUntil('ready 90x20 resumed 1')
-    expect(shell.switchesScreen).toBe(true)
+    expect(shell.alternate).toBe(true)
     shell.send('k')
     await shell.runUntil('[k]')
     shell.send('q')
-    await shell.runUntil(() => !shell.switchesScreen)
+    await shell.runUntil(() => !shell.alternate)
     shell.send('exit\r')
     await shell.exited
   })

@@ -50,7 +50,7 @@ export interface RunningTerminal {
   /** The screen with its colours, as text with SGR sequences. */
   ansi(): string
   /** True while the alternate screen is shown. */
-  readonly switchesScreen: boolean
+  readonly alternate: boolean
   /** All that the program has written. */
   readonly raw: string
   /** How many bytes that is. */
@@ -197,7 +197,7 @@ export const startTerminal = (settings: TerminalSettings = {}): RunningTerminal 
     screen: () => screenOf(term),
     line: y => lineOf(term, y),
     ansi: () => serializer.serialize({ scrollback: 0 }),
-    get switchesScreen() {
+    get alternate() {
       return term.buffer.active.type === 'alternate'
     },
     get raw() {

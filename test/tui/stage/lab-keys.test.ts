@@ -42,12 +42,12 @@ it('tells nothing of a key whose sentence is empty', () => {
 })
 
 it('starts again with the switches of the learner, and not with those that the run turned by itself', () => {
-  const knobs = { mine: { key: 'm', values: { a: {}, b: {} } }, hiddenBarCount: { values: { a: {}, b: {} } } }
+  const knobs = { mine: { key: 'm', values: { a: {}, b: {} } }, hidden: { values: { a: {}, b: {} } } }
   const { definition } = quietLab
   const lab = createRunningLab(
     resolveLab({ ...definition, id: 'test/switches', knobs, script: 'set(hidden=b)@100' }, registry),
   )
   const later = onLabKey({ ...lab, session: lab.session.advanceTo(200_000) }, 'm').running
-  expect(later.session.settings).toEqual({ mine: 'b', hiddenBarCount: 'b' })
-  expect(onRunControlKey(later, 'restart').running.session.settings).toEqual({ mine: 'b', hiddenBarCount: 'a' })
+  expect(later.session.settings).toEqual({ mine: 'b', hidden: 'b' })
+  expect(onRunControlKey(later, 'restart').running.session.settings).toEqual({ mine: 'b', hidden: 'a' })
 })

@@ -33,7 +33,7 @@ it('points at the parts, and falls back to the legend where a name does not fit'
         ...queue,
         limit: undefined,
         hasPointers: true,
-        parts: parts.map(part => ({ ...part, value: `${part.amount}` })),
+        parts: parts.map(part => ({ ...part, amountText: `${part.amount}` })),
       },
     ])
       .draw(39, 3, ascii)
@@ -68,7 +68,9 @@ it('keeps the gauge in trouble, and counts those that do not fit', () => {
 it('stays within its room and prints no control characters, whatever the data', () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '東', '\n', '\x1b'), maxLength: 50, size: 'max' })
   const [label, amount] = [fc.record({ text }), fc.nat(1000)]
-  const parts = fc.array(fc.record({ amount, name: text, value: text }, { requiredKeys: ['amount'] }), { maxLength: 5 })
+  const parts = fc.array(fc.record({ amount, name: text, amountText: text }, { requiredKeys: ['amount'] }), {
+    maxLength: 5,
+  })
   const gauge = fc.record(
     {
       label,
