@@ -2,6 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
+import { currentStatePath } from '../../protocols/former-state-names.ts'
 import type { DirectedLink } from '../../sim/link-actions.ts'
 import type { LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
@@ -84,6 +85,14 @@ const resolvePerNode = (set: NodeSet, run: RunView, toAction: (node: NodeId) => 
   const nodes = nodesOf(set, run)
   return 'missing' in nodes ? nodes : { acts: nodes.found.map(toAction) }
 }
+
+const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView): Resolution =>
+  resolvePerNode(command.nodes, run, node => {
+    const path = currentStatePath(run.world.nodes[node]?.state, command.path)
+    return command.verb === 'flip'
+      ? { act: 'flip', node, path, bit: command.bit }
+      : { act: 'corrupt', node, path, value: command.value }
+  })
 
 /** The ids of the matching messages in flight: all, the oldest or the newest, as `selector.which` says. */
 const selectMessages = (selector: MessageSelector, run: RunView): readonly MessageId[] => {
@@ -249,14 +258,8 @@ export const resolveCommand = (command: Command, run: RunView): Resolution => {
         ...(command.ratePpm === undefined ? {} : { ratePpm: command.ratePpm }),
       }))
     case 'corrupt':
-      return resolvePerNode(command.nodes, run, node => ({
-        act: 'corrupt',
-        node,
-        path: command.path,
-        value: command.value,
-      }))
     case 'flip':
-      return resolvePerNode(command.nodes, run, node => ({ act: 'flip', node, path: command.path, bit: command.bit }))
+      return resolveCorruption(command, run)
     case 'lie':
       return resolvePerNode(command.nodes, run, node => ({ act: 'byzantine', node, strategy: command.strategy }))
     case 'honest':

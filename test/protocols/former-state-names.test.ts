@@ -1,0 +1,39 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
+import { parseScript } from '../../src/lab/language/script-text.ts'
+import { runLab } from '../../src/lab/run/run-lab.ts'
+import { currentStatePath, FORMER_STATE_NAMES } from '../../src/protocols/former-state-names.ts'
+import { registry } from '../lab/mini-labs.ts'
+
+const stateAfter = (protocol: string, script: string) => {
+  const nodes = { 'n1..n3': { role: 'store' } }
+  const lab = resolveLab({ id: 'test/state', title: 'State', nodes, roles: { store: { protocol } } }, registry)
+  return runLab(lab, { commands: parseScript(script), untilUs: 1000 }).world.nodes.n1.state
+}
+
+test.each([
+  ['raft', 'corrupt(n1 disk/logStartTerm 7)', { disk: { lastDiscardedTerm: 7 } }],
+  ['raft', 'corrupt(n1 disk/lastDiscardedTerm 7)', { disk: { lastDiscardedTerm: 7 } }],
+  ['raft', 'flip(n1 memory/round 3)', { memory: { heartbeatRound: 8 } }],
+  ['raft', 'corrupt(n1 memory/queue/covers 5)', { memory: { diskSync: { syncingPosition: 5 } } }],
+  ['stamped-store', 'corrupt(n1 memory/asked 4)', { memory: { timeRequests: 4 } }],
+])('in %s, %s finds its field', (protocol, command, state) => {
+  expect(stateAfter(protocol, `${command}@0.5`)).toMatchObject(state)
+})
+
+test('a field that has the name now comes first, and an unknown name stays', () => {
+  expect(currentStatePath({ heartbeatRound: 1, round: 2 }, ['round'])).toEqual(['round'])
+  expect(currentStatePath({ constructor: 1 }, ['missing', 'round'])).toEqual(['missing', 'round'])
+  expect(currentStatePath(null, ['memory', 'round'])).toEqual(['memory', 'round'])
+})
+
+test('every field that has former names is still declared by a protocol', () => {
+  const source = readdirSync('src/protocols', { recursive: true, encoding: 'utf8' })
+    .filter(file => file.endsWith('.ts') && file !== 'former-state-names.ts')
+    .map(file => readFileSync(join('src/protocols', file), 'utf8'))
+    .join('\n')
+  const declared = new Set(source.match(/\b\w+(?=\??:)/g))
+  expect(Object.keys(FORMER_STATE_NAMES).filter(field => !declared.has(field))).toEqual([])
+})
