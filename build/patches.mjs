@@ -7,8 +7,6 @@ import { fileURLToPath } from 'node:url'
 const INK = { name: 'ink', version: '6.8.0' }
 const YOGA = { name: 'yoga-layout', version: '3.2.1' }
 const STRING_WIDTH = { name: 'string-width', version: '8.3.0' }
-const SLICE_ANSI = { name: 'slice-ansi', version: '8.0.0' }
-const ANSI_TOKENIZE = { name: '@alcalzone/ansi-tokenize', version: '0.2.5' }
 const RESTORE_CURSOR = { name: 'restore-cursor', version: '4.0.0' }
 const CONF = { name: 'conf', version: '15.1.0' }
 const ATOMICALLY = { name: 'atomically', version: '2.1.1' }
@@ -120,28 +118,6 @@ const leanConf = {
   ],
 }
 
-const onFirstUse = segmenter => [[segmenter, `{ segment(text) { return (this.real ??= ${segmenter}).segment(text) } }`]]
-
-/**
- * The first Intl.Segmenter is slow to create. These packages create one as they load, although the first frame needs
- * none.
- */
-const lazySegmenter = {
-  name: 'lazy-segmenter',
-  edits: [
-    {
-      package: SLICE_ANSI,
-      file: 'tokenize-ansi.js',
-      replace: onFirstUse("new Intl.Segmenter(undefined, {granularity: 'grapheme'})"),
-    },
-    {
-      package: ANSI_TOKENIZE,
-      file: 'build/tokenize.js',
-      replace: onFirstUse('new Intl.Segmenter(undefined, { granularity: "grapheme" })'),
-    },
-  ],
-}
-
 /** string-width is slow to load. Every package gets src/tui/width.ts instead, which loads it only for unusual text. */
 const fastStringWidth = {
   name: 'fast-string-width',
@@ -193,7 +169,6 @@ export const patches = [
   noSignalExit,
   confWithoutSignals,
   leanConf,
-  lazySegmenter,
   fastStringWidth,
   joinedRows,
 ]

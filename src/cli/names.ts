@@ -26,8 +26,7 @@ export const requireKnownName = (
 ): void => {
   if (known.includes(name)) return
   const fullName = known.find(candidate => candidate.split('/')[1] === name)
-  const hint = fullName === undefined ? formatSuggestion(name, known) : `did you mean "${fullName}"?`
-  const advice = hint.startsWith('did you mean') ? hint : `"${listCommandLine}" lists the choices`
+  const advice = formatSuggestion(fullName ?? name, known, `"${listCommandLine}" lists the choices`)
   throw new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
 }
 

@@ -3,6 +3,7 @@ import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 import type { ClientRequest, Completion } from './operation.ts'
 import type { Sealed, Signed } from './signature.ts'
+import type { NOTES } from './trace-texts.ts'
 import type { NodeView } from './view.ts'
 
 /**
@@ -166,11 +167,11 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
 export type AnyProtocol = Protocol<any, any, any, any, any>
 
 /** The data argument of `Outbox.note`, with the fields that the checkers require for a note with this text. */
-type NoteData<Text extends string> = Text extends 'applied' | 'rolled back'
+type NoteData<Text extends string> = Text extends typeof NOTES.applied | typeof NOTES.rolledBack
   ? [data: WithFields<'key' | 'op'>]
-  : Text extends 'suspect' | 'trust'
+  : Text extends typeof NOTES.suspect | typeof NOTES.trust
     ? [data: WithFields<'node'>]
-    : Text extends 'decided'
+    : Text extends typeof NOTES.decided
       ? [data: WithFields<'about' | 'value'>]
       : [data?: Json]
 

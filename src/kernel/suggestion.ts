@@ -30,10 +30,11 @@ export const isLikelyTypo = (word: string, known: string): boolean =>
 
 /**
  * The end of an error message about an unknown word: `did you mean "leader"?` if a known word is similar, and otherwise
- * a list of all known words.
+ * `fallback`, which defaults to a list of all known words.
  */
-export const formatSuggestion = (word: string, known: readonly string[]): string => {
+export const formatSuggestion = (word: string, known: readonly string[], fallback?: string): string => {
   const closest = sortBySimilarity(word, known)[0]
   if (closest !== undefined && isLikelyTypo(word, closest)) return `did you mean "${closest}"?`
+  if (fallback !== undefined) return fallback
   return known.length === 0 ? 'there are none.' : `there ${known.length === 1 ? 'is' : 'are'} ${known.join(', ')}.`
 }

@@ -66,10 +66,21 @@ const entry = (
   kind: 'server' | 'client',
   summary: string,
   options: AnyProtocolOptions,
-): readonly [string, RegisteredProtocol] => [protocol.name, { protocol, kind, summary, options }]
+): RegisteredProtocol => ({ protocol, kind, summary, options })
+
+/** Throws if two protocols have the same name, because the later one would replace the earlier in every lab. */
+export const indexByName = (entries: readonly RegisteredProtocol[]): ReadonlyMap<string, RegisteredProtocol> => {
+  const byName = new Map<string, RegisteredProtocol>()
+  for (const registered of entries) {
+    const { name } = registered.protocol
+    if (byName.has(name)) throw new Error(`src/protocols/registry.ts has two protocols named "${name}"; rename one`)
+    byName.set(name, registered)
+  }
+  return byName
+}
 
 /** Every protocol that a lab may name. */
-export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map([
+export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByName([
   entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
   entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
   entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),

@@ -10,7 +10,7 @@ import {
   textListOption,
   textOption,
 } from '../../src/protocols/options.ts'
-import { protocolsByName } from '../../src/protocols/registry.ts'
+import { indexByName, protocolsByName } from '../../src/protocols/registry.ts'
 
 describe.each([...protocolsByName])('%s', (name, { protocol, options, summary }) => {
   test('is registered under its own name, with a line that says what it is', () => {
@@ -27,6 +27,11 @@ describe.each([...protocolsByName])('%s', (name, { protocol, options, summary })
     const boot = (config: object) => protocol.boot(nodeId('n1'), [nodeId('n2'), nodeId('n3')], undefined, config)
     expect(boot(options.defaults)).toEqual(boot({}))
   })
+})
+
+test('a second protocol with the same name is refused', () => {
+  const copy = { ...protocolsByName.get('raft')!, summary: 'A copy that kept its name.' }
+  expect(() => indexByName([...protocolsByName.values(), copy])).toThrow('two protocols named "raft"; rename one')
 })
 
 describe('a config with a mistake', () => {

@@ -102,8 +102,8 @@ export const checkPrecedingLessonExists = (folder: string, lessonIds: readonly s
   const yaml = parseYamlFile(file, text)
   const { after } = validateYaml(yaml, exerciseSchema.pick({ after: true }).loose())
   if (after === undefined || lessonIds.includes(after)) return
-  const hint = formatSuggestion(lessonIds.find(id => id.endsWith(`/${after}`)) ?? after, lessonIds)
-  const remedy = hint.startsWith('did you mean') ? hint : 'name one of "netsplit list", or remove "after"'
+  const fullId = lessonIds.find(id => id.endsWith(`/${after}`)) ?? after
+  const remedy = formatSuggestion(fullId, lessonIds, 'name one of "netsplit list", or remove "after"')
   throw new ContentError(yaml.locate(['after']), `there is no lesson "${after}"; ${remedy}`)
 }
 

@@ -2,8 +2,9 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
+import { NO_ANSWER_PREFIX, NOTES, REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import { type IncidentSimulation, inMetricsWindow, METRICS_WINDOW_MS } from './incident-simulation.ts'
-import type { TelemetryEntry } from './telemetry.ts'
+import { RESTART_NOTE, type TelemetryEntry } from './telemetry.ts'
 
 /**
  * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
@@ -27,27 +28,28 @@ const formatRow = (name: string, ...cells: readonly (string | number)[]): string
 const messageEntries = (entries: readonly TelemetryEntry[], kind: 'sent' | 'received') =>
   entries.filter(entry => entry.kind !== 'note').filter(entry => entry.kind === kind)
 
-const LOG_MESSAGES: { readonly [note: string]: string } = {
-  started: 'started',
-  suspect: 'no answer from',
-  trust: 'hears again from',
-  'gave up': 'gave up waiting for',
-  'late answer': 'late answer from',
-  'asks again': 'timeout, retrying',
-  'queue full': 'queue full, dropped one',
-  'duplicate recognised': 'duplicate payment',
+/** The log message for each note, given the machine that the note is about. */
+const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
+  [RESTART_NOTE]: () => 'started',
+  [NOTES.suspect]: peer => `no answer from ${peer}`,
+  [NOTES.trust]: peer => `hears again from ${peer}`,
+  [NOTES.gaveUp]: peer => `gave up waiting for ${peer}`,
+  [NOTES.lateAnswer]: peer => `late answer from ${peer}`,
+  [NOTES.asksAgain]: () => 'timeout, retrying',
+  [NOTES.queueFull]: () => 'queue full, dropped one',
+  [NOTES.duplicateRecognised]: () => 'duplicate payment',
 }
 
 const logLine = (entry: TelemetryEntry): string | undefined => {
   if (entry.kind !== 'note') {
-    const [, silent] = (entry.kind === 'sent' && /^no: nothing from (.*)/.exec(entry.message.info.label)) || []
-    return silent && `${LOG_MESSAGES['gave up']} ${silent}`
+    const { label } = entry.message.info
+    const prefix = REPLY_PREFIXES.fail + NO_ANSWER_PREFIX
+    if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
+    return LOG_MESSAGES[NOTES.gaveUp]?.(label.slice(prefix.length))
   }
-  const message = LOG_MESSAGES[entry.text]
-  if (message === undefined || ['shopper', 'buyer'].includes(entry.node)) return undefined
-  // A message such as "no answer from" needs the peer's name. The pay service records none, because it talks only to
-  // the bank.
-  return /(for|from)$/.test(message) ? `${message} ${entry.peer || 'bank'}` : message
+  if (['shopper', 'buyer'].includes(entry.node)) return undefined
+  // The pay service records no peer, because it talks only to the bank.
+  return LOG_MESSAGES[entry.text]?.(entry.peer || 'bank')
 }
 
 const logEvidence = ({ telemetry }: IncidentSimulation): IncidentEvidence => {
@@ -80,7 +82,7 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     const nodeEntries = telemetry.filter(({ node }) => node === name)
     const requests = messageEntries(nodeEntries, 'received').filter(({ message }) => message.info.purpose === 'request')
     const replies = messageEntries(nodeEntries, 'sent').filter(({ message }) => message.info.purpose === 'reply')
-    const dropped = nodeEntries.filter(entry => entry.kind === 'note' && entry.text === 'queue full')
+    const dropped = nodeEntries.filter(entry => entry.kind === 'note' && entry.text === NOTES.queueFull)
     const unanswered = requests.filter(({ op, atMs }) => !dropped.some(drop => drop.op === op && drop.atMs === atMs))
     const times = replies.map(({ op, atMs }) => {
       const index = unanswered.findIndex(request => request.op === op)
@@ -127,14 +129,14 @@ const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulat
 
 const traceLine = (entry: TelemetryEntry): string | undefined => {
   if (entry.kind === 'note') {
-    if (entry.node === 'bank' && entry.text === 'applied') return 'charges $30 and answers'
-    return entry.text === 'asks again' || entry.text === 'late answer' ? undefined : logLine(entry)
+    if (entry.node === 'bank' && entry.text === NOTES.applied) return 'charges $30 and answers'
+    return entry.text === NOTES.asksAgain || entry.text === NOTES.lateAnswer ? undefined : logLine(entry)
   }
   const { from, to, info } = entry.message
   if ([from, to].some(node => node === 'shopper' || node === 'buyer')) return logLine(entry)
   if (info.purpose === 'request') return entry.kind === 'sent' ? `asks ${to}` : 'gets the request'
   if (info.purpose !== 'reply' || entry.node === 'bank') return undefined
-  return entry.kind === 'sent' ? `answers ${info.label.replace('ok ', 'version ')}` : 'gets the answer'
+  return entry.kind === 'sent' ? `answers ${info.label.replace(REPLY_PREFIXES.ok, 'version ')}` : 'gets the answer'
 }
 
 const traceOf = (

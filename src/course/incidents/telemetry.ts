@@ -2,11 +2,15 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import type { World } from '../../sim/world.ts'
 
 // What the machines and customers can observe of a run. The simulator also knows the faults and why each message was
 // lost, but none of that appears here.
+
+/** The note that a machine logs when it restarts. No protocol writes it. */
+export const RESTART_NOTE = 'started'
 
 /** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
 export type TelemetryEntry = {
@@ -44,7 +48,7 @@ export const telemetryOf = (
     const peer = String(subject ?? missing ?? from ?? '')
     entries.push({ node, atMs: atUs / 1000, clockMs: clockOf(node, atUs), op, kind: 'note', text, peer })
   }
-  if (cause.type === 'start' && cause.restarted) logNote(cause.node, 'started', null)
+  if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_NOTE, null)
   if (cause.type === 'deliver' && !inboxIds.delete(cause.message.id))
     logMessage('received', cause.node, atUs, cause.message)
   if (cause.type === 'arrive' && !effects.some(({ type }) => type === 'lost')) {
@@ -108,7 +112,7 @@ export const completedRequestsOf = (
   history: History,
   telemetry: readonly TelemetryEntry[],
 ): readonly CustomerRequest[] => {
-  const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === 'applied')
+  const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === NOTES.applied)
   return history
     .filter(operation => !isOpen(operation))
     .map(operation => {

@@ -1,14 +1,6 @@
-import { ContentError } from '../loading/content-error.ts'
+import { formatWithCommas } from '../../kernel/format-number.ts'
+import { withErrorLocation } from '../loading/content-error.ts'
 import { CLAIM_REFERENCE } from './claim-reference.ts'
-
-/** Returns the result of `action`, and rethrows any failure as a ContentError at `location`. */
-export const withErrorLocation = <T>(location: ConstructorParameters<typeof ContentError>[0], action: () => T): T => {
-  try {
-    return action()
-  } catch (error) {
-    throw new ContentError(location, error instanceof Error ? error.message : String(error))
-  }
-}
 
 /**
  * Formats a number for prose: non-integers below 100 get three significant digits, larger values are rounded to
@@ -18,7 +10,7 @@ const formatNumber = (value: number | string): string => {
   if (typeof value === 'string') return value
   if (!Number.isInteger(value) && Math.abs(value) < 100) return String(Number(value.toPrecision(3)))
   const integer = value.toFixed(0)
-  return Math.abs(value) < 10_000 ? integer : integer.replace(/\B(?=(\d{3})+$)/g, ',')
+  return Math.abs(value) < 10_000 ? integer : formatWithCommas(Number(integer))
 }
 
 /**

@@ -1,10 +1,9 @@
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema } from '../../lab/definition/lab-schema.ts'
 import type { ChartDefinition } from '../../lab/definition/numbers-schema.ts'
-import { ContentError } from '../loading/content-error.ts'
+import { ContentError, withErrorLocation } from '../loading/content-error.ts'
 import type { LabRunner } from '../loading/lab-runner.ts'
 import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { withErrorLocation } from './interpolate-claims.ts'
 
 /** A lab's id and default title, taken from the lesson or file that it belongs to. */
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>

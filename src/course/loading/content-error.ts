@@ -24,3 +24,12 @@ export const catchContentError = <T>(action: () => T): T | ContentError => {
     throw error
   }
 }
+
+/** Returns the result of `action`, and rethrows any failure as a ContentError at `location`. */
+export const withErrorLocation = <T>(location: ConstructorParameters<typeof ContentError>[0], action: () => T): T => {
+  try {
+    return action()
+  } catch (error) {
+    throw new ContentError(location, error instanceof Error ? error.message : String(error))
+  }
+}

@@ -2,14 +2,12 @@ import type { Claim, Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
-import { type ClaimResult, type ClaimStatistic, checkClaim, claimStatistic } from '../../lab/tasks/claim.ts'
+import { CLAIM_STATISTICS, type ClaimResult, checkClaim, claimStatistic } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { memoizeInMemory } from './memoize.ts'
 
 /** Resolves a definition into a runnable lab, using the built-in protocols. Throws LabError. */
 export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
-
-const CLAIM_STATISTICS: readonly ClaimStatistic[] = ['value', 'hits', 'seeds', 'percent', 'low', 'high']
 
 /**
  * Validates labs for the content parsers, and measures their claims: the statements that a lab file lists under

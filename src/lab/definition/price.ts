@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { sum } from '../../kernel/sum.ts'
+import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import { parseLinks } from '../language/link-text.ts'
@@ -26,7 +27,7 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
 
 /** The CPU time that a node has used so far, which its protocol reports as the card value `cpu`. 0 if it has none. */
 const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
-  nodes.view(node).facts.find(({ label }) => label === 'cpu')?.amount ?? 0
+  nodes.view(node).facts.find(({ label }) => label === FACT_LABELS.cpu)?.amount ?? 0
 
 /** The run's usage so far, in the price's unit: GB sent, CPU hours or millions of calls. */
 const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number => {

@@ -3,6 +3,7 @@ import { allDetectors } from '../../check/findings/detectors.ts'
 import type { RunContext } from '../../check/run-context.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { Interner } from './interner.ts'
 import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -68,7 +69,7 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
 }
 
 /** The texts of the protocols' `out.note` calls that detectors react to. kernel/protocol.ts documents them. */
-const DETECTOR_NOTES = ['applied', 'rolled back', 'suspect', 'trust', 'decided']
+const DETECTOR_NOTES: readonly string[] = [NOTES.applied, NOTES.rolledBack, NOTES.suspect, NOTES.trust, NOTES.decided]
 
 /**
  * An automaton that runs the detector for one kind of finding, such as `stale-read`, along every path of the model

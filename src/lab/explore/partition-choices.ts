@@ -14,23 +14,28 @@ export interface PartitionChoice {
 
 /** With more servers, trying every partition would make the search too wide, so it only isolates single servers. */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
+/** For the same reason, only this many servers are tried in isolation. */
+const MAX_ISOLATED_SERVERS = 16
+
+const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => {
+  if (servers.length > MAX_SERVERS_FOR_ALL_PARTITIONS) return servers.slice(0, MAX_ISOLATED_SERVERS).map(id => [id])
+  const sides: (readonly NodeId[])[] = []
+  for (let mask = 1; mask < (1 << servers.length) - 1; mask++) {
+    const side = servers.filter((_, index) => (mask >> index) % 2 === 1)
+    const isHalf = side.length * 2 === servers.length
+    if (isHalf ? side[0] === servers[0] : side.length * 2 < servers.length) sides.push(side)
+  }
+  return sides
+}
 
 /**
  * Lists the ways to split the servers in two, with the smaller side named first. A large cluster gets only the splits
- * that isolate one server. Only the first 16 servers can be isolated, because the loop enumerates every subset of them.
- * A client stays with its home server.
+ * that isolate one server. A client stays with its home server.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.setup
   const view = new RunView(run)
-  const sides: (readonly NodeId[])[] = []
-  for (let mask = 1; mask < (1 << Math.min(servers.length, 16)) - 1; mask++) {
-    const side = servers.filter((_, index) => (mask >> index) % 2 === 1)
-    const isHalf = side.length * 2 === servers.length
-    if (side.length * 2 > servers.length || (isHalf && !side.includes(servers[0] as NodeId))) continue
-    if (servers.length <= MAX_SERVERS_FOR_ALL_PARTITIONS || side.length === 1) sides.push(side)
-  }
-  return sides.flatMap(side => {
+  return smallerSidesOf(servers).flatMap(side => {
     const others = servers.filter(server => !side.includes(server))
     const command: Command = { verb: 'cut', sides: [side, others], oneWay: false }
     const result = resolveCommand(command, view)

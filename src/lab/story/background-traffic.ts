@@ -1,5 +1,6 @@
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 
 /**
  * Whether a message is background traffic: a heartbeat, or any other message between servers that serves no client
@@ -21,7 +22,9 @@ export const isVisibleEvent = ({ cause, effects }: TraceEvent, showBackgroundTra
     if (effect.type === 'sent' || effect.type === 'lost')
       return showBackgroundTraffic || !isBackgroundTraffic(effect.message.info)
     return (
-      effect.type === 'completed' || effect.type === 'status' || (effect.type === 'note' && effect.text === 'applied')
+      effect.type === 'completed' ||
+      effect.type === 'status' ||
+      (effect.type === 'note' && effect.text === NOTES.applied)
     )
   })
 }

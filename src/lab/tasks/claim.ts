@@ -75,13 +75,13 @@ const runSeeds = (lab: Lab, claim: Claim, run: RunRecipe): SeedResults => {
   return results
 }
 
-const hasExpectedFrequency = (claim: Claim, matchingRunCount: number): boolean => {
-  const { expectedFrequency, seedCount } = claim
+const hasExpectedFrequency = (claim: Claim, matchingRunCount: number, runCount: number): boolean => {
+  const { expectedFrequency } = claim
   if (claim.expect === null) return true
-  if (expectedFrequency === 'always') return matchingRunCount === seedCount
+  if (expectedFrequency === 'always') return matchingRunCount === runCount
   if (expectedFrequency === 'never') return matchingRunCount === 0
-  if (expectedFrequency === 'sometimes') return matchingRunCount > 0 && matchingRunCount < seedCount
-  return matchingRunCount / seedCount >= expectedFrequency[0] && matchingRunCount / seedCount <= expectedFrequency[1]
+  if (expectedFrequency === 'sometimes') return matchingRunCount > 0 && matchingRunCount < runCount
+  return matchingRunCount / runCount >= expectedFrequency[0] && matchingRunCount / runCount <= expectedFrequency[1]
 }
 
 const measuredValue = (claim: Claim, values: readonly number[]): number | null => {
@@ -113,17 +113,17 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: Fin
   const orderCounts =
     requests &&
     countRequestOrders({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
-  const { orders: seedCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
-  const proportion = matchingRunCount / seedCount
-  const holds = orderCounts !== null && hasExpectedFrequency({ ...claim, seedCount }, matchingRunCount)
+  const { orders: orderCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
+  const proportion = matchingRunCount / orderCount
+  const holds = orderCounts !== null && hasExpectedFrequency(claim, matchingRunCount, orderCount)
   const description =
     orderCounts === null
       ? 'orders can only be counted for a few requests without times'
-      : `it held in ${matchingRunCount} of ${formatCount(seedCount, 'order')}`
+      : `it held in ${matchingRunCount} of ${formatCount(orderCount, 'order')}`
   return {
     label: run.label,
     holds,
-    runCount: seedCount,
+    runCount: orderCount,
     matchingRunCount,
     proportion,
     confidenceInterval: [proportion, proportion],
@@ -138,7 +138,7 @@ const checkVariant = (lab: Lab, claim: Claim, run: RunRecipe): ClaimVariantResul
   const value = measuredValue(claim, results.values)
   return {
     label: run.label,
-    holds: hasExpectedFrequency(claim, results.matchingRunCount) && valueHolds(claim, value),
+    holds: hasExpectedFrequency(claim, results.matchingRunCount, claim.seedCount) && valueHolds(claim, value),
     runCount: claim.seedCount,
     matchingRunCount: results.matchingRunCount,
     proportion: results.matchingRunCount / claim.seedCount,
@@ -183,7 +183,9 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
  */
-export type ClaimStatistic = 'value' | 'hits' | 'seeds' | 'percent' | 'low' | 'high'
+export const CLAIM_STATISTICS = ['value', 'hits', 'seeds', 'percent', 'low', 'high'] as const
+
+type ClaimStatistic = (typeof CLAIM_STATISTICS)[number]
 
 /**
  * Reads one statistic from a verified claim, for a lesson to quote. `label` selects the knob settings, as in

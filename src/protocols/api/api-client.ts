@@ -21,6 +21,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import {
   booleanOption,
@@ -339,7 +340,7 @@ const view = ({ memory }: ApiClientState): NodeView => {
       ...(first === undefined ? [] : [numberFact('items', first.itemsReceived, `/${first.itemsToFetch}`)]),
       numberFact('calls', calls),
       ...(cacheHits > 0 ? [numberFact('from memory', cacheHits)] : []),
-      decimalFact('cpu', cpuNs / 1e6, cpuNs < 1e8 ? 2 : 0, ' ms'),
+      decimalFact(FACT_LABELS.cpu, cpuNs / 1e6, cpuNs < 1e8 ? 2 : 0, ' ms'),
     ],
   }
 }

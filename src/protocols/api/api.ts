@@ -20,6 +20,7 @@ import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { FACT_LABELS, NOTES } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
 import { afterUs, timerSuffix } from '../shared/timer.ts'
@@ -177,7 +178,7 @@ const applyWrite = ({ disk, memory }: ApiState, request: ApiRequest, out: Out): 
   disk.resources[key] = { value: input, version, op }
   evictEncoded(memory, key)
   out.sync()
-  out.note('applied', { key, op, over: before.op, index: version })
+  out.note(NOTES.applied, { key, op, over: before.op, index: version })
   const bytes = memory.config.headBytes
   return { t: 'reply', id, op, status: 204, key, value: null, version, count: 0, bytes, readNs: 0 }
 }
@@ -299,9 +300,9 @@ const view = ({ disk, memory }: ApiState): NodeView => {
     values,
     facts: [
       ...(config.cores > 0 ? [numberFact('busy', busy, `/${config.cores}`)] : []),
-      ...(config.cores > 0 ? [numberFact('queue', waiting.length)] : []),
+      ...(config.cores > 0 ? [numberFact(FACT_LABELS.queue, waiting.length)] : []),
       numberFact('calls', calls),
-      decimalFact('cpu', cpuNs / 1e6, cpuNs < 1e8 ? 2 : 0, ' ms'),
+      decimalFact(FACT_LABELS.cpu, cpuNs / 1e6, cpuNs < 1e8 ? 2 : 0, ' ms'),
       bytesFact('buffers', totalBufferBytes(memory)),
       numberFact('buffers at most', peakBytes, ' B'),
     ],

@@ -24,6 +24,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
@@ -120,7 +121,7 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
     const { payer, op } = payment
     if (payer === null || delivered.includes(op) || confirmationsOf(disk.chain, coin) < config.confirmations) continue
     delivered.push(op)
-    out.note('delivers', { coin })
+    out.note(NOTES.delivers, { coin })
     out.send(payer.client, { t: 'answer', op, attempt: payer.attempt, result: { outcome: 'ok', output: null } })
   }
 }
@@ -201,12 +202,12 @@ const switchToTip = (state: BlockchainNodeState, tip: string, out: Out): void =>
   const { disk, memory } = state
   const { disconnected, connected } = moveTip(disk.chain, tip)
   for (const payment of disconnected.flatMap(({ payments }) => payments)) {
-    out.note('rolled back', { key: payment.key, op: payment.op })
+    out.note(NOTES.rolledBack, { key: payment.key, op: payment.op })
     addToMempool(memory, payment)
   }
   for (const { payments, height } of connected)
     for (const { key, op } of payments) {
-      out.note('applied', { key, op, over: null, index: height })
+      out.note(NOTES.applied, { key, op, over: null, index: height })
       memory.mempool = memory.mempool.filter(pending => pending.op !== op)
     }
   if (disconnected.length > 0) out.note('re-org', { depth: disconnected.length })

@@ -27,6 +27,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
@@ -118,7 +119,7 @@ const scheduleNextInstance = ({ config, instance }: Memory, now: number, out: Ou
 
 const decide = ({ instance }: Memory, order: Order, out: Out): void => {
   instance.decision = order
-  out.note('decided', { about: `battle ${instance.number}`, value: order })
+  out.note(NOTES.decided, { about: `battle ${instance.number}`, value: order })
 }
 
 /** Starts the next instance of the algorithm. The commander sends its order, obeys it, and has nothing more to do. */
@@ -391,5 +392,5 @@ export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, P
   on,
   view,
   describe,
-  noteSentences: { decided: '{node} {decides|decide} to {value}' },
+  noteSentences: { [NOTES.decided]: '{node} {decides|decide} to {value}' },
 }

@@ -18,6 +18,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
 import { type Call, callForLocalRequest } from '../shared/call.ts'
@@ -95,7 +96,7 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
   out.sync()
-  out.note('decided', { about: op, value: commits ? 'commit' : 'abort' })
+  out.note(NOTES.decided, { about: op, value: commits ? 'commit' : 'abort' })
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
 }
@@ -205,5 +206,5 @@ export const commitCoordinator: Protocol<
   view,
   describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
-  noteSentences: { decided: '{node} {decides|decide}: {value}' },
+  noteSentences: { [NOTES.decided]: '{node} {decides|decide}: {value}' },
 }

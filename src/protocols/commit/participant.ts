@@ -9,6 +9,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, callForLocalRequest } from '../shared/call.ts'
@@ -79,7 +80,7 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
     disk.committed[op] = true
   }
   out.sync()
-  out.note('decided', { about: op, value: commits ? 'commit' : 'abort' })
+  out.note(NOTES.decided, { about: op, value: commits ? 'commit' : 'abort' })
   const unblocked = memory.blockedReads.filter(({ call }) => !isLocked(state, call.key))
   memory.blockedReads = memory.blockedReads.filter(pendingRead => !unblocked.includes(pendingRead))
   for (const pendingRead of unblocked) serveRead(state, pendingRead, out)

@@ -32,6 +32,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
@@ -132,7 +133,7 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
     if (op === null || known.has(name)) continue
     known.add(name)
     const over = Object.hasOwn(disk.lastAppliedOps, key) ? (disk.lastAppliedOps[key] ?? null) : null
-    out.note('applied', { key, op, over, index: formatDot(dot), keeps: keepsOldValue })
+    out.note(NOTES.applied, { key, op, over, index: formatDot(dot), keeps: keepsOldValue })
     disk.lastAppliedOps[key] = op
   }
 }

@@ -20,6 +20,7 @@
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
@@ -97,7 +98,8 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
   memory.silenceUs = Math.max(0, now - memory.lastHeartbeatUs)
   const remainingUs = timeoutUs(memory) - memory.silenceUs
   memory.suspects = remainingUs <= 0
-  if (memory.suspects) out.note('suspect', { node: watches, silence: `${formatUsAsSeconds(memory.silenceUs, 1)} s` })
+  if (memory.suspects)
+    out.note(NOTES.suspect, { node: watches, silence: `${formatUsAsSeconds(memory.silenceUs, 1)} s` })
   else out.setTimer('look', afterUs(Math.min(remainingUs, CHECK_INTERVAL_US)))
 }
 
@@ -113,7 +115,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   if (memory.suspects) {
     // The suspicion was false if the incarnation number (`starts`) is unchanged. Before any heartbeat, assume 1.
     if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
-    out.note('trust', { node: memory.config.watches })
+    out.note(NOTES.trust, { node: memory.config.watches })
   }
   memory.latest = beat
   memory.heartbeatsReceived += 1
@@ -190,7 +192,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<C
       : { role: 'monitor', values: {}, facts: monitorFacts(memory) },
   describe: beat => messageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
   noteSentences: {
-    suspect: '{node} {raises|raise} the alarm: silent for {silence}',
-    trust: '{node} {takes|take} the alarm back',
+    [NOTES.suspect]: '{node} {raises|raise} the alarm: silent for {silence}',
+    [NOTES.trust]: '{node} {takes|take} the alarm back',
   },
 }

@@ -17,6 +17,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
@@ -93,7 +94,7 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     // The trace names each write's predecessor. For a read-modify-write, name the write that it read and not the one
     // that it replaces, so that the checkers can detect a lost update.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
-    out.note('applied', { key, op, over: predecessor, index: version, by: from })
+    out.note(NOTES.applied, { key, op, over: predecessor, index: version, by: from })
   }
   out.send(from, { t: 'stored', op, n })
 }

@@ -17,6 +17,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -164,7 +165,7 @@ const receiveResult = (
     candidate => candidate.call.id === op && candidate.conn === conn,
   )
   if (pending === undefined) {
-    out.note('late answer', { op })
+    out.note(NOTES.lateAnswer, { op })
     return
   }
   finish(memory, pending, result, out)

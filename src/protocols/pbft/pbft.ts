@@ -25,6 +25,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { applyCommand, findCachedResult } from '../shared/kv-machine.ts'
@@ -221,7 +222,7 @@ const executeCommitted = (state: PbftState, out: PbftOutbox): void => {
     const slot = disk.slots[n]
     if (slot === undefined || !slot.committed) return
     disk.executed = n
-    out.note('decided', {
+    out.note(NOTES.decided, {
       about: `request ${n}`,
       value: slot.request === null ? 'null' : formatPbftRequest(slot.request.payload),
     })
@@ -238,7 +239,7 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   // The shared key-value state machine records a Raft-style term with each write. Pass 0, not the view: another replica
   // may execute the same request in a later view, and its state must have the same digest.
   const result = applyCommand(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
-    out.note('applied', { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
+    out.note(NOTES.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
   disk.pending = disk.pending.filter(({ payload }) => payload.client !== client || payload.seq > seq)
   if (result.is !== 'expired') reply(state, request, result.output, out)

@@ -1,3 +1,4 @@
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { afterMs } from '../shared/timer.ts'
 import { compareEpochs, type Epoch } from './messages.ts'
 import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
@@ -36,7 +37,7 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   const { of } = disk.epoch
   if (of !== memory.self && memory.suspected !== of) {
     memory.suspected = of
-    out.note('suspect', { node: of })
+    out.note(NOTES.suspect, { node: of })
   }
   promote(state, now, out)
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import {
   type AntiEntropyExchange,
   armAntiEntropyTimer,
@@ -36,8 +37,8 @@ export const storeLocally = (
     if (op === null || oldVersions.some(old => isSameDot(old.dot, dot))) continue
     // A version that only adds a sibling overwrites nothing.
     const index = formatDot(dot)
-    if (replaced.length === 0) out.note('applied', { key, op, over: null, index })
-    for (const old of replaced) out.note('applied', { key, op, over: old.op, index })
+    if (replaced.length === 0) out.note(NOTES.applied, { key, op, over: null, index })
+    for (const old of replaced) out.note(NOTES.applied, { key, op, over: old.op, index })
   }
 }
 

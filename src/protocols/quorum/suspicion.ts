@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { afterMs } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
 import { isSuspectedDown, type QuorumOutbox, type QuorumState } from './state.ts'
@@ -14,7 +15,7 @@ export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox)
   const { memory } = state
   if (node === memory.self || isSuspectedDown(memory, node)) return
   memory.suspects = [...memory.suspects, node].sort()
-  out.note('suspect', { node })
+  out.note(NOTES.suspect, { node })
   armPingTimer(state, out)
 }
 
@@ -28,7 +29,7 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
   memory.heardUs[node] = now
   if (!isSuspectedDown(memory, node)) return
   memory.suspects = memory.suspects.filter(suspected => suspected !== node)
-  out.note('trust', { node })
+  out.note(NOTES.trust, { node })
   if (state.disk.hints.some(({ replica }) => replica === node)) handOffHints(state, out)
 }
 

@@ -1,4 +1,5 @@
 import { copyJson } from '../../kernel/json.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { applyCommand } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { discardThrough, entryAt, termAt } from './log.ts'
@@ -26,7 +27,7 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
     command === null
       ? undefined
       : applyCommand(memory.machine, command, { term, index }, (key, op, over) =>
-          out.note('applied', { key, op, over, index }),
+          out.note(NOTES.applied, { key, op, over, index }),
         )
   // Pending writes with lower indices were skipped by an installed snapshot, so their outcome is unknown here.
   while ((memory.pendingWrites[0]?.index ?? index) < index) memory.pendingWrites.shift()

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { executeQueuedCalls, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
@@ -55,7 +56,7 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   for (const peer of memory.peers) memory.progress[peer] = newFollowerProgress(nextIndex, now)
   memory.noOpIndex = nextIndex
   memory.heartbeatRound += 1
-  out.note('becomes leader', { term: disk.currentTerm })
+  out.note(NOTES.becomesLeader, { term: disk.currentTerm })
   out.cancelTimer('election')
   propose(state, null, now, out)
   sendHeartbeats(state, now, out)
@@ -158,7 +159,7 @@ export const receiveRequestVote = (
   // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
   const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
-  if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note('refuses a vote', { candidate: from })
+  if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTES.refusesVote, { candidate: from })
   if (voteGranted && disk.votedFor !== m.candidateId) {
     disk.votedFor = m.candidateId
     memory.diskSync.dirty = true
@@ -182,7 +183,7 @@ export const receiveVote = (
   const electionTerm = m.pre ? disk.currentTerm + 1 : disk.currentTerm
   const isExpected = memory.role === (m.pre ? 'pre-candidate' : 'candidate') && m.forTerm === electionTerm
   if (!isExpected || memory.votes.includes(from)) return
-  if (!m.pre) out.note(m.voteGranted ? 'gets a vote' : 'is denied a vote', { by: from })
+  if (!m.pre) out.note(m.voteGranted ? NOTES.getsVote : 'is denied a vote', { by: from })
   if (!m.voteGranted) return
   memory.votes.push(from)
   if (memory.votes.length < majoritySize(memory)) return

@@ -39,6 +39,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { callForLocalRequest } from '../shared/call.ts'
 import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
@@ -245,7 +246,7 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
     (compactAfter ?? EXHAUSTIVE_SEARCH_LOG_BOUND) >= EXHAUSTIVE_SEARCH_LOG_BOUND,
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
-    'becomes leader': '{node} {leads|lead}',
+    [NOTES.becomesLeader]: '{node} {leads|lead}',
     'steps down': '{node} no longer {leads|lead}',
     agrees: '{by} agrees. {node} needs {#missing} more.',
     'completes the majority': '{by} agrees. That is a majority.',

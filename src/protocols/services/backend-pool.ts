@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 
@@ -131,7 +132,7 @@ const recordHealthCheck = (status: BackendStatus, backend: string, passed: boole
   if (status.disagreeingChecks < HEALTH_CHECK_THRESHOLD) return
   status.healthy = passed
   status.disagreeingChecks = 0
-  out.note(passed ? 'trust' : 'suspect', { node: backend })
+  out.note(passed ? NOTES.trust : NOTES.suspect, { node: backend })
 }
 
 /** Counts a miss for each backend that has not replied to the last health check. Returns the next round's number. */
@@ -171,7 +172,7 @@ export const recordRequestOutcome = (
   status.failures = succeeded ? 0 : status.failures + 1
   if (ejectAfter === 0 || status.ejected || status.failures < ejectAfter) return
   status.ejected = true
-  out.note('suspect', { node: backend })
+  out.note(NOTES.suspect, { node: backend })
   out.setTimer(`back:${backend}`, afterMs(ejectMs))
 }
 
@@ -186,5 +187,5 @@ export const readmitBackend = (
   if (status?.ejected !== true) return
   status.ejected = false
   status.failures = Math.max(0, ejectAfter - 1)
-  out.note('trust', { node: backend })
+  out.note(NOTES.trust, { node: backend })
 }

@@ -23,6 +23,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NO_ANSWER_PREFIX, NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
@@ -159,10 +160,10 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
   }
   const missing = pending.backendRequests.filter(({ status }) => status !== 'ok').map(({ to }) => to)
   const hadNoEffect = pending.backendRequests.every(({ status }) => status === 'refused') || isRead(pending.call)
-  if (hadNoEffect) refuse(state, pending.from, pending.call, `nothing from ${missing.join(', ')}`, out)
+  if (hadNoEffect) refuse(state, pending.from, pending.call, NO_ANSWER_PREFIX + missing.join(', '), out)
   else {
     memory.unsuccessfulCalls += 1
-    out.note('gave up', { op: pending.call.op, missing })
+    out.note(NOTES.gaveUp, { op: pending.call.op, missing })
   }
 }
 
@@ -235,7 +236,7 @@ const receiveReply = (state: BalancerState, from: NodeId, { op, attempt, result 
     retryOrFinishCall(state, id, pending, out)
     return
   }
-  out.note('late answer', { op, from })
+  out.note(NOTES.lateAnswer, { op, from })
 }
 
 const handleTimeout = (state: BalancerState, id: string, out: Out): void => {

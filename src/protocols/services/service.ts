@@ -29,6 +29,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
+import { NO_ANSWER_PREFIX, NOTES } from '../../kernel/trace-texts.ts'
 import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-record.ts'
 import { type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -88,7 +89,7 @@ const finishJob = (
   const result = jobResult?.outcome === 'ok' ? jobResult : (fallbackResult(memory, call, out) ?? jobResult)
   if (result?.outcome === 'fail') markRefused(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
-  else out.note('gave up', { op: call.op, attempts: downstreamAttemptCount })
+  else out.note(NOTES.gaveUp, { op: call.op, attempts: downstreamAttemptCount })
   delete memory.queue.working[worker]
   cancelRetryTimers(worker, out)
   for (const dependency of pendingDependencies) recordDependencyOutcome(memory, dependency, 'abandoned', now, out)
@@ -194,7 +195,7 @@ const giveUpOnDependencies = (
     finishIfComplete(memory, worker, progress, now, out)
   } else {
     out.note('incomplete', { op, missing })
-    finishJob(memory, worker, progress, { outcome: 'fail', reason: `nothing from ${missing}` }, now, out)
+    finishJob(memory, worker, progress, { outcome: 'fail', reason: NO_ANSWER_PREFIX + missing }, now, out)
   }
 }
 
@@ -233,7 +234,7 @@ const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgr
   }
   const { op, kind, key, input, session } = progress.job.call
   const number = progress.firstAttemptNumber + progress.downstreamAttemptCount
-  if (progress.downstreamAttemptCount > 0) out.note('asks again', { op })
+  if (progress.downstreamAttemptCount > 0) out.note(NOTES.asksAgain, { op })
   progress.downstreamAttemptCount += 1
   memory.backendRequestCount += 1
   out.send(target, { t: 'call', op, attempt: number, kind, key, input, session })
@@ -289,7 +290,7 @@ const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
   }
   const outcome = enqueueJob(queue, config, job)
   if (outcome === 'queued') startWork(memory, job.arrivedUs, out)
-  else if (outcome === 'lost') out.note('queue full', { op })
+  else if (outcome === 'lost') out.note(NOTES.queueFull, { op })
   else replyToCall(self, out, job.from, job.call, { outcome: 'fail', reason: 'overloaded' })
 }
 
@@ -309,7 +310,7 @@ const receiveBackendReply = (
       job.call.op === op && attempt >= firstAttemptNumber && attempt < firstAttemptNumber + downstreamAttemptCount,
   )
   if (found === undefined) {
-    out.note('late answer', { op, attempt })
+    out.note(NOTES.lateAnswer, { op, attempt })
     return
   }
   const [worker, progress] = found

@@ -2,6 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
+import { REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from './call.ts'
 
 /** The size of the IP, TCP and framing headers, plus a message's fixed fields. */
@@ -15,7 +16,7 @@ export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'in
   `${kind} ${key}${input === null ? '' : `=${JSON.stringify(input)}`}`
 
 /** `ok`, followed by the output if there is one: `ok 5`. */
-export const formatOk = (output: Json): string => (output === null ? 'ok' : `ok ${JSON.stringify(output)}`)
+export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
 /** A value as the map shows it next to a message. Empty for null, arrays and objects. */
 export const formatScalar = (value: Json): string => (typeof value === 'object' ? '' : String(value))
@@ -44,7 +45,7 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
       )
     }
     case 'fail':
-      return messageInfo(`no: ${result.reason}`, 'reply', result.reason.length, op, 'no')
+      return messageInfo(REPLY_PREFIXES.fail + result.reason, 'reply', result.reason.length, op, 'no')
     case 'redirect':
       return messageInfo(`ask ${result.to ?? 'another'}`, 'reply', 0, op)
     default:
@@ -58,7 +59,7 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
 
 /**
  * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
- * `RequestVote t3`, and the map shows `shortLabel`, such as `vote?`. `op` is the client operation served, if any.
+ * `RequestVote t3`, and the map shows `word`, such as `vote?`. `op` is the client operation served, if any.
  *
  * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
  * hidden class in V8, which makes runs a third faster.
@@ -68,10 +69,10 @@ export const messageInfo = (
   purpose: MessageInfo['purpose'],
   payloadBytes = 0,
   op: RequestId | null | undefined = null,
-  shortLabel?: string,
+  word?: string,
 ): MessageInfo => ({
   label,
-  word: shortLabel,
+  word,
   purpose,
   bytes: MESSAGE_HEADER_BYTES + payloadBytes,
   costUs: 0,

@@ -1,6 +1,7 @@
 import type { Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Call } from './call.ts'
 import { executeCommand, type KvMachineState } from './kv-machine.ts'
 
@@ -23,6 +24,6 @@ export const executeUnreplicated = (
     machine,
     { op, kind, key, input, session: null },
     { term: 0, index },
-    (writtenKey, writeOp, over) => out.note('applied', { key: writtenKey, op: writeOp, over, index }),
+    (writtenKey, writeOp, over) => out.note(NOTES.applied, { key: writtenKey, op: writeOp, over, index }),
   )
 }

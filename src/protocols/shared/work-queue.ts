@@ -2,6 +2,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import {
@@ -142,7 +143,7 @@ export const queueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): read
   const busy = Object.keys(queue.working).length
   const outOf = (limit: number): string => (limit > 0 ? `/${limit}` : '')
   return [
-    numberFact('queue', queue.waiting.length, outOf(config.queueLimit)),
+    numberFact(FACT_LABELS.queue, queue.waiting.length, outOf(config.queueLimit)),
     numberFact('busy', busy, outOf(config.workers)),
   ]
 }

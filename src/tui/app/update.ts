@@ -57,7 +57,7 @@ import { updateFocus } from './update-focus.ts'
 
 /** The app's pure reducer: returns the next model and the effects to perform. */
 export const update = (model: AppModel, message: AppMessage): UpdateResult => {
-  const [next, effects] = onMessage(model, message)
+  const [next, effects] = dispatchMessage(model, message)
   // A tall screen shows the glossary entries for a page below its prose.
   const needsGlossary =
     (message.type === 'lesson-loaded' || message.type === 'resize') &&
@@ -69,10 +69,10 @@ export const update = (model: AppModel, message: AppMessage): UpdateResult => {
   ]
 }
 
-const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
+const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => {
   switch (message.type) {
     case 'key':
-      return onTypedKey({ ...model, notice: null }, message)
+      return interpretRawKey({ ...model, notice: null }, message)
     case 'paste':
       return onPaste(model, message.text)
     case 'click':
@@ -133,19 +133,19 @@ const onMessage = (model: AppModel, message: AppMessage): UpdateResult => {
   }
 }
 
-const onTypedKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResult => {
+const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResult => {
   const screen = currentScreen(model)
   const isTyping = screen.kind === 'search' && (key.text !== undefined || key.id === 'backspace')
   if (isTyping) return [onSearchInput(model, screen, key), []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
-  if ('id' in intended) return onKey(model, screen, intended)
+  if ('id' in intended) return offerKeyToQuitAndOverlays(model, screen, intended)
   // The key seems to come from another keyboard layout, and its meaning is unknown, so show a hint. The exception is an
   // open share dialogue or workshop banner, which needs the key press in order to close.
   const isCovered = model.sharedRunCode !== null || model.workshop.banner !== null
-  return isCovered ? onKey(model, screen, key) : [{ ...model, notice: intended.hint }, []]
+  return isCovered ? offerKeyToQuitAndOverlays(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
-const onKey = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
+const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
   const action = keyActionOf(key.id, keyScopesOf(screen))
   const closesBanner = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
   if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
@@ -161,10 +161,12 @@ const onKey = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
   const inWorkshop = screen.kind === 'lesson' ? onWorkshopKey(screen.state, { ...key, action }, model) : null
-  return inWorkshop ? applyLessonTransition(model, inWorkshop) : onAction(model, screen, { ...key, action })
+  return inWorkshop
+    ? applyLessonTransition(model, inWorkshop)
+    : offerKeyToGlobalActions(model, screen, { ...key, action })
 }
 
-const onAction = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
+const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
   const { action } = key
   if (action === 'help')
     return [
@@ -183,10 +185,10 @@ const onAction = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateRe
   const offer =
     screen.kind === 'lesson' && exerciseKeyHints(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
-  return onScreenKey(model, screen, key)
+  return passKeyToScreen(model, screen, key)
 }
 
-const onScreenKey = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
+const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
   switch (screen.kind) {
     case 'lesson':
       return applyLessonTransition(

@@ -33,17 +33,25 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-const formatAdvice = (advice: GoalAdvice): string => {
+/** How a piece of advice begins when the simulation has to run: for a while, or until a sentence appears. */
+export interface RunPhrases {
+  readonly run: string
+  readonly runUntil: string
+}
+
+const LEARNER_RUN_PHRASES: RunPhrases = { run: 'Let it run', runUntil: 'Let it run until' }
+
+const formatAdvice = (advice: GoalAdvice, { run, runUntil }: RunPhrases): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
     case 'press': {
       const { key, when } = advice
       if (when === 'now') return `Press ${key}.`
-      return `Let it run ${when === 'later' ? 'for a moment' : `until you read "${when.afterLine}"`}. Then press ${key}.`
+      return `${when === 'later' ? `${run} for a moment` : `${runUntil} you read "${when.afterLine}"`}. Then press ${key}.`
     }
     case 'wait':
-      return 'Let it run, and watch.'
+      return `${run}, and watch.`
     case 'restart':
       return 'It is easier from the beginning. Press ! to start again.'
   }
@@ -148,7 +156,12 @@ export const goalTipText = (
  * Describes the next step towards the goal, such as "Press p twice." Null if the goal's solution gives no usable
  * advice. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
-export const describeNextStep = (goal: Goal, session: Session, offeredKeys: readonly string[]): string | null => {
+export const describeNextStep = (
+  goal: Goal,
+  session: Session,
+  offeredKeys: readonly string[],
+  phrases: RunPhrases = LEARNER_RUN_PHRASES,
+): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
-  return advice === null ? null : formatAdvice(advice)
+  return advice === null ? null : formatAdvice(advice, phrases)
 }

@@ -6,6 +6,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { isOpen, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
+import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab, Zone } from '../../lab/definition/lab.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
@@ -72,7 +73,7 @@ const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): No
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
   // A queue that is not shown as a plain number is bounded and might reject some of the messages, so leave it as it is.
   const addInbox = (fact: Fact): Fact =>
-    fact.label === 'queue' && fact.amount !== undefined && fact.value === `${fact.amount}`
+    fact.label === FACT_LABELS.queue && fact.amount !== undefined && fact.value === `${fact.amount}`
       ? numberFact(fact.label, fact.amount + inboxLength)
       : fact
   return { ...view, facts: view.facts.map(addInbox) }

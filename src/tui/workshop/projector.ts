@@ -3,10 +3,12 @@ import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import { advanceLesson, firstOpenGoal, type LessonTransition } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type TaskState } from '../lesson/lesson-state.ts'
-import { describeNextStep } from '../lesson/tips.ts'
+import { describeNextStep, type RunPhrases } from '../lesson/tips.ts'
 import { isQuestionUntouched } from '../quiz/question.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
+
+const INSTRUCTOR_RUN_PHRASES: RunPhrases = { run: 'Press space to run', runUntil: 'Press → until' }
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
@@ -26,8 +28,8 @@ export const instructorHint = (state: LessonState, focus: Pane): string | null =
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Finding the next step takes several simulation runs, which is too slow to do on every frame.
   if (running.playing) return 'Space stops the run and shows the next key.'
-  const step = describeNextStep(goal, running.session, currentPageOf(state).keys)
-  return `Next: ${step?.replace('Let it run until', 'Press → until').replace('Let it run', 'Press space to run') ?? 'Press t for a tip.'}`
+  const step = describeNextStep(goal, running.session, currentPageOf(state).keys, INSTRUCTOR_RUN_PHRASES)
+  return `Next: ${step ?? 'Press t for a tip.'}`
 }
 
 /**

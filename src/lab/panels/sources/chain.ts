@@ -2,6 +2,7 @@ import type { BlockchainDetails, BlockDetails } from '../../../kernel/details.ts
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
+import { NOTES } from '../../../kernel/trace-texts.ts'
 import { LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -180,7 +181,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
   for (const node of Object.keys(names)) requireNode(node, lab.nodes, [...path, 'names', node])
   return {
     observe: (deliveries, { effects }, run) => {
-      const note = effects.find(effect => effect.type === 'note' && effect.text === 'delivers')
+      const note = effects.find(effect => effect.type === 'note' && effect.text === NOTES.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
       // The protocol traces `delivers` (hands over the goods) for every payment that a merchant sees confirmed, without

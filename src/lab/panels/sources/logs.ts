@@ -1,6 +1,7 @@
 import { toDisplayName } from '../../../check/format.ts'
 import type { LogEntryDetails } from '../../../kernel/details.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
+import { NOTES } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
@@ -17,7 +18,7 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
   if (log === undefined) return before
   const observed = before ?? NOTHING_YET
   const [commits, termColours] = [recordLogCommits(observed.commits, log), recordTermColours(observed.termColours, log)]
-  if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === 'refuses a vote'))
+  if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === NOTES.refusesVote))
     return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
   // A new commit means that the election is over, so `refusedVote` is left out, which removes its caption.
   if (commits !== observed.commits) return { commits, termColours }

@@ -2,6 +2,7 @@ import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import type { Json } from '../../../kernel/json.ts'
 import { isRead, type Operation } from '../../../kernel/operation.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
+import { NOTES } from '../../../kernel/trace-texts.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
@@ -96,7 +97,9 @@ const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: Run
   if (message.info.op !== request.id) {
     const isRepair = effects.some(
       effect =>
-        effect.type === 'note' && effect.text === 'applied' && (effect.data as { op?: RequestId }).op === request.id,
+        effect.type === 'note' &&
+        effect.text === NOTES.applied &&
+        (effect.data as { op?: RequestId }).op === request.id,
     )
     return isRepair ? { ...operation, repaired: [...new Set([...operation.repaired, node])] } : operation
   }
