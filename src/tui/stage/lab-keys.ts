@@ -70,8 +70,8 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
   const next = knob?.values[(index + 1) % knob.values.length]
   if (knob === undefined || next === undefined) return { running }
   const fresh = restartLab(running, { ...session.settings, [name]: next.name })
-  const message = session.canUndo ? 'A new setting needs a new run, so make your moves again.' : RESTART_NOTICE
-  return withRestartNotice(fresh, message)
+  if (!session.canUndo) return withRestartNotice(fresh, RESTART_NOTICE)
+  return { running: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
 }
 
 /**

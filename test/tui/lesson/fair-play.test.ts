@@ -65,6 +65,10 @@ it('space is recommended only when there is something to run', () => {
   expect(goal('w@10').press('r').model.notice).toContain('Press space')
 })
 
+it('after a restart, the moves come before space', () => {
+  expect(goal('w@10').press('w r').model.notice).toMatch(/make your moves again, then press space\.$/)
+})
+
 it('no tip leads to a switch that is set already', () => {
   const trial = goal().press('t')
   expect(trial.lesson.task.tipText).toBe('Alice has to retry.')
