@@ -110,7 +110,7 @@ four-survive-more-than-three:
   fact: More than half of four is three, so four machines survive one crash, as three do.
 full-lines-are-only-slow:
   belief: A full line makes everything a little slower, and that is all.
-  fact: If heartbeats come too late, the others take a healthy machine for dead.
+  fact: If heartbeats come too late, the others assume that a healthy machine is dead.
 good-networks-lose-nothing:
   belief: On a good network every message arrives.
   fact: A machine can restart and a connection can break at any moment, and what was under way is lost.

@@ -6,7 +6,7 @@ items:
     misconceptions: [pick-two-of-three, consistent-stores-stop]
     options:
       - say: A clean failover to one side
-        why: Each side may take the other for dead. A clean failover is a plan for partitions, and they have made none.
+        why: Each side may assume that the other is dead. A clean failover is a plan for partitions, and they have made none.
         misconception: pick-two-of-three
       - say: Errors or stale answers
         right: true

@@ -100,7 +100,7 @@ items:
         misconception: crashes-are-noticed
       - say: That it is dead, then that it is alive.
         right: true
-        why: After a second of silence they take it for dead. When it wakes, they hear its heartbeats again.
+        why: After a second of silence they assume that it is dead. When it wakes, they hear its heartbeats again.
       - say: That it is dead, for good.
         why: They only suspect it. When they hear its heartbeats again, they stop suspecting it.
   - id: fail-stop

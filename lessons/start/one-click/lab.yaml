@@ -186,7 +186,7 @@ goals:
     lost:
       - {
           when: see duplicate-applied,
-          because: "Without a key, the bank takes the retry for a new payment, whatever the timeout.",
+          because: "Without a key, the bank treats the retry as a new payment, whatever the timeout.",
         }
       - when: knob timeout=instant and alice.add unknown
         because: An answer takes 20 ms, so the shop used up all three attempts before one could arrive.

@@ -65,7 +65,7 @@ items:
         why: Three attempts are fine, as long as the bank can see that they are one payment.
       - line: 3
         right: true
-        why: Every attempt gets a new idempotency key, so the bank takes it for a new payment. The key belongs to the order, so that every attempt sends the same one.
+        why: Every attempt gets a new idempotency key, so the bank treats it as a new payment. The key belongs to the order, so that every attempt sends the same one.
       - line: 5
         why: The bank gets the key with every attempt. That is right.
       - line: 8
